@@ -5,7 +5,6 @@ import type { TraceLog } from '../../trace/log/trace-log';
 
 export type StepMode = 'event' | 'key' | 'message' | 'fault' | 'decision';
 
-/** Events at which the `decision` mode stops. */
 const DECISIONS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']>([
   'RequestAnswered',
   'RequestRefused',
@@ -36,7 +35,7 @@ export function stepStopsAt(event: LabEvent, mode: Exclude<StepMode, 'event'>, k
   }
 }
 
-/** Returns the index just after the next matching event at or after `index`, or undefined if there is none. */
+/** Returns the index just after the next event for which `ends` is true, searching from `index`. */
 export function findNextStep(trace: TraceLog, index: number, ends: (event: LabEvent) => boolean): number | undefined {
   for (let i = index; i < trace.length; i++) {
     const event = trace.eventAt(i);
@@ -45,10 +44,7 @@ export function findNextStep(trace: TraceLog, index: number, ends: (event: LabEv
   return undefined;
 }
 
-/**
- * Returns the index just after the previous matching event, or undefined if there is none. The event just before
- * `index` is skipped, so that the step always moves back.
- */
+/** Like `findNextStep`, but backwards. Skips the event just before `index`, so that the playhead always moves. */
 export function findPreviousStep(
   trace: TraceLog,
   index: number,

@@ -1,4 +1,4 @@
-// Whether this tab teaches a live class. The class's code loads only if it does.
+// Whether this tab is the teacher's tab in a live class. Only such a tab loads the live-class modules.
 import { z } from 'zod';
 import { create } from 'zustand';
 import { readStored, writeStored } from '../browser/local-storage';
@@ -6,7 +6,7 @@ import { readStored, writeStored } from '../browser/local-storage';
 const STORAGE_KEY = 'ringside.teaching';
 const schema = z.object({ isTeaching: z.boolean(), hidesStudentText: z.boolean() });
 
-/** Stored per tab, so that a reload rejoins the class and never shows hidden text while it reconnects. */
+/** Stored per tab, so that a reloaded tab rejoins the class and keeps the students' text hidden meanwhile. */
 export const useTeaching = create<z.infer<typeof schema>>()(
   () => readStored(STORAGE_KEY, schema, 'sessionStorage') ?? { isTeaching: false, hidesStudentText: false },
 );

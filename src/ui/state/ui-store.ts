@@ -25,7 +25,7 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
 };
 export type PhoneTab = 'ring' | 'client' | 'inspect' | 'timeline';
 
-/** These functions validate a tab or view name read from a URL, a run or a lesson file. */
+/** Validates a tab name read from a URL, a run or a lesson file. */
 export const parseInspectorTab = (name: string | undefined): InspectorTab | undefined =>
   INSPECTOR_TABS.find((tab) => tab === name);
 export const parseStage = (name: string | undefined): Stage | undefined => STAGES.find((stage) => stage === name);
@@ -53,7 +53,7 @@ export interface Selection {
   readonly selectedEventIndex: number | undefined;
 }
 
-/** Dialog ids. Node dialogs apply to the selected node. */
+/** Dialog ids. A dialog about a node, such as 'remove-node', applies to the selected node. */
 export type Dialog =
   | 'help'
   | 'palette'
@@ -85,11 +85,11 @@ interface Preferences {
   readonly projector: boolean;
   readonly inspectorTab: InspectorTab;
   readonly hiddenEvents: readonly EventClass[];
-  /** The first visit's welcome card has been closed. */
+  /** The user has closed the welcome card that appears on the first visit. */
   readonly promptDismissed: boolean;
   /** The client form shows value types, blind writes and request quorums. */
   readonly showsOptions: boolean;
-  /** The top bar shows the executor switch. */
+  /** The top bar shows the switch between running nodes in Web Workers and running them in-process. */
   readonly showsExecutor: boolean;
   readonly stride: StepMode;
   /** Client names; never empty. */
@@ -102,11 +102,11 @@ export interface UiState extends Selection, Preferences {
   readonly phoneTab: PhoneTab;
   readonly drawer: 'client' | 'inspector' | undefined;
   readonly dialog: Dialog | undefined;
-  /** What the ownership card explains: the selected key, or a ring range by index. */
+  /** The subject of the panel that explains ownership: the selected key, or the index of a token range. */
   readonly explained: 'key' | number | undefined;
   /** The term that the glossary scrolls to. */
   readonly term: string | undefined;
-  /** Name of the active client. */
+  /** The name of the simulated client that the client form acts as. */
   readonly client: string;
   /** Forms by client name. A missing entry means the default form. */
   readonly forms: ReadonlyMap<string, ClientForm>;
@@ -183,7 +183,7 @@ export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): 
   useUiStore.setState({ ...selection, dialog });
 }
 
-/** Opens an inspector tab, unless the stage already shows that view. */
+/** Opens an inspector tab, unless the centre of the page already shows that view. */
 export function showTab(inspectorTab: InspectorTab): void {
   const { stage, choose } = useUiStore.getState();
   if (stage === inspectorTab) choose({ phoneTab: 'ring' });

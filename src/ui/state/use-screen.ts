@@ -13,7 +13,7 @@ const breakpointsFor = (scale: number) => {
     tablet: minSizeQuery(640, 560),
     /** Wide enough to keep the client panel open beside the ring. */
     wide: minSizeQuery(1000, 560),
-    /** Below this, the client panel needs the full window height. */
+    /** In a shorter window, the client panel needs the full window height. */
     high: minSizeQuery(0, 800),
   };
 };

@@ -4,7 +4,7 @@ import type { LabEvent } from '../../trace/events/event';
 import type { ClusterView } from '../../trace/views/views';
 import type { ViewPosition } from './ui-store';
 
-/** Clamps a position to the start of the retained trace. */
+/** Moves a position that predates the retained trace to the start of that trace. */
 export function clampPosition({ trace }: ObservableLab, position: ViewPosition): ViewPosition {
   if (position === 'live' || position.index !== undefined || position.at >= trace.beginsAt) return position;
   return { ...position, at: trace.beginsAt };
@@ -30,7 +30,6 @@ export function previousStepIndex({ trace }: ObservableLab, index: number): numb
   return Math.max(start, trace.firstIndex);
 }
 
-/** Returns the index one step forward. */
 export function nextStepIndex({ trace }: ObservableLab, index: number): number {
   const first = trace.eventAt(index);
   let end = index + 1;

@@ -1,5 +1,5 @@
-// Provides the cluster view, live or historical, that all panels share so that they stay consistent. Refreshes
-// immediately on user actions, and otherwise at a rate that stays readable. A hidden tab does not refresh.
+// Provides one cluster view, live or historical, that all panels share so that they stay consistent. It refreshes at
+// once after a user action, is throttled otherwise, and does not refresh in a hidden browser tab.
 import type { LabTime } from '../../base/ids';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { replayPace } from '../../lab/playback/replay-pace';
@@ -12,7 +12,6 @@ import { clampPosition, viewAt } from './view-at';
 
 export interface ShownView {
   readonly view: ClusterView;
-  /** The displayed lab time. */
   readonly at: LabTime;
   /** False while viewing history. */
   readonly live: boolean;
@@ -20,9 +19,9 @@ export interface ShownView {
   readonly tick: number;
 }
 
-/** The time between refreshes: `quiet` applies while only background traffic arrives, and `loaded` under load. */
+/** The time between refreshes: `quiet` while only background traffic arrives, and `loaded` under heavy traffic. */
 const INTERVAL_MS = { normal: 110, quiet: 360, loaded: 1000 };
-/** When the lab sends nothing for this long, pending events are shown. */
+/** If no event arrives for this long, the view refreshes without waiting for the rest of its interval. */
 const SETTLE_MS = 160;
 /** The lab counts as under load above this many recent events. The count decays with a half-life of `HALF_LIFE_MS`. */
 const LOADED_EVENTS = 250;
@@ -40,7 +39,7 @@ export class ViewSource {
   private pending: 'background' | 'activity' | 'fault' = 'background';
   private recent = { events: 0, atMs: 0 };
 
-  /** With a `leader`, the view is read-only, follows the leader's time and does not drive the frame clock. */
+  /** If `leader` is given, this view shows `lab` at the leader's time and does not drive the animation clock. */
   constructor(lab: ObservableLab, leader?: ObservableLab) {
     this.lab = lab;
     this.leader = leader;
@@ -145,7 +144,7 @@ export class ViewSource {
     const position = this.position();
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
-      const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // a load has too many messages to show individually
+      const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // under load, there are too many messages to animate
       frameClock.setSource({
         motion: moves ? 'live' : 'still',
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,

@@ -1,6 +1,5 @@
-// A student's work in IndexedDB (docs/formats.md): exercise attempts and solutions by task link, and code by exercise
-// name. localStorage would not do: browsers flush it lazily, so a killed browser loses the latest writes. An embed keeps
-// its work in memory.
+// Stores a student's work in IndexedDB (docs/formats.md). Browsers flush localStorage lazily, so a killed browser would
+// lose the latest writes there. An embedded lab keeps its work in memory only.
 
 import { z } from 'zod';
 import { IS_EMBED } from '../browser/embedding';
@@ -8,19 +7,14 @@ import { drainObsoleteDatabase, lazyDatabase } from '../browser/lazy-database';
 
 const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
 
-/**
- * A saved attempt. `exercise` is the text of a result file. The other fields have defaults, because earlier releases
- * did not save them.
- */
+/** `exercise` is the text of a result file. The other fields have defaults, because earlier releases omitted them. */
 export const attemptSchema = z.object({
   exercise: z.string(),
   hints: z.int().min(0).default(0),
   savedAtMs: z.number().default(0),
 });
 const solutionSchema = z.object({ name: z.string(), commands: z.int().min(0), result: z.string() });
-/**
- * Saved work on a coding exercise. `solution` is the last source that passed, and `hints` is the number of hints shown.
- */
+/** `solution` is the last source code that passed the exercise, and `hints` is the number of hints shown. */
 const codeSchema = z.object({ source: z.string(), solution: z.string(), hints: z.int().min(0) }).partial();
 
 export type StoredAttempt = z.output<typeof attemptSchema>;
@@ -82,7 +76,7 @@ const code = createRecordStore('code', codeSchema, (stored, change) => ({ ...sto
 export const readAttempt = attempts.read;
 export const writeAttempt = attempts.write;
 
-/** Returns the solution of the task with this link or, without a link, those of all tasks. */
+/** Returns the saved solution of the task whose URL is `link`, or of every task if `link` is omitted. */
 export async function readSolutions(link?: string): Promise<readonly StoredSolution[]> {
   if (link === undefined) return solutions.readAll();
   const best = await solutions.read(link);
@@ -94,10 +88,7 @@ export const writeSolution = solutions.write;
 
 let migration: Promise<void> | undefined;
 
-/**
- * Moves saved code out of `ringside-code`, the separate database that version 1 used. If this fails, the next page load
- * tries again.
- */
+/** Migrates saved code from `ringside-code`, the database of version 1. The next page load retries a failure. */
 function migrateCode(): Promise<void> {
   migration ??= drainObsoleteDatabase('ringside-code', 'code', async (name, record) => {
     const old = codeSchema.safeParse(record).data;

@@ -5,10 +5,7 @@ type Draw = (context: CanvasRenderingContext2D) => void;
 
 const drawings = new WeakMap<Element, Draw>();
 
-/**
- * Draws on the canvas and remembers `draw` for SVG export. If given, `drawFast` draws the same image on screen more
- * cheaply.
- */
+/** Draws on the canvas and remembers `draw` for SVG export. `drawFast` is a cheaper equivalent for the screen. */
 export function drawAndRecord(
   canvas: HTMLCanvasElement,
   context: CanvasRenderingContext2D,
@@ -22,7 +19,7 @@ export function drawAndRecord(
 export const shallowEqual = (one: readonly unknown[], other: readonly unknown[]): boolean =>
   one.length === other.length && one.every((part, i) => Object.is(part, other[i]));
 
-/** Draws one layer. Cached layers are drawn opaque, and `alpha` is applied when compositing. */
+/** Draws one layer at opacity `alpha`. The cache passes 1 and applies the opacity when it copies the layer. */
 export type Layer = (context: CanvasRenderingContext2D, alpha: number) => void;
 
 /** Caches an expensive, rarely changing layer in an offscreen canvas. */
@@ -31,9 +28,7 @@ export class CachedLayer {
   #deps: readonly unknown[] = [];
   #isCached = false;
 
-  /**
-   * Draws the layer. If `deps` are the same as in the previous call, it is drawn from the cache. `size` is in CSS px.
-   */
+  /** Draws the layer, from the cache if `deps` are unchanged since the previous call. `size` is in CSS px. */
   drawOn(
     context: CanvasRenderingContext2D,
     size: { readonly width: number; readonly height: number },

@@ -90,9 +90,7 @@ function getThemeSnapshot(): ResolvedTheme {
   return current;
 }
 
-/**
- * The minimum text scale (`theme.scale`) for the diagrams inside the provider. They apply it only if they have room.
- */
+/** Raises `theme.scale` to at least this value. A diagram enlarges its text only if it has room. */
 export const LabelScale = createContext(0);
 
 export function useTheme(): ResolvedTheme {

@@ -5,10 +5,7 @@ import { useCanAct } from '../../context/page-context';
 import { useIsExercise } from '../../state/exercise-state';
 import type { Stage } from '../../state/ui-store';
 
-/**
- * The names of the view parts that the current lesson step hides, so that a view can enlarge its other parts. Undefined
- * if the view is not a lesson's main diagram.
- */
+/** The view parts that the current lesson step hides. Undefined if the view is not a lesson's main diagram. */
 export const HiddenParts = createContext<readonly string[] | undefined>(undefined);
 
 interface ViewFrameProps {
@@ -16,17 +13,17 @@ interface ViewFrameProps {
   readonly name: Stage;
   /** One sentence that describes the state at the playhead. */
   readonly headline: ReactNode;
-  /** A second, quieter line: the reason, or how to read the picture. */
+  /** Secondary text below the headline: its cause, or how to read the diagram. */
   readonly detail?: ReactNode;
   /** Pickers and menus, beside the headline where there is room. Left out of exported images. */
   readonly controls?: ReactNode;
   /** A button that creates sample data, shown when the view is empty. */
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
-  /** The picture. Its parent is a flex column that takes the remaining height. */
+  /** The diagram. Its parent is a flex column that takes the remaining height. */
   readonly children?: ReactNode;
 }
 
-/** The frame is a query container, and scrolls if the picture needs more height than there is. */
+/** The frame is a CSS query container. It scrolls if the diagram is too tall. */
 export function ViewFrame({ name, headline, detail, controls, action, children }: ViewFrameProps) {
   const canAct = useCanAct();
   const isExercise = useIsExercise(); // exercises hide the action button, which could solve the goal

@@ -1,4 +1,5 @@
-// Chooses the node and the observer that the gossip view explains, and builds its headline.
+// Chooses which node (the subject) the gossip view explains and from which peer's viewpoint (the observer). Also builds
+// the view's headline.
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
@@ -24,9 +25,7 @@ export interface Belief extends MemberStatusView {
   readonly observer: NodeId;
 }
 
-/**
- * Up to this cluster size, every node monitors every other. In larger ones each node has only a few monitors (rule 22).
- */
+/** Up to this cluster size, all nodes monitor each other. Above it, each node has only a few monitors (rule 22). */
 export const MAX_FULLY_MONITORED = 64;
 /** After a suspicion ends, the view keeps showing it for this many suspicion timeouts. */
 const RECENT_TIMEOUTS = 2;
@@ -69,8 +68,8 @@ function suspectedSinceByNode({ view, nodes }: GossipState): Map<NodeId, number>
 }
 
 /**
- * Picks the node to explain. Failed or suspected nodes come before those that only have a cut link or have recovered,
- * and ties go to the latest fault. Silence duration is ignored, so the choice does not flicker during playback.
+ * Picks the node to explain. Failed or suspected nodes rank first, then nodes that have a cut link or have recovered.
+ * The latest fault wins a tie. The time since the last heartbeat is ignored, so that the choice does not flicker.
  */
 function pickSubject(state: GossipState): NodeId | undefined {
   const { view, nodes } = state;
@@ -98,9 +97,7 @@ function pickSubject(state: GossipState): NodeId | undefined {
 export const lastSuspicion = ({ view }: GossipState, { subject, observer }: Focus): SuspicionView | undefined =>
   view.suspicions.suspicions.findLast((each) => each.subject === subject && each.believer === observer);
 
-/**
- * Picks the peer whose view of `subject` is explained: one that itself marked it down, or else the closest to doing so.
- */
+/** Picks the observer: a peer whose own suspicion led it to mark `subject` down, or else the peer closest to that. */
 function pickObserver(state: GossipState, subject: NodeId): NodeId | undefined {
   const { view, nodes } = state;
   const hasFailed = !isResponsive(view, subject);
@@ -165,9 +162,7 @@ export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary
 
 type Sentences = Pick<GossipSummary, 'headline' | 'detail'>;
 
-/**
- * Describes one-way isolation: the observer receives no messages, or the subject can send messages but receives none.
- */
+/** Describes an observer or subject that receives no messages and therefore considers itself isolated. */
 function isolationText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, settings } = state;
   if (!isResponsive(view, subject)) return undefined;
@@ -247,7 +242,7 @@ function recoveryText(state: GossipState, focus: Focus): Sentences | undefined {
   };
 }
 
-/** Explains why a suspected node was considered up again. */
+/** Returns why a suspicion ended: the subject refuted it, the subject restarted, or a new heartbeat arrived. */
 export function recoveryReason({ view }: GossipState, suspicion: SuspicionView): 'refuted' | 'restarted' | 'heard' {
   const { subject, since, lastRoseAt, verdict, ended } = suspicion;
   const from = lastRoseAt ?? since;

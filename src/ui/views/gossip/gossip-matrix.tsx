@@ -1,4 +1,4 @@
-// The membership tables of all nodes, with each peer's silence as a bar that fills towards the suspicion timeout.
+// Shows every node's membership table. In each cell, a bar shows how close the suspicion timeout is.
 import { type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import { type NodeId, nodeId, usFromMs } from '../../../base/ids';
 import type { NodeView } from '../../../trace/views/views';
@@ -32,7 +32,7 @@ interface GossipMatrixProps {
   readonly exchange: Exchange | undefined;
   readonly detail: MatrixDetail;
   readonly width: number;
-  /** Whether to outline the cell of the observer and subject in focus. */
+  /** Whether to outline the cell that `focus` identifies. */
   readonly marksFocus: boolean;
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
@@ -138,7 +138,7 @@ function columnRows(state: GossipState, { subject }: Focus, width: number): read
   const observers =
     state.nodes.length > MAX_FULLY_MONITORED
       ? peerEntriesFor(state, subject)
-          .toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)) // list the subject's monitors first
+          .toSorted((a, b) => Number(b.heartbeat > 0) - Number(a.heartbeat > 0)) // peers that have received a heartbeat come first
           .map(({ observer }) => observer)
       : state.nodes.filter((node) => node !== subject);
   const pairs = observers.slice(0, MAX_FULLY_MONITORED).map((observer): Pair => [observer, subject]);

@@ -26,7 +26,7 @@ import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
 const PLAYING_REFRESH_MS = 500;
-/** In px at the default font size. */
+/** Widths are in px at the default font size. */
 const MIN_TWO_COLUMN_WIDTH = 700;
 const LARGE_CHART_WIDTH = 760;
 const MAX_CHANGES = 4;
@@ -155,7 +155,7 @@ function GossipPanels({ state, focus, index, isUnreachable, onChoose }: PanelsPr
   const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
   const hidden = useContext(HiddenParts) ?? [];
   const [hasMatrix, hasPlot, hasDetector] = ['matrix', 'plot', 'detector'].map((part) => !hidden.includes(part));
-  // Use two columns only if the matrix and another part are both visible; a lesson can hide either.
+  // Use two columns only if the matrix and another panel are both visible; a lesson can hide any panel.
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
   const width = (matrixSize?.width ?? 0) / scale;

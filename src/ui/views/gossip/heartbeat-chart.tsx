@@ -1,4 +1,4 @@
-// Plots one node's heartbeat counter over time, with a line for the value that each node knows.
+// Plots one node's heartbeat counter over time. Each line shows the latest value that one node knows.
 import { scaleLinear } from 'd3';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Size } from '../../browser/use-size';
@@ -28,7 +28,7 @@ interface Series {
 const MARGIN = { top: 26, right: 108, bottom: 24, left: 12 };
 const LINE_HEIGHT = 15;
 const CHARACTER_WIDTH = 7.3;
-/** Space under the lowest line for the label of a suspicion. */
+/** Space below the lowest line, reserved for the label that marks a suspicion. */
 const FLOOR = 28;
 /** In a chart with more lines than this, only the subject's and the observer's are coloured. */
 const MAX_COLOURED = 8;
@@ -126,9 +126,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   );
 }
 
-/**
- * Returns the subject's fault periods, including ongoing faults that began before the start of the recorded history.
- */
+/** Returns the subject's fault periods, including ongoing faults that began before the recorded history. */
 function faultPeriodsOf(
   { view }: GossipState,
   subject: NodeId,
@@ -201,7 +199,7 @@ function stepPath(samples: readonly HeartbeatSample[], end: number, x: Scale, y:
     .join('');
 }
 
-/** Groups the running nodes by the value they know now, highest first. */
+/** Groups the running nodes by the latest heartbeat value that they know, highest first. */
 function groupByValue(series: readonly Series[]) {
   const groups = new Map<number, NodeId[]>();
   for (const { node, samples } of series) {
@@ -211,7 +209,7 @@ function groupByValue(series: readonly Series[]) {
   return [...groups].map(([heartbeat, nodes]) => ({ heartbeat, nodes })).sort((a, b) => b.heartbeat - a.heartbeat);
 }
 
-/** Moves ascending label positions at least a line apart. Drops labels that do not fit above `bottom`. */
+/** Spreads ascending y positions at least one text line apart. Drops labels that do not fit above `bottom`. */
 function spreadLabels(wanted: readonly number[], bottom: number): readonly number[] {
   const fitting = wanted.slice(0, Math.floor((bottom - MARGIN.top) / LINE_HEIGHT));
   let previous = Number.NEGATIVE_INFINITY;
@@ -229,7 +227,7 @@ interface FaultBandsProps {
   readonly bottom: number;
 }
 
-/** Shades the faults. A label is drawn only if it ends before the next band begins. */
+/** Draws a shaded band for each fault period. Omits a band's label if it would reach the next band. */
 function FaultBands({ periods, subject, x, now, bottom }: FaultBandsProps) {
   return periods.map(({ kind, from, to }, i) => {
     const label = kind === 'cut' ? `${subject} has cut links` : `${subject} ${kind}`;

@@ -5,7 +5,7 @@ import type { GrowingTrace } from '../../../trace/log/timeline-tracks';
 
 export interface HeartbeatSample {
   readonly at: LabTime;
-  /** Undefined in the sample that marks the time at which the observer stopped. */
+  /** Undefined if the observer stopped or restarted at this time, which breaks its line in the chart. */
   readonly heartbeat: number | undefined;
 }
 
@@ -20,7 +20,7 @@ const MAX_EVENTS_READ = 100_000;
 const MAX_SAMPLES = 256;
 const MAX_PERIODS = 32;
 
-/** The history of one node's heartbeat up to a trace index. Moving forward reads only the new events. */
+/** The history of one node's heartbeat up to a trace index. Seeking forward reads only the new events. */
 export class HeartbeatHistory {
   /** By observer, oldest first. The subject's own counter is included. */
   readonly samples = new Map<NodeId, HeartbeatSample[]>();
@@ -109,10 +109,7 @@ export class HeartbeatHistory {
 
 export interface ExchangeChange {
   readonly node: NodeId;
-  /**
-   * The receiver's previous heartbeat for this node. Undefined if it had none, or if the search did not reach back to
-   * it.
-   */
+  /** The receiver's previous heartbeat value for this node, if the search of the trace found one. */
   readonly before: number | undefined;
   /** The new heartbeat, or `down` if the receiver adopted the sender's down status. */
   readonly after: number | 'down';

@@ -1,4 +1,4 @@
-// Describes one node's view of another.
+// Describes one entry of a node's membership table.
 import type { MemberStatusView, NodeView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 
@@ -6,7 +6,6 @@ export interface MembershipCell {
   readonly believer: string;
   readonly subject: string;
   readonly belief: MemberStatusView | undefined;
-  /** State of the observing node. */
   readonly believerState: NodeView['state'];
   readonly at: number;
 }
@@ -60,6 +59,6 @@ function confirmedText({ confirmers, needed }: MemberStatusView): string {
   return `${confirmers.join(', ')} confirmed: ${confirmers.length} of ${needed}`;
 }
 
-/** Rounds to tenths of a second, or to seconds from ten on, to avoid flicker. */
+/** Formats a duration in tenths of a second, or in whole seconds from 10 s up, so that the text does not flicker. */
 export const ageText = (us: number): string =>
   us < 9_950_000 ? `${(Math.max(0, us) / 1_000_000).toFixed(1)} s` : durationText(Math.round(us / 1_000_000) * 1000);

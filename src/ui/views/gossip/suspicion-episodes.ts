@@ -1,12 +1,10 @@
-// Groups failure detector activity into episodes. An episode runs from the first suspicion of a node until no node
-// suspects it.
+// Groups suspicions into episodes. An episode runs from the first suspicion of a node until no peer suspects it.
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { RefutationView, SelfDoubtView, SuspicionsView, SuspicionView } from '../../../trace/views/views';
 import { countText, durationText } from '../../format/numbers';
 
 export interface EpisodeLine {
   readonly id: string;
-  /** The node whose activity the line describes. */
   readonly node: NodeId;
   readonly text: string;
   /** The lab time to seek to on click. */
@@ -15,7 +13,7 @@ export interface EpisodeLine {
 
 export interface SuspicionEpisode {
   readonly subject: NodeId;
-  /** `unknown`: all suspicions ended without the node being seen up again. */
+  /** `unknown` means that every suspicion has ended, but no observer saw the node come back up. */
   readonly state: 'suspected' | 'down' | 'up' | 'unknown';
   readonly since: LabTime;
   /** A short status, e.g. `suspected by 2`. */
@@ -25,7 +23,6 @@ export interface SuspicionEpisode {
 
 const MAX_EPISODES = 12;
 
-/** Returns the episodes, newest first. */
 export function suspicionEpisodes(view: SuspicionsView): readonly SuspicionEpisode[] {
   const groups = groupSuspicions(view.suspicions).map((silence) => episodeOf(silence, view.refutations));
   const isolations = view.selfDoubts.map(isolationEpisode);

@@ -11,14 +11,10 @@ export interface PathStep {
   readonly caption: string;
   readonly state: 'done' | 'active' | 'skipped' | 'ahead';
   readonly tone: 'warn' | 'bad' | 'ok';
-  /** When the step happened. */
   readonly at?: LabTime | undefined;
 }
 
-/**
- * Returns the steps of the observer's open or latest suspicion. If that suspicion has ended and the subject is
- * unreachable again, the steps start over.
- */
+/** Returns the steps of the observer's latest suspicion. They start over if the subject is unreachable again. */
 export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: boolean): readonly PathStep[] {
   const { view, at, nodes, settings } = state;
   const last = lastSuspicion(state, focus);
@@ -30,7 +26,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
     const withoutEntry = isRunning ? 'no heartbeat yet' : `${focus.observer} is not running`;
     const silence = entry === undefined ? withoutEntry : `for ${ageText(at - entry.roseAt)}`;
     const needed = Math.max(1, Math.min(settings.confirmations, nodes.length - 2));
-    const isDown = entry?.status === 'down'; // its suspicion may have been evicted from the view
+    const isDown = entry?.status === 'down'; // the node can be down even if the view has evicted that suspicion
     const passed = isDown ? 'skipped' : 'ahead';
     return [
       { title: 'Silent', caption: silence, state: 'active', tone: isUnreachable ? 'warn' : 'ok' },

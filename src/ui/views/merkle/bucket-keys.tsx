@@ -10,11 +10,11 @@ import { useUiStore } from '../../state/ui-store';
 import { relationText } from './merkle-text';
 
 interface BucketKeysProps {
-  /** Undefined if a round is shown and the state of its replicas could not be read. */
+  /** Undefined if the view shows an anti-entropy round whose replicas could not be read. */
   readonly comparison: MerkleComparison | undefined;
   /** Limits the list to what this round has found so far. */
   readonly round: MerkleRoundView | undefined;
-  /** The number of lines that fit. */
+  /** The number of text lines that fit in the panel. */
   readonly lines: number;
 }
 

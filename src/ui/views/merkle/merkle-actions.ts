@@ -32,7 +32,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
   if (lab.status().transport === 'paused') await lab.play();
   await Promise.all(keys.map(writeSampleValue));
   const options = await contextOf(key);
-  // Put no fallback node on the writers' side, so that no hint can repair the key before anti-entropy does.
+  // Partition off only these replicas. With no fallback node, no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   useUiStore.getState().select({ selectedKey: key });
@@ -42,7 +42,7 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
 const STEP_MS = 500;
 const MAX_WAIT_MS = 300_000;
 
-/** Advances lab time until the pair agrees. Returns the round that repaired their range, if one did. */
+/** Advances lab time until the two replicas agree. Returns the round that repaired their range, if one did. */
 export async function runUntilRepaired(
   lab: ObservableLab,
   { range, pair }: ReplicaPair,

@@ -1,4 +1,4 @@
-// Pickers for what the Merkle view compares: the present or a round, the range, and the pair of replicas.
+// Pickers for what the Merkle view shows: the current state or a past round, the range, and the pair of replicas.
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { MerkleSurvey } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
@@ -21,7 +21,7 @@ const MAX_ROUNDS = 8;
 
 type Option = readonly [value: string, label: string];
 
-/** Lists the latest rounds, plus the latest rounds that found differences. */
+/** Lists the most recent anti-entropy rounds, and also the most recent of those that found differences. */
 function roundOptions({ merkle }: ClusterView, shown: MerkleRoundView | undefined): Option[] {
   const rounds = [merkle.latest, merkle.differed].flatMap((all) => [...all.values()].slice(-MAX_ROUNDS));
   return [...new Map([...rounds, ...(shown ? [shown] : [])].map((round) => [round.round, round])).values()]

@@ -23,12 +23,11 @@ export interface PlacedNode {
   readonly parent: PlacedNode | undefined;
   /** In a compact layout, the text beside the hashes of a collapsed node. */
   readonly caption: string;
-  /** The x position of the triangle drawn in place of a collapsed subtree (centre of its base). Roomy layouts only. */
+  /** In a roomy layout, the x centre of the triangle that is drawn in place of this node's collapsed subtree. */
   triangleX?: number;
 }
 
 export interface TreeLayout {
-  /** The visible tree nodes, in pre-order. */
   readonly nodes: readonly PlacedNode[];
   /** Roomy: two-line boxes with captions below. Compact: one line, with the caption inside. */
   readonly isRoomy: boolean;
@@ -47,7 +46,7 @@ const COMPACT_BOX = { width: 94, empty: 52, height: 22 } as const;
 /** Average character width of 12 px text, in px, estimated on the high side. */
 const CHARACTER_WIDTH = 6.3;
 const GAP = 5;
-/** The horizontal offset of a child from its parent. It is constant, so that a deep path stays near the centre. */
+/** In a compact layout, a child's horizontal offset from its parent. A constant keeps deep paths near the centre. */
 const COMPACT_OFFSET = 92;
 /** When the roots match, this many levels below the root are still drawn. */
 const PREVIEW_LEVELS = 2;
@@ -60,8 +59,8 @@ export function rowCount(scene: TreeScene, opened: number | undefined): number {
 }
 
 /**
- * Positions the tree's nodes. The path to the `focus` bucket has first claim on space. If the user opened that bucket
- * (`isOpened`), the path is expanded even through nodes whose hashes match.
+ * Positions the tree's nodes. The path to the `focus` bucket is expanded first. If the user opened that bucket
+ * (`isOpened`), the path is expanded even where the hashes match.
  */
 export function layoutTree(scene: TreeScene, space: Size, focus: number | undefined, isOpened: boolean): TreeLayout {
   const count = rowCount(scene, isOpened ? focus : undefined);
@@ -159,7 +158,7 @@ function planRow(plan: Plan, ids: readonly number[]) {
     expanded.add(id);
     triangles.delete(id);
   }
-  // One node per row is expanded even if its children do not fit. Drop triangles to make room for them.
+  // Each row expands at least one node, even if its children do not fit. Drop triangles to make room for them.
   const fitting = triangles.size - Math.ceil(Math.max(0, -free) / triangleWidth);
   return { expanded, triangles: new Set([...triangles].slice(0, Math.max(0, fitting))) };
 }

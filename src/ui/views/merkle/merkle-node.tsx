@@ -141,10 +141,10 @@ function Hashes({ scene, layout, node }: ShapeProps) {
   );
 }
 
-/** The characters that fit under a box. */
+/** The maximum length of a caption below a box, in characters. */
 const MAX_CAPTION = 14;
 
-/** A bucket's name and keys, or a triangle that stands for a collapsed subtree. */
+/** Draws the summary below an unexpanded node: a bucket's name and key count, or a triangle for a subtree. */
 function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
   const [what, verb] = captionOf(scene, node.id);
   const top = layout.boxHeight / 2;

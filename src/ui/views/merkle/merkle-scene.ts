@@ -37,7 +37,7 @@ export function differsAt({ hashes }: Pick<TreeScene, 'hashes'>, id: number): bo
 export const isEmptyAt = ({ hashes }: TreeScene, id: number): boolean =>
   hashes.get(id)?.every((hash) => hash === '') === true;
 
-/** `unvisited`: below a matching node, so anti-entropy never compares it. */
+/** An `unvisited` node lies below a node whose hashes match, so anti-entropy never compares it. */
 export type NodeState = 'differs' | 'matches' | 'unvisited' | 'pending';
 
 export function treeNodeState(scene: TreeScene, id: number): NodeState {
@@ -71,10 +71,7 @@ export function countHashesCompared(scene: TreeScene, id = 1): number {
   return 1 + countHashesCompared(scene, 2 * id) + countHashesCompared(scene, 2 * id + 1);
 }
 
-/**
- * Returns the bucket to open when tree node `id` is selected: the first one below it that differs, or else the first
- * that has keys.
- */
+/** Returns the first bucket under tree node `id` that differs, or else the first one that has keys. */
 export function bucketToSelect(scene: TreeScene, id: number): number {
   if (levelOf(id) === scene.depth) return id - 2 ** scene.depth;
   const children = [2 * id, 2 * id + 1];
@@ -87,8 +84,8 @@ export function bucketToSelect(scene: TreeScene, id: number): number {
 const LINGER_US = 2_000_000;
 
 /**
- * Returns the round to show by default: one that is descending the tree, or one that has just ended with no activity
- * since. Under load, returns no round, because nearly every round then finds differences.
+ * Returns the round to show by default: a running round that found a difference, or one that has just ended. Returns
+ * undefined while a load generator runs, because nearly every round then finds differences.
  */
 export function roundInFocus(view: ClusterView, at: LabTime): MerkleRoundView | undefined {
   if ([...view.loads.all.values()].some(({ endedAt }) => endedAt === undefined)) return undefined;

@@ -95,7 +95,7 @@ export function treeNodeName(id: number, depth: number): string {
   return end - first === 1 ? `bucket ${first}` : `buckets ${first}–${end - 1}`;
 }
 
-/** The contents and outcome of a collapsed node or bucket, e.g. `6 keys` and `skipped`. */
+/** Returns the two parts of a collapsed node's caption, e.g. `6 keys` and `skipped`. */
 export function captionOf(scene: TreeScene, id: number): readonly [what: string, verb: string] {
   const { counts, depth } = scene;
   const state = treeNodeState(scene, id);
@@ -109,7 +109,6 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   return [what, keys === 1 ? 'differs' : 'differ'];
 }
 
-/** Returns a long and a short one-line form of the caption. */
 export function inlineCaption(scene: TreeScene, id: number): { readonly long: string; readonly short: string } {
   const [what, verb] = captionOf(scene, id);
   const long = `${what} ${verb}`.trim();
@@ -131,7 +130,7 @@ export function describeNode(scene: TreeScene, id: number): string {
   return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: both have ${a}; ${caption}`;
 }
 
-/** States how two replicas of a key relate. */
+/** Says why two replicas of a key differ, e.g. `n2 is stale` or `concurrent`. */
 export function relationText(
   pair: readonly [NodeId, NodeId],
   versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined],

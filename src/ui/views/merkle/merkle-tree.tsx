@@ -9,7 +9,7 @@ import { bucketsUnder, bucketToSelect, differsAt, levelOf, type TreeScene } from
 const STRIP_HEIGHT = 46;
 const LABEL_WIDTH = 56;
 const MARGIN = 3;
-/** A narrower tree has no level labels. */
+/** A tree narrower than this has no level labels. */
 const NARROW_WIDTH = 480;
 const MAX_ZOOM = 1.7;
 /** Trees of up to this many rows get two-line boxes even if the view must then scroll. */
@@ -137,7 +137,7 @@ interface BucketStripProps {
   readonly height: number;
 }
 
-/** Draws all buckets of the range as a strip that shows which are ruled out and which differ. */
+/** Draws all buckets of the range as a strip, coloured by whether they match or differ. */
 function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
   const buckets = 2 ** scene.depth;
   const [top, bar] = [height + 16, 12];

@@ -111,7 +111,7 @@ export function MerkleView() {
   );
 }
 
-/** Runs one task at a time and shows its error as a toast. */
+/** Returns a function that runs a task and shows its error as a toast. `isBusy` is true while the task runs. */
 function useExclusiveTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
   const lab = useLab();
   const [isBusy, setBusy] = useState(false);
@@ -234,7 +234,7 @@ interface NextRoundProps extends Pick<RoundSummaryProps, 'onChoose'> {
   readonly run: (task: () => Promise<void>) => void;
 }
 
-/** Shows the cost of repairing the replicas if they differ, or else the cost of their range's last repair. */
+/** If the replicas differ, shows the predicted cost of a repair. Otherwise shows the cost of the last repair. */
 function RepairPanel({ scene, comparison, onChoose, isBusy, run }: NextRoundProps) {
   const [lab, actions] = [useLab(), useActions()];
   const isDisabled = !useCanAct() || isBusy;

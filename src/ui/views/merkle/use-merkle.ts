@@ -38,7 +38,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
     nodes.length > MAX_INSPECTED_NODES ? (selectedKey ?? view.versions.keys().next().value) : selectedKey,
   );
   const node = useUiStore((ui) => ui.selectedNode);
-  // Only some nodes of a large cluster are inspected, so put the chosen pair and the key's replicas first.
+  // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
   const first: readonly NodeId[] = [...(choice.pair ?? []), ...(key ? preferenceListOf(config, key, changes) : [])];
   const subject =
     round === undefined

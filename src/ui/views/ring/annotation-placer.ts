@@ -21,10 +21,7 @@ export interface Callout {
   readonly onBox: Point;
 }
 
-/**
- * Preferences for placing a callout. Each cost is the extra distance from the node, in px, that is accepted to avoid
- * such a position.
- */
+/** Each cost is a penalty for one kind of position, in px. It is added to the label's distance from the node. */
 export interface CalloutStyle {
   readonly gaps: readonly number[];
   readonly overBandCost: number;
@@ -66,21 +63,19 @@ export class AnnotationPlacer {
     };
   }
 
-  /** Reserves exactly this box, or returns undefined if it is not free. */
   reserveIfFree(box: Box): Box | undefined {
     if (!this.isFree(box)) return undefined;
     this.obstacles.boxes.push(box);
     return box;
   }
 
-  /** Returns a free box inside the region, or undefined if none fits. */
   placeInRegion({ labelAt, outline }: Region, size: Size): Box | undefined {
     return this.placeNear(labelAt, size, (box) =>
       edgePoints(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
     );
   }
 
-  /** Returns the free box nearest to a point, or undefined if none fits. */
+  /** Reserves and returns the free box nearest to a point, or undefined if none fits. */
   placeNear(at: Point, { width, height }: Size, isAllowed = (_: Box) => true): Box | undefined {
     for (let reach = 0; reach < this.layout.inner; reach += 8) {
       const box = DIRECTIONS.map((angle) => boxAround(polar(at, reach, angle), width, height)).find(
@@ -93,7 +88,7 @@ export class AnnotationPlacer {
     return undefined;
   }
 
-  /** Returns a box on the node's lower rim, or undefined if it would cover another node or label. */
+  /** Reserves and returns a box on the node's lower edge, unless it would cover another node or label. */
   placeOnRim(node: NodeId, { width, height }: Size): Box | undefined {
     const at = this.points.get(node);
     if (at === undefined || this.layout.size === 'dot') return undefined;
@@ -104,11 +99,11 @@ export class AnnotationPlacer {
     return box;
   }
 
-  /** Returns a free box near the token band at `angle`, preferably outside the ring, or undefined if there is none. */
+  /** Reserves and returns a free box near the token band at `angle`, preferably outside the ring. */
   placeNearBand(angle: number, { width, height }: Size): Box | undefined {
     const { centre, inner, outer } = this.layout;
     const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * height) / 2;
-    // Angular offsets to try, in radians. A long label can shift further and still touch its mark.
+    // Angular offsets to try, in radians. A long label can shift further and still be next to its token.
     const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])];
     const box = [outer + 9 + half, outer + 17 + half, outer + 26 + half, inner - 5 - half]
       .flatMap((radius) => turns.map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)))
@@ -117,7 +112,7 @@ export class AnnotationPlacer {
     return box;
   }
 
-  /** Returns the free position around the node with the lowest cost under `style`, or undefined if there is none. */
+  /** Reserves and returns the free position around the node that has the lowest cost under `style`. */
   placeBesideNode(node: NodeId, size: Size, style: CalloutStyle): Callout | undefined {
     const at = this.points.get(node);
     if (at === undefined) return undefined;
@@ -166,8 +161,8 @@ export class AnnotationPlacer {
     const line = boxesAlongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
     const crossedLabels = this.obstacles.boxes.filter((other) => line.some((piece) => boxesOverlap(piece, other)));
-    // Reject a position whose callout line crosses a node or several labels. The 'dot' size is exempt, because there
-    // every line passes close to a node's name.
+    // Reject a position whose callout line crosses a node or several labels. When nodes are drawn as dots, allow it,
+    // because every line then passes close to a node's name.
     if (this.layout.size !== 'dot' && (crossesNode || crossedLabels.length > 1)) return Number.POSITIVE_INFINITY;
     const isOnOtherSide = this.regions.some(
       ({ group, outline }) => !group.nodes.includes(node) && samples.some((at) => isInsidePolygon(at, outline)),
@@ -183,7 +178,6 @@ export class AnnotationPlacer {
   }
 }
 
-/** Approximates a callout's line with small boxes. */
 const boxesAlongLine = ({ onNode, onBox }: Callout): readonly Box[] =>
   [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].map((fraction) =>
     boxAround(interpolatePoint(onNode, onBox, fraction), 8, 8),

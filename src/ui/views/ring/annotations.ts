@@ -25,7 +25,7 @@ export interface HintAnnotation {
   readonly node: NodeId;
   readonly owners: readonly NodeId[];
   readonly count: number;
-  /** Whether all of these hints are being kept past the hint window. */
+  /** Whether all of these hints have outlived the hint window but are still stored. */
   readonly areKept: boolean;
 }
 
@@ -40,8 +40,8 @@ const MAX_CLIENTS = 4;
 const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 
 /**
- * Builds the content of the ring's labels. Each partition side summarises the selected key, or else the key of the
- * latest request. Requests that started before `since` get no label.
+ * Builds the content of the ring's labels. Each side of a partition gets a summary of the selected key, or else of the
+ * latest request's key. Requests that started before `since` get no label.
  */
 export function annotationsOf(
   view: ClusterView,
@@ -74,7 +74,7 @@ export function annotationsOf(
   };
 }
 
-/** Removes client names and values. */
+/** Removes the text that students typed: drops the client labels and masks the stored values. */
 export const withoutUserText = ({ summaries, hints }: Annotations): Annotations => ({
   summaries: summaries.map((summary) => ({ ...summary, values: summary.values?.map(() => '(hidden)') })),
   clients: [],

@@ -11,9 +11,8 @@ const CARD = { width: 194, minWidth: 156, height: 72 };
 const MARGIN = 6;
 
 /**
- * Lays out the ring and the sides' summary cards. The cards go in the corners, in rows above the ring or in a column
- * beside it, whichever leaves the largest ring. `slots` lists the card positions, possibly with spares. It is empty if
- * the cards and the ring do not both fit.
+ * Lays out the ring and one summary card per partition side. The cards go in the corners, above the ring or beside it,
+ * whichever leaves the largest ring. `slots` lists the available card positions; it is empty if no card fits.
  */
 export function layoutWithCards(
   { width, height }: Size,
@@ -30,7 +29,7 @@ export function layoutWithCards(
     const reach = Math.min(width - x, height - y, ...slots.map((slot) => nearestDistance(slot, { x, y }) + MARGIN));
     return { centre: { x, y }, slots, side: 2 * reach };
   };
-  // On a very wide or tall panel the corners stay near the ring.
+  // In a very wide or tall panel, move the corner cards inwards so that they stay near the ring.
   const insetX = Math.max(0, (width - height) / 2 - card.width);
   const insetY = Math.max(0, (height - width) / 2 - 1.6 * card.height);
   const corners = [MARGIN + insetY, height - MARGIN - card.height - insetY].flatMap((y) =>
@@ -42,16 +41,13 @@ export function layoutWithCards(
     arrangeCards(width / 2, height / 2, corners),
     arrangeCards(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
     ...(rowTop(count) <= height ? [arrangeCards((width + card.width) / 2, height / 2, column)] : []),
-  ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // move the ring only for a 15 % size gain
+  ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // prefer an earlier arrangement unless this one is 15 % larger
   if (count === 0 || side < MIN_SIDE || card.width < CARD.minWidth * scale)
     return { layout: layoutRing(width, height, nodeCount, style), slots: [] };
   return { layout: { ...layoutRing(side, side, nodeCount, style), width, height, centre }, slots };
 }
 
-/**
- * Assigns each node group the free card position nearest to its nodes. If positions run out, the smallest groups get no
- * card.
- */
+/** Assigns each group the free card position nearest to its nodes. Larger groups get a card first. */
 export function assignCardSlots(
   groups: readonly NodeGroup[],
   points: ReadonlyMap<NodeId, Point>,

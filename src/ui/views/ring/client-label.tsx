@@ -1,4 +1,4 @@
-// A client beside the node it uses, with its last request and the response.
+// Draws a client's last request and its response in a label beside the node that received the request.
 import type { Callout } from './annotation-placer';
 import type { ClientAnnotation } from './annotations';
 import { clamp } from './ring-geometry';
@@ -26,10 +26,7 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   outdated: 'var(--ink-2)',
 };
 
-/**
- * Fits a response into `room`. Filler words are dropped before truncating, so that the numbers stay visible: `unknown ·
- * 1 ack (W=2)` becomes `unknown · 1 of 2`.
- */
+/** Shortens a response to `room` px and keeps its numbers: `unknown · 1 ack (W=2)` becomes `unknown · 1 of 2`. */
 const fitResponse = (response: string, room: number): string =>
   fitText(
     textWidth(response) > room

@@ -1,4 +1,4 @@
-// Heat map for rings of hundreds of nodes. The outer band shows keys per slice and the inner band shows requests.
+// Heat map for large rings. The outer band shows keys per slice of the token space; the inner band shows requests.
 import type { NodeId } from '../../../base/ids';
 import { bandPath } from './band-path';
 import { type HeatSlice, REQUEST_BAND, SHADES, SLICES, shadeOf } from './heat';

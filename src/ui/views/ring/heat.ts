@@ -1,5 +1,4 @@
-// Counts keys and recent requests in equal slices of the token space, for rings with too many nodes to draw
-// individually.
+// The data of a large ring's heat map: counts of keys and recent requests in equal slices of the token space.
 import type { Ring } from '../../../lab/settings/ring-queries';
 import type { ClusterView } from '../../../trace/views/views';
 import { angleOf, type Point, type RingLayout, TURN } from './ring-geometry';
@@ -14,7 +13,6 @@ export interface HeatSlice {
 }
 
 export const SLICES = 120;
-/** Number of non-zero intensity levels. */
 export const SHADES = 5;
 
 /** Caches each key's slice, because hashing thousands of keys per render would block the page. */
@@ -66,7 +64,7 @@ export function computeHeatSlices(
 /** Returns 0 for a zero count, otherwise 1 to `SHADES` in proportion to the peak. */
 export const shadeOf = (count: number, peak: number): number => (peak === 0 ? 0 : Math.ceil((SHADES * count) / peak));
 
-/** The slice of the band under a point. */
+/** Returns the index of the heat map slice under a point, if any. */
 export function sliceAt({ centre, inner, outer }: RingLayout, { x, y }: Point): number | undefined {
   const distance = Math.hypot(x - centre.x, y - centre.y);
   if (distance < inner - REQUEST_BAND.gap - REQUEST_BAND.thick || distance > outer) return undefined;

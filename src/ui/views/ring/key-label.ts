@@ -1,4 +1,4 @@
-// Places the selected key's label as close to its dot as possible without covering the ring or the badges.
+// Places the selected key's label near its dot, clear of the ring and of the numbered preference list badges.
 import { type Box, boxAround, choosePosition, type Obstacles } from './label-placement';
 import { clamp, type Point, type RingLayout } from './ring-geometry';
 

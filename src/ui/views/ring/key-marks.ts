@@ -1,5 +1,4 @@
-// Positions the selected key's dot and label, the clockwise arc along its preference list, and a numbered badge per
-// node.
+// Positions the selected key's dot and label, and the arc and numbered badges that show its preference list.
 import type { NodeId } from '../../../base/ids';
 import { arcPath } from './band-path';
 import { BADGE_RADIUS, GAPS, type KeyLabel, placeLabel } from './key-label';
@@ -24,10 +23,6 @@ export interface KeyMarks {
   readonly label: KeyLabel | undefined;
 }
 
-/**
- * Positions a numbered badge for each node in `walk`, the arc from the key to the last of them, and the key's label.
- * The label avoids the `occupied` boxes.
- */
 export function layoutKeyMarks(
   layout: RingLayout,
   walk: KeyWalk,

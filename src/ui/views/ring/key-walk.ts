@@ -6,7 +6,7 @@ export interface WalkStop {
   readonly node: NodeId;
   /** 1-based position in the preference list. */
   readonly rank: number;
-  /** The angle of the node's token, measured on from the key's angle without wrapping, so it can exceed 2π. */
+  /** The angle of the node's token. It is never less than the key's angle, so it can exceed 2π. */
   readonly angle: number;
 }
 
@@ -72,10 +72,7 @@ const groupsOverlap = (
   gap: number,
 ): boolean => group.centre - before.centre < ((before.count + group.count) / 2) * gap;
 
-/**
- * Abbreviates a token to its first and last hex digits. It keeps the sign, so that the displayed values increase
- * clockwise from the top of the ring.
- */
+/** Abbreviates a token in hex. The sign is kept, so that the values increase clockwise from the top of the ring. */
 export function shortToken(token: bigint): string {
   const hex = (token < 0n ? -token : token).toString(16).padStart(16, '0');
   return `${token < 0n ? '−' : ''}0x${hex.slice(0, 4)}…${hex.slice(-2)}`;

@@ -8,7 +8,6 @@ export interface Box {
   readonly height: number;
 }
 
-/** The ring's band, as an obstacle. */
 export interface Annulus {
   readonly centre: Point;
   readonly inner: number;
@@ -51,7 +50,6 @@ function farthestDistance(box: Box, point: Point): number {
   return Math.hypot(dx, dy);
 }
 
-/** How many obstacles a box touches. */
 export function countCollisions(box: Box, obstacles: Obstacles): number {
   const band = obstacles.band;
   const overBand =
@@ -85,10 +83,7 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
   return best;
 }
 
-/**
- * Returns candidate boxes around a point, in order of preference: below, above, right, left, then diagonal. The
- * sequence repeats at increasing distances.
- */
+/** Returns candidate boxes around a point, nearest first, in the order below, above, right, left, diagonal. */
 export function candidateBoxesAround(
   point: Point,
   clear: number,

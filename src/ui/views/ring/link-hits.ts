@@ -54,7 +54,9 @@ export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance:
   return line && { line, along: distanceToSegment(point, line.a, line.b).along };
 }
 
-/** Returns the direction towards the nearer node if the click is near an end or `oneWay` is set, otherwise both. */
+/**
+ * Returns 'both', unless the click is near an end or `oneWay` is set. Then the direction is towards the nearer node.
+ */
 export function clickedDirection(hit: LinkHit, oneWay: boolean): 'both' | 'forth' | 'back' {
   const { a, b } = hit.line;
   const length = Math.hypot(b.x - a.x, b.y - a.y);

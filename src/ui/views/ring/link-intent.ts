@@ -10,7 +10,7 @@ export interface LinkIntent {
   readonly tooltip: string;
 }
 
-/** Cuts a healthy link or heals a cut one. Near an arrowhead, or with Alt or Shift, cuts only one direction. */
+/** A click cuts a healthy link or heals a cut one. Near an arrowhead, or if `oneWay` is set, it cuts one direction. */
 export function linkClickAction(hit: LinkHit, cut: ShownLink['cut'], oneWay: boolean): LinkIntent {
   const direction = clickedDirection(hit, oneWay);
   const forwards = direction !== 'back';

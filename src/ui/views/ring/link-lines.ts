@@ -16,20 +16,22 @@ import {
 export interface ShownLink extends LinkLine {
   readonly id: string;
   readonly cut: 'no' | 'both' | 'forth' | 'back';
-  /** Whether the link joins two sides of a partition. The dividing line then replaces its cut marker. */
+  /**
+   * Whether the link joins two sides of a partition. Such a link has no cut marker, because the border shows the cut.
+   */
   readonly crossesPartition: boolean;
   /** Latency, loss and duplication, if the link's defaults were overridden. */
   readonly label: string | undefined;
   /** Position of the cut marker: the midpoint unless it is obstructed. */
   readonly mark: Point;
   readonly labelAt: Point;
-  /** Start of the leader line, if the label is beside the link. */
+  /** If the label is beside the link, the point on the link where the line to the label starts. */
   readonly labelFrom: Point | undefined;
 }
 
 /**
- * Small clusters show all links. Larger clusters show only the `focus` node's links and any cut or modified links. The
- * heat map shows only the `focus` node's links.
+ * Small clusters show all links. Larger ones show the `focus` node's links and, except on a heat map, any cut or
+ * modified links.
  */
 export function linksToShow(
   layout: RingLayout,
@@ -67,13 +69,13 @@ export function linksToShow(
 
 /** If more links than this cross the partition, only the focused node's are drawn. */
 const MAX_LINKS_ACROSS_PARTITION = 10;
-/** With more nodes than this, even one node's links would fill the whole circle. */
+/** Above this many nodes, the focused node's links are hidden too, because they would fill the whole circle. */
 const MAX_NODES_FOR_FOCUS_LINKS = 1000;
 const NO_LINKS: LinksView = { cut: new Map(), changed: new Map() };
 
 type BareLink = Omit<ShownLink, 'mark' | 'labelAt' | 'labelFrom'>;
 
-/** Places cut markers and then labels, avoiding nodes and earlier placements. */
+/** Positions the cut markers and then the labels, so that they do not cover nodes or each other. */
 function placeMarkersAndLabels(
   links: readonly BareLink[],
   layout: RingLayout,
@@ -158,7 +160,7 @@ function linkOverrideLabel(links: LinksView, from: NodeId, to: NodeId): string |
 const percent = (probability: number): string => `${Math.round(probability * 100)}%`;
 
 const SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
-/** Candidate positions of a cut marker along a link. Those near the ends serve links whose middle is under a node. */
+/** Positions to try for a cut marker, as fractions of the link. The last few help if a node covers the middle. */
 const MARK_SPOTS = [...SPOTS, 0.2, 0.8, 0.15, 0.85];
 const MARK_GAP = 22;
 const MARK_RADIUS = 8.5;
@@ -168,10 +170,7 @@ const LABEL_HEIGHT = 15;
 /** Width of the suspicion or selection outline around a node, in px. */
 const HALO = 8;
 
-/**
- * Finds a point on the link clear of nodes and, if possible, other markers. Falls back to the point with the most
- * clearance.
- */
+/** Returns a point on the link that is clear of nodes and other markers, or else the best available point. */
 function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
   const clearance = (spot: Point) =>
     Math.min(...discs.map(({ centre, radius }) => distance(centre, spot) - radius + HALO));

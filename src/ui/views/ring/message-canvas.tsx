@@ -21,9 +21,7 @@ interface MessageCanvasProps {
   readonly lingerUs: number;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
-  /**
-   * When the current lesson step began; its messages are drawn as a still image. Undefined while the step is playing.
-   */
+  /** The start time of the current lesson step, whose messages are drawn as a still image. Undefined while it plays. */
   readonly stepStart: number | undefined;
 }
 
@@ -61,7 +59,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     if (context === undefined) return;
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
-      // Omit gossip in large clusters, where it would hide all other traffic.
+      // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
       for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
         for (const sprite of sprites) {
           if (MESSAGE_STYLES[sprite.flight.type].muted === muted) drawSprite(on, sprite, props);
@@ -82,10 +80,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
 }
 
-/**
- * Returns the area that the canvas covers. It is only the space between the nodes, because the cost of each frame is
- * proportional to the canvas area.
- */
+/** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
 function messageArea({ points }: MessagePaths, { width, height }: RingLayout, scale: number) {
   const margin = 24 * scale;
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
@@ -136,7 +131,7 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
 /** If hints are being delivered on more links than this, none is labelled, because the labels would hide the ring. */
 const MAX_HINT_LABELS = 8;
 
-/** Highlights one hint delivery per link, as a labelled diamond that travels from the holder to the recipient. */
+/** Draws one hint delivery per link, as a labelled diamond that travels from the hint's holder to the recipient. */
 function drawHintDeliveries(
   context: CanvasRenderingContext2D,
   sprites: readonly MessageSprite[],

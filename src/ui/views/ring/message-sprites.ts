@@ -7,14 +7,14 @@ export interface MessageSprite {
   readonly flight: MessageView;
   /** Progress along the link, from 0 at the sender to 1 at the receiver. */
   readonly along: number;
-  /** `arrived` and `lost` linger and fade: `strength` falls from 1 to 0. */
+  /** After a message arrives or is lost, it fades out: `strength` falls from 1 to 0. */
   readonly phase: 'flying' | 'arrived' | 'lost';
   readonly strength: number;
 }
 
 export interface SpriteOptions {
   readonly at: number;
-  /** How long an ended message lingers, in µs of lab time. */
+  /** The fade-out time of a delivered or lost message, in µs of lab time. */
   readonly lingerUs: number;
   /** Reduced motion: show messages only at the start, middle and end of the link. */
   readonly steps: boolean;
@@ -26,11 +26,10 @@ export interface SpriteOptions {
   readonly stepStart?: number | undefined;
 }
 
-/** The longest time for which a message dropped at send time is shown travelling. */
+/** A message that is dropped when sent is still drawn travelling, for at most this long. */
 const MAX_DROPPED_TRAVEL_US = 500_000;
-/** A delivered hint lingers this many times longer than other messages, so that its label can be read at 1× speed. */
+/** A delivered hint fades this many times more slowly than other messages, so that its label can be read. */
 const HINT_LINGER = 3;
-/** Above this many sprites, overlapping ones are removed. */
 const THINNING_THRESHOLD = 200;
 /** Links are divided into this many slots to detect overlaps; roughly one sprite fits in each. */
 const SLOTS_PER_LINK = 12;
@@ -43,7 +42,7 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
     const sprite = spriteOf(flight, options);
     if (sprite !== undefined) sprites.push(sprite);
   }
-  // Ended messages are sorted by end time, so stop at the first one that must have faded.
+  // `ended` is sorted by end time, so search backwards and stop at the first message that has faded out.
   const oldest = options.at - Math.max(options.lingerUs + MAX_DROPPED_TRAVEL_US, options.lingerUs * HINT_LINGER);
   for (let i = messages.ended.length - 1; i >= 0; i--) {
     const flight = messages.ended[i];
@@ -72,8 +71,8 @@ function frozenStepSprites(
 }
 
 /**
- * Returns the earliest time at or after `at` when a message is in flight, or Infinity. The trace can already hold later
- * messages, because the display lags behind it. Flights shorter than `minFlightUs` are ignored.
+ * Returns the earliest time from `at` on when a message is in flight, or Infinity. The display lags behind the trace,
+ * so later messages may already be known. Flights shorter than `minFlightUs` are ignored.
  */
 export function nextInFlightTime({ inFlight, ended }: MessagesView, at: number, minFlightUs: number): number {
   let next = Number.POSITIVE_INFINITY;
@@ -135,8 +134,8 @@ function fractionAt(flight: MessageView, at: number): number {
 }
 
 /**
- * Returns the fraction of its link that a message can travel. On a cut link it stops at the cut marker or, if it had
- * already passed the marker, where it was when the link was cut.
+ * Returns how far along its link a message can travel, from 0 to 1. On a cut link, the message stops at the cut marker.
+ * A message that had already passed the marker stops where it was when the link was cut.
  */
 function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
   const since = cutSince(flight.from, flight.to);

@@ -37,10 +37,7 @@ export function movesBetween(before: readonly Token[], after: readonly Token[]):
   return arcs;
 }
 
-/**
- * Returns a lookup for the owner of the first ring token at or after a token (rule 3). Must be queried in ascending
- * order.
- */
+/** Returns a function that finds a token's owner (rule 3). Call that function with tokens in ascending order. */
 function createOwnerLookup(tokens: readonly Token[]): (token: bigint) => NodeId {
   let next = 0;
   return (token) => {

@@ -9,8 +9,8 @@ export interface NodeGroup {
 }
 
 /**
- * Returns `nodes` in a circular order in which each group is contiguous, moving few of them. Groups that are already
- * contiguous keep their positions. REQUIRES: `groups` is empty or contains each node exactly once.
+ * Reorders `nodes` around the circle so that each group's nodes are adjacent, while moving few nodes.
+ * REQUIRES: `groups` is empty or contains each node exactly once.
  */
 export function orderByGroup(nodes: readonly NodeId[], groups: readonly NodeGroup[]): readonly NodeId[] {
   const slots = groups.flatMap((group) => group.nodes.map(() => group));

@@ -29,7 +29,7 @@ export const NodeRegions = memo(function NodeRegions({ frame }: { readonly frame
 
 export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--warn)' };
 
-/** Draws a translucent capsule through each quorum's nodes. The read capsule is narrower, so overlaps show both. */
+/** Highlights each quorum with a wide translucent line. The read line is narrower, so both show where they overlap. */
 export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; readonly quorums: readonly Quorum[] }) {
   return quorums.map(({ op, nodes }) => (
     <path
@@ -47,7 +47,7 @@ export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; 
   ));
 }
 
-/** Draws a neutral capsule around each datacenter's nodes. No dividing line crosses the links between them. */
+/** Draws a grey rounded outline around each datacenter's nodes. */
 function DatacenterOutlines({ frame: { layout, angles, datacenters } }: { readonly frame: RingFrame }) {
   const { centre, orbit, nodeRadius } = layout;
   const width = 2 * nodeRadius + Math.min(16, 0.55 * nodeRadius);

@@ -18,7 +18,7 @@ export interface NodeStatus {
   readonly state: NodeView['state'];
   /** The most severe status that any live peer assigns to the node. */
   readonly suspicion: 'none' | 'suspected' | 'down';
-  /** Confirmations received by the most advanced suspicion, out of `needed`. Both are 0 until one arrives. */
+  /** The confirmation count of the suspicion that has the most, out of `needed`. Both are 0 until one arrives. */
   readonly confirmed: number;
   readonly needed: number;
   readonly paused: boolean;
@@ -34,8 +34,8 @@ export interface NodeStatus {
 }
 
 /**
- * Returns the node's status. If only nodes on other `sides` of a partition have marked it down, that appears in the
- * description but not in the label, because the ring already shows the partition.
+ * If only nodes on another side of a partition have marked the node down, the short label omits that, because the ring
+ * already shows the partition.
  */
 export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly NodeGroup[] = []): NodeStatus {
   const shown = view.nodes.get(node);
@@ -129,7 +129,6 @@ function peerViewOf(
   };
 }
 
-/** A node's role and progress in a request. */
 export interface Participation {
   readonly state: 'waiting' | 'acknowledged' | 'timed-out' | 'refused' | 'skipped';
   readonly standsInFor: NodeId | undefined;
@@ -183,7 +182,6 @@ export function latestQuorums({ requests }: ClusterView, key: string | undefined
   );
 }
 
-/** The diagram's accessible label. AccessibleNodeList provides the details. */
 export function ringDescription(view: ClusterView, nodes: readonly NodeId[]): string {
   const notLive = nodes.filter((node) => view.nodes.get(node)?.state !== 'live');
   const cuts = view.links.cut.size;

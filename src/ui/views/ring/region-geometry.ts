@@ -9,19 +9,18 @@ export interface Region {
   readonly outline: readonly Point[];
   /** The border with the previous region, from the point where all regions meet to the token band. */
   readonly border: readonly [Point, Point];
-  /** The preferred position of the group's name. */
   readonly labelAt: Point;
 }
 
 const COLOURS = [0, 1, 3, 4, 8, 10].map((index) => `var(--node-${index})`);
 const ARC_STEPS = 48;
 /**
- * How far the point where the regions meet (the hub) shifts from the centre towards small groups. The shift keeps the
- * links within a large group inside its region.
+ * The regions meet at a hub, which shifts towards the small groups by this fraction of the nodes' orbit. The shift
+ * keeps the links within a large group inside its region.
  */
 const HUB_SHIFT = 0.5;
 
-/** Neighbouring nodes of one group. All angles ascend clockwise and may exceed a turn. */
+/** A sequence of adjacent nodes of one group. Angles increase clockwise and may exceed 2π. */
 export interface NodeRun {
   readonly group: NodeGroup;
   /** The angles of the first and last node. */
@@ -32,10 +31,7 @@ export interface NodeRun {
   readonly sweep: number;
 }
 
-/**
- * A run is a sequence of adjacent nodes of one group, so a group that is not contiguous has several. REQUIRES: `angles`
- * is in clockwise order.
- */
+/** A group that is not contiguous has several runs. REQUIRES: `angles` is in clockwise order. */
 export function adjacentNodeRuns(
   angles: ReadonlyMap<NodeId, number>,
   groups: readonly NodeGroup[],
@@ -55,7 +51,7 @@ export function adjacentNodeRuns(
   );
 }
 
-/** Returns one region for each run of nodes. */
+/** Returns one region for each sequence of adjacent nodes of the same group. */
 export function regionsOf(
   { centre, orbit, inner }: RingLayout,
   angles: ReadonlyMap<NodeId, number>,
@@ -63,13 +59,10 @@ export function regionsOf(
   isAtTokens = false,
 ): readonly Region[] {
   const spans = adjacentNodeRuns(angles, groups);
-  const shift = isAtTokens ? 0 : HUB_SHIFT; // nodes at their tokens may be too close for a slanted border
+  const shift = isAtTokens ? 0 : HUB_SHIFT; // nodes drawn at their tokens' angles can be too close together for a slanted border
   const hub = spans.reduce((at, { start }) => polar(at, (shift * orbit) / spans.length, start), centre);
   const rim = inner - 3;
-  /**
-   * Returns the angle at which a border reaches the rim, if it starts at the hub and crosses the nodes' circle at
-   * `angle`.
-   */
+  /** A border runs from the hub through the nodes' circle at `angle`. Returns the angle at which it meets the rim. */
   const rimAngle = (angle: number) => {
     const gap = polar(centre, orbit, angle);
     const slant = Math.atan2(gap.x - hub.x, hub.y - gap.y) - angle;

@@ -27,7 +27,6 @@ export interface ReplicaLabel {
   readonly shortText: string;
 }
 
-/** The replicas of one key at the displayed time. */
 export interface KeyReplicas {
   readonly name: string;
   readonly home: readonly NodeId[];
@@ -99,10 +98,7 @@ const MAX_KEY_CHARACTERS = 18;
 const namesWithIsOrAre = (nodes: readonly NodeId[]): string =>
   `${nodeListText(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
 
-/**
- * Returns the headline above the ring: the most important fault and the state of the selected key. If there is neither,
- * it explains the ring's colours.
- */
+/** Describes the most important fault and the selected key's state. With neither, explains the ring's colours. */
 export function ringHeadline(view: ClusterView, frame: DrawnCluster, replicas: KeyReplicas | undefined): string {
   const clauses = [faultClause(view, frame), replicas && keyClause(replicas)].filter((clause) => clause !== undefined);
   if (clauses.length > 0) return clauses.join('; ');

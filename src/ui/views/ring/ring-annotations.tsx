@@ -46,7 +46,7 @@ const CLIENT_STYLE: CalloutStyle = {
   insideRingCost: 130,
   otherSideCost: 200,
 };
-/** If more nodes than this hold hints, their labels would hide the ring. */
+/** If more nodes than this hold hints, the hints get no text labels, because those would hide the ring. */
 const MAX_HINT_LABELS = 12;
 const MAX_REPLICA_LABELS = 16;
 const REPLICA_STYLE: CalloutStyle = {
@@ -72,8 +72,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
     hidesAvailability,
     lesson?.story.steps[lesson.step]?.from,
   );
-  // Drop the labels that the lesson step hides before placing the rest, so that the rest can use their space. This also
-  // applies when the ring is shown beside another view.
+  // Drop the labels that the lesson step hides first, so that the remaining labels can use their space.
   const hidden = useLessonStepScene()?.hide ?? [];
   const shown = {
     ...all,
@@ -95,10 +94,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   );
 }
 
-/**
- * Whether this lesson step or the next has an unanswered question. The ring then hides whether each side of a partition
- * is available, which could reveal the answer.
- */
+/** Whether the lesson is asking a question or is about to. A partition side's availability could reveal the answer. */
 function useIsQuestionPending(): boolean {
   const lesson = useShownLesson();
   if (lesson === undefined) return false;
@@ -107,7 +103,7 @@ function useIsQuestionPending(): boolean {
   return lesson.phase === 'asking' || isUnanswered(step + 1);
 }
 
-/** The marks of the selected key and of individual links, which labels must not cover. */
+/** Returns the areas that labels must not cover: the selected key's dot and badges, cut markers and link labels. */
 function occupiedBoxes({ selectedKey, links }: RingScene): readonly Box[] {
   const marks = selectedKey?.marks;
   const spots = [
@@ -228,7 +224,6 @@ interface TextLabel {
   readonly place: (placer: AnnotationPlacer, size: Size) => Box | undefined;
 }
 
-/** Draws the first text for which there is room. */
 function drawLabel(placer: AnnotationPlacer, { part, id = part, texts, fill, place }: TextLabel, scale: number) {
   const height = LABEL_FONT_PX * scale;
   for (const text of texts) {
@@ -270,10 +265,7 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
   return isAtTokens && tokens.length > 0 ? [...labels, wrap] : labels;
 }
 
-/**
- * Under `modulo` placement, labels each node's hash remainder: at its arc on the token band, or below the node if the
- * band is hidden.
- */
+/** For `modulo` placement, labels each node with its hash remainder, on the token band or else below the node. */
 const moduloSlotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots: readonly Token[], scale: number) =>
   slots.map(
     ({ node }, i): TextLabel => ({
@@ -347,7 +339,6 @@ interface ReplicaPillProps {
 
 const REPLICA_COLOURS = { current: 'var(--ok)', sibling: 'var(--warn)', stale: 'var(--bad)', stored: 'var(--ink-2)' };
 
-/** Labels a replica with the versions that it holds, and whether it is current, stale or has a sibling. */
 function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: ReplicaPillProps) {
   const colour = REPLICA_COLOURS[status];
   return (

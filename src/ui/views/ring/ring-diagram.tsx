@@ -28,7 +28,7 @@ const MessageCanvas = prefetchedComponent(async () => (await import('./message-c
 const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-/** Below this height, the diagram has no room for its headline. In px at the default font size. */
+/** A diagram shorter than this has no headline. In px at the default font size. */
 const MIN_HEIGHT_FOR_HEADLINE = 330;
 
 export function RingDiagram() {
@@ -198,13 +198,9 @@ function selectTarget(target: Target | undefined): void {
   }
 }
 
-/**
- * The fastest playback, in lab seconds per real second, at which messages can be clicked. Above it, a click goes to the
- * link beneath the message.
- */
+/** Above this playback speed, in lab seconds per real second, a click selects the link beneath a message instead. */
 const MAX_CLICKABLE_PACE = 0.15;
 
-/** Returns the visible messages if they move slowly enough to be clicked. */
 function clickableMessages(view: ClusterView, pace: number): readonly MessageSprite[] {
   if (pace > MAX_CLICKABLE_PACE) return [];
   return spritesAt(view.messages, {

@@ -138,7 +138,6 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
   const { config } = useLab();
-  /** The node's role for the selected key, if it has one. */
   const roleOf = (node: NodeId): string | undefined => {
     const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
     if (!home.includes(node)) return fallbacks.includes(node) ? 'fallback' : undefined;
@@ -177,7 +176,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   });
 }
 
-/** Returns the nodes whose names fit side by side. The selected node and those that are down come first. */
+/** Returns the nodes whose names can be drawn without overlap. The selected node and down nodes have priority. */
 function nodesWithRoomForName(
   { layout, nodes, angles }: RingFrame,
   view: ClusterView,
@@ -221,9 +220,7 @@ interface MovingRangesProps {
 const THICK = 7;
 const GAP = 2;
 
-/**
- * Draws the ranges that a ring change is moving, in the new owner's colour. They are dashed until streaming completes.
- */
+/** Draws the ranges that a ring change moves, in the new owner's colour. They are dashed until streaming completes. */
 function MovingRanges({ layout, moves, transfers, indexOf }: MovingRangesProps) {
   const rim = layout.inner - GAP;
   return (

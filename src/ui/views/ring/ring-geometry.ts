@@ -88,7 +88,6 @@ function levelOfDetail(nodeRadius: number, nodeCount: number): NodeSize {
   return nodeRadius >= 11 ? 'name' : 'dot';
 }
 
-/** Returns a token's angle on the ring. */
 export const angleOf = (token: bigint): number => (Number(BigInt.asUintN(64, token + HALF_TOKENS)) / ALL_TOKENS) * TURN;
 
 /** Returns the index of the range at an angle, which is the index of the next token clockwise. */
@@ -114,16 +113,13 @@ export const polar = (centre: Point, radius: number, angle: number): Point => ({
 export const evenAngles = (order: readonly NodeId[]): ReadonlyMap<NodeId, number> =>
   new Map(order.map((node, i) => [node, (i / order.length) * TURN]));
 
-/** Returns the centre of each node, in the order of `nodes`. */
 export const nodePoints = (
   { centre, orbit }: RingLayout,
   nodes: readonly NodeId[],
   angles = evenAngles(nodes),
 ): ReadonlyMap<NodeId, Point> => new Map(nodes.map((node) => [node, polar(centre, orbit, angles.get(node) ?? 0)]));
 
-/**
- * Returns the ownership arcs, joining adjacent ranges of one owner. The wrap-around range starts at a negative angle.
- */
+/** Returns the owned arcs, merging adjacent ranges of one owner. The wrap-around arc starts at a negative angle. */
 export function rangeArcs(tokens: readonly Token[]): readonly RangeArc[] {
   const last = tokens.at(-1);
   if (last === undefined) return [];

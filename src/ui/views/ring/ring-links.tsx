@@ -14,7 +14,7 @@ interface RingLinksProps {
   readonly scale: number;
 }
 
-/** With more cuts than this, markers are hidden and lines are faded to keep the diagram readable. */
+/** With more cut links than this, the cut markers are hidden and the lines are faded. */
 const MAX_MARKERS = 18;
 const MAX_DASHED = 60;
 const ACROSS_PARTITION_OPACITY = 0.21;
@@ -81,7 +81,6 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
   );
 }
 
-/** Path for a one-way cut: the half of the link next to the receiver. */
 function cutHalfPath({ a, b, mark, cut }: ShownLink): string {
   const end = cut === 'forth' ? b : a;
   return `M${mark.x} ${mark.y}L${end.x} ${end.y}`;

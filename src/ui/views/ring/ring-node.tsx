@@ -86,10 +86,8 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
   );
 });
 
-/** Width of a patterned node outline, in px: wide enough for the pattern to be visible. */
 const PATTERNED_RIM = 5;
 
-/** Joining and leaving nodes have a dashed outline. */
 const ROLE_DASHES: Readonly<Record<NodeStatus['role'], string | undefined>> = {
   member: undefined,
   joining: '9 4',
@@ -112,10 +110,7 @@ function PauseMark({ radius }: { readonly radius: number }) {
 
 const MAX_PIPS = 6;
 
-/**
- * Draws one dot per confirmation needed to mark the node down, filled once received. If several peers suspect the node,
- * the one with the most confirmations is shown.
- */
+/** Draws one dot for each confirmation needed to mark the node down. A filled dot is a received confirmation. */
 function ConfirmationDots({ radius, confirmed, needed }: Pick<RingNodeProps, 'radius' | 'confirmed' | 'needed'>) {
   if (needed > MAX_PIPS) return null;
   const reach = radius + 5.5;
@@ -138,7 +133,7 @@ function ConfirmationDots({ radius, confirmed, needed }: Pick<RingNodeProps, 'ra
 /** On nodes smaller than this, the request progress ring is drawn outside the circle to leave space for the name. */
 const MIN_RADIUS_FOR_INNER_RING = 24;
 
-/** A ring that is dashed while the request waits for this node and solid once it has responded. */
+/** Draws a circle that is dashed while the request waits for this node, and solid once the node acknowledges it. */
 function RequestProgressRing({ radius, state }: { readonly radius: number; readonly state: Participation['state'] }) {
   if (state === 'skipped') return null;
   const isLost = state === 'timed-out' || state === 'refused';
@@ -195,7 +190,7 @@ function NodeText({
     );
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  // Add "for <owner>" under a fallback node, unless it already shows a stored hint, whose label names the owner.
+  // Write "for <owner>" under a fallback node, unless the node's label already says 'fallback'.
   const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipText(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
@@ -226,7 +221,7 @@ function NodeText({
   );
 }
 
-/** Width of the suspicion outline, which an external name must clear. */
+/** The width of the outline around a suspected node. A name outside the node is drawn beyond it. */
 const HALO = 7.5;
 
 /** The box of a name outside a circle, relative to the circle's centre. */
@@ -245,7 +240,7 @@ const OUTLINED = { stroke: 'var(--panel)', strokeWidth: 3, paintOrder: 'stroke' 
 const MAX_NAME_RADII = 2.8;
 
 /**
- * Fits a name to its node by shrinking the font. Below the minimum font size the name overflows the node, and it is
+ * Shrinks the font until the name fits in the node. At the minimum font size, the name may overflow the node; it is
  * truncated only if it could touch a neighbour's name.
  */
 function fitName(name: string, radius: number, preferredSize: number) {
@@ -258,7 +253,7 @@ function fitName(name: string, radius: number, preferredSize: number) {
   };
 }
 
-/** Sizes a label to fit the node, dropping its suffix if necessary. The tooltip has the full text. */
+/** Sizes a label to fit the node, and drops the word "keys" if necessary. The tooltip has the full text. */
 function fitLabel(label: string, radius: number, scale: number): { readonly shown: string; readonly size: number } {
   const defaultSize = Math.min(MIN_FONT_SIZE * scale, Math.max(MIN_FONT_SIZE, radius * 0.345));
   const fontSizeFor = (text: string) => Math.min(defaultSize, (radius * 1.8) / (text.length * 0.52));

@@ -1,5 +1,4 @@
-// Interprets a drag on the ring. A line (knife) cuts the links it crosses; a loop (lasso) partitions off the nodes
-// inside it.
+// Interprets a drag on the ring. A line cuts the links that it crosses; a loop partitions off the nodes inside it.
 import type { NodeId } from '../../../base/ids';
 import { isLoop, linksCrossed, nodesInside } from './link-hits';
 import type { ShownLink } from './link-lines';

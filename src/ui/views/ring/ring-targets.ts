@@ -25,7 +25,6 @@ export interface Scene
   extends Pick<RingFrame, 'layout' | 'points' | 'paths'>,
     Pick<RingScene, 'links' | 'dots' | 'heat' | 'selectedKey'> {
   readonly tokens: readonly Token[];
-  /** Returns the messages that move slowly enough to be clicked. */
   readonly sprites: () => readonly MessageSprite[];
 }
 
@@ -59,7 +58,6 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   return slice === undefined ? undefined : { kind: 'slice', slice };
 }
 
-/** Hit-tests the selected key's dot and badges. */
 function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
@@ -90,7 +88,6 @@ function nearestToPoint<Item>(
   return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }
 
-/** Compares targets to avoid needless renders. */
 export function sameTarget(a: Target | undefined, b: Target | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   switch (a.kind) {

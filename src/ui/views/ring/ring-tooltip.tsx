@@ -1,4 +1,4 @@
-// Tooltip that previews the effect of a click or drag on the ring.
+// The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../base/ids';
 import { candidateBoxesAround, choosePosition } from './label-placement';
