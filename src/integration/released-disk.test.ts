@@ -6,8 +6,8 @@ import { create } from '../lab/node-lab';
 
 const DISK = fixturePath('released/ca1b459-n1.zip');
 
-describe('a disk of the first release', () => {
-  it('restores every value that the node held', async () => {
+describe('a disk exported by the first release', () => {
+  it('can be imported with all its values intact', async () => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1 });
     await lab.kill('n1');
     await lab.importDisk('n1', new Uint8Array(readFileSync(DISK)));
@@ -19,8 +19,8 @@ describe('a disk of the first release', () => {
       found.push(i);
       expect(siblings).toEqual([{ n: i, text: `värde ${i}` }]);
     }
-    // The disk holds only the 182 keys that its node owned. That excludes key:7, which was deleted, and key:3, whose
-    // last write was meant for another node.
+    // The disk holds only the 182 keys that its node owned. It lacks key:7, which was deleted, and key:3, whose last
+    // write was meant for another node.
     expect(found).toHaveLength(182);
     const valuesOf = async (key: string) => (await lab.get(key)).siblings;
     expect(await valuesOf('user:1234:age')).toEqual([30]);

@@ -52,10 +52,7 @@ async function run(
   return { hash, trace, violations };
 }
 
-/**
- * Runs concurrent calls without a named client, then named clients, then named clients alongside `runFor` and a node
- * restart.
- */
+/** Runs concurrent anonymous calls, then named clients, then named clients during `runFor` and a node restart. */
 const runPrograms = (executor: ExecutorName, seed: number): Promise<Run> =>
   run(executor, `twins-programs-${seed}`, {}, seed, async (lab) => {
     await manyCallers(lab);
@@ -94,22 +91,22 @@ async function expectTwins(play: typeof runFaults, seed: number): Promise<void> 
   expect(onWorkers.violations).toEqual([]);
 }
 
-describe('both executors give the same trace under faults (rules 10, 12, 17, 25–27)', () => {
+describe('Web Worker and in-process nodes give the same trace under faults (rules 10, 12, 17, 25–27)', () => {
   it.each(sweep({ whole: 10, sample: CONFLICTS.length }))('seed %i', (seed) => expectTwins(runFaults, seed));
 });
 
-describe('both executors give the same trace as nodes join and leave (rules 32, 33)', () => {
+describe('Web Worker and in-process nodes give the same trace as nodes join and leave (rules 32, 33)', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runChanges, seed));
 });
 
-describe('both executors give the same trace for concurrent clients (rules 8, 9)', () => {
+describe('Web Worker and in-process nodes give the same trace for concurrent clients (rules 8, 9)', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runPrograms, seed));
 });
 
-describe('both executors give the same trace with manual message faults', () => {
+describe('Web Worker and in-process nodes give the same trace with manual message faults', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runByHand, seed));
 });
 
-describe('both executors give the same trace under generated load', () => {
+describe('Web Worker and in-process nodes give the same trace under generated load', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runLoad, seed));
 });

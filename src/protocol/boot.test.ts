@@ -22,7 +22,7 @@ function identityOf(spec: Pick<BootSpec, 'incarnation' | 'recovered'>): string {
 }
 
 describe('a booting node (rule 15)', () => {
-  it('picks another new actor ID if a second log truncation has erased the ID that it chose after the first', () => {
+  it('picks a different actor ID each time that log truncation erases its latest ID', () => {
     const recovered = [
       { key: INCARNATION_KEY, value: encodeNumber(1) },
       { key: IDENTITY_KEY, value: encodeText('n2') },

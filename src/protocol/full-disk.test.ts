@@ -27,7 +27,7 @@ import { freshNode } from './testing/fresh-node';
 import { valueFrom } from './value';
 import type { VersionSet } from './versions/version-set';
 
-// n2 is not in the preference list of cart:alice (n1 n3 n4).
+// The preference list of this key is n1, n3, n4, so n2 is not a home replica.
 const KEY = 'cart:alice';
 const request = requestId('r1');
 
@@ -139,7 +139,7 @@ describe('a node with a full disk (rule 34)', () => {
     expect(full.disk.has(hint)).toBe(true);
   });
 
-  it('serves anti-entropy requests, but starts no round and reports no repairs (rule 30)', () => {
+  it('responds to anti-entropy requests, but starts no anti-entropy round and repairs nothing (rule 30)', () => {
     const full = new FullNode('n3', {}, { [KEY]: tombstone(1) });
     const round = {
       kind: 'ExchangeCopies',
@@ -155,7 +155,7 @@ describe('a node with a full disk (rule 34)', () => {
     expect(tick).toMatchObject([{ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick' } }]);
   });
 
-  it('in cp mode, records the data loss from an unreadable replica only once it has space (rule 37)', () => {
+  it('in cp mode, waits for free space before persisting that one of its replicas is unreadable (rule 37)', () => {
     const full = new FullNode('n3', { consistency: 'cp', antiEntropy: false }, { [KEY]: tombstone(1) });
     full.isDamaged = true;
     expect(kindsSent(full.take({ ...put(), ring: undefined } as Message))).toEqual(['RefuseWrite']);
@@ -307,11 +307,11 @@ describe('a node that forwards a write to a node with a full disk (rules 7, 16)'
   });
 });
 
-describe('a node with a full disk cannot persist ring state, so it (rule 33)', () => {
+describe('a node that cannot persist ring state because its disk is full (rule 33)', () => {
   const settings = settingsFrom({});
   const next: RingConfiguration = { ...initialConfiguration(settings), epoch: 1, claimant: nodeId('n1') };
 
-  it('does not vote in a claimant election', () => {
+  it('does not vote in an election of the claimant, the node that leads ring changes', () => {
     const full = new FullNode('n3');
     expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual([]);
     full.hasRoom = true;
@@ -319,7 +319,7 @@ describe('a node with a full disk cannot persist ring state, so it (rule 33)', (
     expect(kindsSent(full.take({ kind: 'ClaimRing', term: 1, incarnation: 1 }))).toEqual(['PromiseRing']);
   });
 
-  it('acknowledges a newer ring only as a non-voter until it has space', () => {
+  it('acknowledges a newer ring with `voting: false` until it has space', () => {
     const full = new FullNode('n3');
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toEqual([
       { kind: 'AcknowledgeRing', ring: { term: 0, epoch: 1 }, voting: false },
@@ -329,7 +329,7 @@ describe('a node with a full disk cannot persist ring state, so it (rule 33)', (
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toMatchObject([{ voting: true }]);
   });
 
-  it('announces no new ring as the claimant, and starts no election', () => {
+  it('neither announces a new ring nor starts an election, even if it is the claimant', () => {
     const full = new FullNode('n1', {}, {}, 2);
     const outputs = [
       full.step({ kind: 'ChangeRing', change: { kind: 'remove', node: nodeId('n5') } }),
@@ -351,7 +351,7 @@ describe('a node with a full disk cannot persist ring state, so it (rule 33)', (
     expect(kindsSent(outputs)).not.toContain('ClaimRing');
   });
 
-  it('sends a proposed ring change to the claimant, and persists it once it has space', () => {
+  it('still sends its proposed ring change to the claimant, and persists the proposal once it has space', () => {
     const full = new FullNode('n3');
     expect(eventsOf(full.step({ kind: 'ChangeRing', change: { kind: 'remove', node: nodeId('n5') } }))).toEqual([
       'RingChangeProposed',
@@ -397,7 +397,7 @@ describe('a node waiting for disk space', () => {
     expect(full.tick().some(({ kind }) => kind === 'Write')).toBe(false);
   });
 
-  it('persists the incarnation with which it refuted a suspicion as soon as there is space (rule 24)', () => {
+  it('refutes a suspicion immediately, and persists its new incarnation once there is space (rule 24)', () => {
     const full = new FullNode('n3');
     const doubt: Message = {
       kind: 'Gossip',

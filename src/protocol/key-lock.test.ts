@@ -64,7 +64,7 @@ it('anti-entropy skips a key whose lock queue is full (rules 12, 30)', () => {
   expect(outputs.at(-1)).toMatchObject({ kind: 'SetTimer', timer: { kind: 'AntiEntropyTick', number: 2 } });
 });
 
-it('a node traces how many operations it rejected once a key’s full lock queue has drained (rule 12)', () => {
+it('once a key’s full lock queue drains, the node reports how many operations it rejected (rule 12)', () => {
   const node = freshNode('n3');
   node.start(labTime(0));
   const copy: Message = { kind: 'RepairReplica', key: 'k', set: EMPTY_SET };

@@ -19,7 +19,7 @@ describe('key and value handling (rule 1)', () => {
     [null, 'json'],
     [{ a: [1, 'b', false] }, 'json'],
     [Uint8Array.of(0, 255), 'bytes'],
-  ] as const)('round-trips %j as %s', (given, type) => {
+  ] as const)('encodes and decodes %j as a value of type %s', (given, type) => {
     const value = valueFrom(given);
     expect(value.type).toBe(type);
     expect(unwrapValue(decodeValue(writeTagAndPayload(new ByteWriter(), toTagAndPayload(value)).copyBytes()))).toEqual(

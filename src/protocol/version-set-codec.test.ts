@@ -27,7 +27,7 @@ describe('the version set codec', () => {
     });
   });
 
-  it('reads format 2, whose millisecond timestamps then compare correctly with microsecond ones', () => {
+  it('reads format 2, and converts its millisecond timestamps to microseconds', () => {
     // Format 2: n1:1 = "v", written at 4100 ms.
     const old = decodeSet(bytesOf('0201026e310107010001884003dee9beda41c6b7fa0176'));
     const dot = { actor: 'n1', counter: 1 };

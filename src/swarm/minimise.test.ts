@@ -6,7 +6,7 @@ import { minimise } from './minimise';
 import type { Plan } from './plan';
 import { checkPlan } from './run-seed';
 
-/** True if the plan produces a stale read. This stands in for a failure, since `ap` allows them (rule 17). */
+/** True if the plan produces a stale read. `ap` allows stale reads (rule 17), so they can stand in for a bug. */
 const isStale = (plan: Plan): boolean => checkPlan(plan).staleReads > 0;
 
 const draw = (seed: number): Plan =>
@@ -27,7 +27,7 @@ describe('minimise', () => {
     expect(smallest.healAt).toBeLessThan(plan.healAt);
   });
 
-  it('returns a partly reduced plan that still fails when `shouldContinue` returns false', () => {
+  it('stops early when `shouldContinue` returns false, and returns a smaller plan that still fails', () => {
     const plan = draw(1);
     const next = minimise(plan, { fails: isStale, shouldContinue: () => false });
     expect(next.steps.length).toBeLessThan(plan.steps.length);

@@ -89,7 +89,7 @@ describe('minimise', () => {
       try {
         return mutated.checkPlan(plan).findings.map(({ check }) => check);
       } catch (thrown) {
-        // The bundle has its own LabError class, so the instanceof check in minimise does not match.
+        // Skip invalid plans here. minimise cannot, because its instanceof check misses the mutated bundle's LabError.
         if ((thrown as LabError).code === 'bad-config') return [];
         throw thrown;
       }

@@ -31,12 +31,12 @@ describe('all guarantees hold under random settings, workloads and faults', () =
   });
 });
 
-describe('in swarm seeds that once failed', () => {
+describe('regressions found by randomised testing', () => {
   it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
     expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
   });
 
-  it('a value streamed before a ring change was paused does not outlive its tombstone (seed 3100154; rule 28)', () => {
+  it('a value streamed in a paused ring change does not reappear after its deletion (seed 3100154; rule 28)', () => {
     expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
   });
 
@@ -44,7 +44,7 @@ describe('in swarm seeds that once failed', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('with `grace-only`, a wiped cp replica may keep a deleted value from a handoff (seed 5301399; rule 28)', () => {
+  it('with `grace-only`, a wiped cp replica may keep a deleted value handed off to it (seed 5301399; rule 28)', () => {
     expect(runSeed(5301399, { operations: 60, scenario: 'forgotten-ring' }).findings).toEqual([]);
   });
 
@@ -52,7 +52,7 @@ describe('in swarm seeds that once failed', () => {
     expect(runSeed(5306282, { operations: 60, scenario: 'slow-links' }).findings).toEqual([]);
   });
 
-  it('a joining node that was marked down is seen as up when its suspended join resumes (seed 5105961; rule 33)', () => {
+  it('a joining node that was marked down is marked up when its paused join resumes (seed 5105961; rule 33)', () => {
     const outcome = runPlan(generatePlan(5105961, { operations: 60 }));
     expect(outcome.findings).toEqual([]);
     expect(foldOf(outcome.events).membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
@@ -66,11 +66,11 @@ describe('in swarm seeds that once failed', () => {
     expect(runSeed(300321, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('a new owner may drop a handed-off value if it was told that the key was purged (seed 300387; rule 28)', () => {
+  it('a new owner may drop a handed-off value for a key that it knows was purged (seed 300387; rule 28)', () => {
     expect(runSeed(300387, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
-  it('a node that a ring change skipped while down can be replaced after it returns (seed 500057; rule 33)', () => {
+  it('a node that was down during a ring change can be replaced after it restarts (seed 500057; rule 33)', () => {
     expect(runSeed(500057, { operations: 60, quorums: true }).findings).toEqual([]);
   });
 
@@ -78,7 +78,7 @@ describe('in swarm seeds that once failed', () => {
     expect(runSeed(601464, { operations: 60, scenario: 'dead-nodes' }).findings).toEqual([]);
   });
 
-  it('a resurrected value may be a sibling of a later write by the node that purged its tombstone (rule 28)', () => {
+  it('the checks allow a resurrected value as a sibling of a later write by the node that purged it (rule 28)', () => {
     const config = { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted', clockLimit: 100 } as const;
     expect(runSeed(941, { operations: 120, config }).findings).toEqual([]);
   });

@@ -26,7 +26,7 @@ describe('a per-request R or W (rule 38)', () => {
     expect((await reader.get('k', { via: 'n1', r: 3 })).siblings).toEqual(['new']);
   });
 
-  it('applies to a forwarded write, and shows in the request view', async () => {
+  it('applies to a forwarded write, and is recorded in the trace', async () => {
     const lab = await create();
     const { request } = await lab.delete('k', { via: extendedPreferenceList(lab, 'k')[4], w: 'all' });
     expect(lab.view('requests').recent.get(request)).toMatchObject({ quorum: { w: 'all' }, answered: 3, needed: 3 });
@@ -54,7 +54,7 @@ describe('a per-request R or W (rule 38)', () => {
     expect(lab.commandLog()).toEqual([]);
   });
 
-  it('decides how many disk losses the durability check requires that write to survive', async () => {
+  it('replaces the cluster’s W when the durability check decides whether a lost write is a violation', async () => {
     const lab = await create(NO_REPAIR);
     await lab.partition([['n3']]);
     await lab.put('k', 1, { via: 'n3', w: 1 });
@@ -84,7 +84,7 @@ it('fallbacks count towards R and W, but not towards PR and PW (rule 39)', async
   expect(violationsOf(lab)).toEqual([]);
 });
 
-it('a write that misses PW names the unresponsive home replicas, not their fallbacks (rule 39)', async () => {
+it('a PW quorum error names the unresponsive home replicas, not their fallbacks (rule 39)', async () => {
   const lab = await create();
   const [via, second, third] = extendedPreferenceList(lab, 'k');
   await Promise.all([lab.kill(second), lab.kill(third)]);

@@ -50,7 +50,7 @@ describe('an operation result', () => {
     await lab.close();
   });
 
-  it('still pending when the lab closes is rejected if awaited, and dropped silently otherwise', async () => {
+  it('rejects if the lab closes first, but causes no unhandled rejection if it is not awaited', async () => {
     const lab = await create({}, { seed: 2 });
     const phone = lab.client('phone');
     void [lab.put('a', 1), lab.load(), phone.put('b', 2), phone.wait(50)]; // an unhandled rejection would fail this file
@@ -93,7 +93,7 @@ describe('just after a partition heals, before gossip has caught up (rule 21)', 
     return siblings;
   };
 
-  it('a put replaces only one sibling after a quorum read, but both after a get with `all`', async () => {
+  it('the context from a quorum read misses one sibling, but the context from an `all` read covers both', async () => {
     expect([...(await valuesAfterDelete(false))].sort()).toEqual(['ink', 'pen and ink']);
     expect(await valuesAfterDelete(true)).toEqual(['pen and ink']);
   });

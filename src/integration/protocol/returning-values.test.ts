@@ -31,7 +31,7 @@ describe('with grace-only purging (rule 28)', () => {
     for (const key of moving) expect((await lab.get(key)).siblings).toEqual([]);
   });
 
-  it('a resurrection is reported once by each node that purged the tombstone, even after a restart', async () => {
+  it('each node that purged a tombstone reports the value’s resurrection once, even after a restart', async () => {
     const config = { nodes: 3, tombstoneReap: 'grace-only', tombstoneGraceMs: 1000 } as const;
     const lab = await create(config, { seed: 1 });
     await lab.put('k', 'old', { w: 'all' });

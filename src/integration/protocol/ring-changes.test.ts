@@ -11,8 +11,8 @@ import { membersOf, violationsOf } from '../testing/queries';
 
 const QUIET: SettingsInput = { antiEntropy: false };
 
-describe('the lab gives a reason when it rejects (rule 32)', () => {
-  it('an impossible request to add, remove or replace a node', async () => {
+describe('the lab explains why it rejects', () => {
+  it('an impossible request to add, remove or replace a node (rule 32)', async () => {
     const lab = await create({ ...QUIET, nodes: 4 }, { seed: 1 });
     await lab.kill('n4');
     await expect(lab.addNode({ id: 'n2' })).rejects.toMatchObject({ code: 'bad-node' });
@@ -35,7 +35,7 @@ describe('the lab gives a reason when it rejects (rule 32)', () => {
     await lab.close();
   });
 
-  it('a request sent through a node that has not joined the ring yet', async () => {
+  it('a request sent through a node that has not joined the ring yet (rule 32)', async () => {
     const lab = await create({ ...QUIET, nodes: 3 }, { seed: 1 });
     await lab.kill('n2');
     await lab.kill('n3');
@@ -124,7 +124,7 @@ describe('when nodes are dead (rule 32)', { tags: 'long' }, () => {
 });
 
 describe('a node that was removed while it was dead (rule 32)', () => {
-  it('hands off writes accepted after a restart, even if all its old peers have left (swarm seed 20745)', async () => {
+  it('restarts, accepts a write and hands it off, even if all its old peers have left (swarm seed 20745)', async () => {
     const lab = await createPopulatedLab({ nodes: 3, n: 1, r: 1, w: 1, consistency: 'ca' }, 0);
     await lab.kill('n3');
     await lab.removeNode('n3');
@@ -148,8 +148,8 @@ describe('a node that was removed while it was dead (rule 32)', () => {
   });
 });
 
-describe('a node that is wiped while it gains ranges (rules 31, 32)', () => {
-  it('starts streaming over and still joins, if the wipe comes during streaming', async () => {
+describe('a node whose disk is wiped while it takes over key ranges (rules 31, 32)', () => {
+  it('restarts the streaming and still joins, if it is wiped mid-stream', async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     const name = await lab.addNode();
     await lab.runFor(40);
@@ -160,7 +160,7 @@ describe('a node that is wiped while it gains ranges (rules 31, 32)', () => {
     await lab.close();
   });
 
-  it('receives the ranges again before the ring change completes, if the wipe comes after streaming', async () => {
+  it('receives the ranges again before the ring change completes, if it is wiped after streaming', async () => {
     const lab = await createPopulatedLab({ nodes: 5, n: 2, r: 1, w: 2 });
     await lab.setLink('n5', 'n3', { latency: { minMs: 4000, maxMs: 4000 } }, { oneWay: true }); // n3 finishes last
     await lab.removeNode('n5');
@@ -200,7 +200,7 @@ describe('a cp coordinator that missed a ring change (rules 18, 32)', () => {
 });
 
 describe('a node that gains a range in cp mode (rules 18, 32)', () => {
-  it('waits to stream it from a second replica, because one replica may lack acknowledged writes', async () => {
+  it('waits until it has streamed the range from two replicas, because one may lack acknowledged writes', async () => {
     const keys = Array.from({ length: 12 }, (_, i) => `key ${i}`);
     const lab = await create({ consistency: 'cp', nodes: 3, readRepair: false, antiEntropy: false }, { seed: 32 });
     const receivedFrom = (): (readonly string[])[] =>

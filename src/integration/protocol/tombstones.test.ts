@@ -15,7 +15,7 @@ async function putAndDelete(lab: ObservableLab, key: string): Promise<void> {
 }
 
 describe('confirmed purging (rule 28)', () => {
-  it('ignores a handed-off value purged while its sender was down (swarm seeds 4887, 5434; rule 32)', async () => {
+  it('ignores a returning node’s handoff of a deleted value (swarm seeds 4887, 5434; rule 32)', async () => {
     const lab = await create({ ...CONFIG, nodes: 4 }, { seed: 32 });
     const { context = '' } = await lab.put('k', 'value');
     await lab.whenIdle();
@@ -34,7 +34,7 @@ describe('confirmed purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('purges a tombstone from all home replicas after the grace period, the first replica last', async () => {
+  it('purges a tombstone from all home replicas after the grace period, and from the first one last', async () => {
     const lab = await create(CONFIG, { seed: 28 });
     await putAndDelete(lab, 'k');
     await lab.runFor(2900);
@@ -91,7 +91,7 @@ describe('confirmed purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('in cp mode, makes a replacement node start its counters above that of the purged tombstone', async () => {
+  it('in cp mode, makes a replacement node start its counters above the purged tombstone’s counter', async () => {
     const lab = await create({ ...CONFIG, consistency: 'cp' }, { seed: 28 });
     for (const value of ['a', 'b', 'c']) await lab.put('k', value);
     await lab.delete('k');
@@ -123,7 +123,7 @@ describe('confirmed purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('does not purge a key whose tombstone has a sibling value, or that was written again', async () => {
+  it('purges nothing if the tombstone has a live sibling or the key was written again', async () => {
     const lab = await create(CONFIG, { seed: 31 });
     await lab.put('beside', 'value');
     await lab.delete('beside'); // blind delete, so the value and the tombstone become siblings

@@ -29,7 +29,7 @@ async function expectSameFromFile(run: Run): Promise<void> {
   await again.close();
 }
 
-describe('a run that begins with data on its disks', () => {
+describe('a recorded run that starts from a snapshot of the disks', () => {
   it.each([
     ['was never written', ({ journal }: Sessions) => journal.destroy()],
     [
@@ -70,7 +70,7 @@ describe('a run that begins with data on its disks', () => {
     await Promise.all([lab.close(), branch.close(), other.close()]);
   });
 
-  it('cannot be saved without space for a disk snapshot, which is retried when the lab reopens', async () => {
+  it('cannot be saved if the snapshot did not fit in storage, until the lab reopens with enough space', async () => {
     const sessions = await closedCluster();
     await sessions.journal.destroy();
     sessions.freeBytes = 1000;

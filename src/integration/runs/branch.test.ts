@@ -31,7 +31,7 @@ describe('a branch of a run with faults', () => {
   const random = randomStream(1, 'moments');
   const shares = Array.from({ length: MOMENTS }, () => random.integer(0, 1_000_000) / 1_000_000);
   it.each(shares)(
-    'matches the parent’s trace until its next command, when forked at fraction %d of the run',
+    'matches the parent’s trace up to the parent’s next command, when forked at fraction %d of the run',
     async (share) => {
       const at = labTime(Math.floor(share * (parent.now() - 1)));
       const branch = await replay(await branchOf(parent, at));
@@ -45,7 +45,7 @@ describe('a branch of a run with faults', () => {
 });
 
 describe('a branch of a resumed cluster', () => {
-  it('is rejected if a command in the journal is invalid', async () => {
+  it('cannot be created if the journal holds an invalid command', async () => {
     const sessions = new Sessions();
     const first = await sessions.create();
     await first.put('k', new Uint8Array([1, 2]));
@@ -59,7 +59,7 @@ describe('a branch of a resumed cluster', () => {
     await lab.close();
   });
 
-  it('matches the parent wherever it forks, even before a reload, and can be branched again', async () => {
+  it('matches the parent’s trace up to any fork point, even before a reload, and can be branched again', async () => {
     const sessions = new Sessions();
     const first = await sessions.create({}, 5);
     await first.put('k', 'one');

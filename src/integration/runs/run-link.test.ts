@@ -1,4 +1,4 @@
-// Tests share links with random runs, mangling by mail and chat programs, and other format versions.
+// Tests share links: round trips of random runs, links mangled by mail or chat programs, and other format versions.
 import { sha256 } from '@noble/hashes/sha2.js';
 import fc from 'fast-check';
 import { deflateSync } from 'fflate';
@@ -100,7 +100,7 @@ describe('a share link', () => {
     );
   });
 
-  it('that is too long to share is rejected with its length', () => {
+  it('is not created if it would be too long, and the error gives its length', () => {
     const commands = Array.from({ length: 3000 }, (_, i) => ({
       at: labTime(i * i * 7919),
       command: { kind: 'Kill' as const, node: nodeId(`n${(i * i) % 5}`) },
@@ -185,14 +185,14 @@ function linkOf(text: string): string {
   return `#run=1${letters.replaceAll('+', '-').replaceAll('/', '_')}`;
 }
 
-describe('a setting omitted from a run file', () => {
-  it('takes a fixed default defined by the file format', () => {
+describe('the run file format', () => {
+  it('gives an omitted setting a fixed default', () => {
     expect(validateRun({ format: 'ringside-run', version: 1, commands: [] }).settings).toEqual(
       settingsFrom(RUN_FORMAT_DEFAULTS),
     );
   });
 
-  it('has a default in the file format, whichever setting it is', () => {
+  it('defines a default for every cluster setting', () => {
     expect(Object.keys(RUN_FORMAT_DEFAULTS).sort()).toEqual(Object.keys(settingsFrom({})).sort());
   });
 });

@@ -43,7 +43,7 @@ describe('a run', () => {
     await lab.close();
   });
 
-  it('can be captured consistently from a playing lab, which then continues to play', async () => {
+  it('can be captured while the lab is playing, without stopping playback', async () => {
     const lab = await create({}, { seed: 5 });
     await lab.speed('max');
     await lab.play();
@@ -88,7 +88,7 @@ describe('a run', () => {
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(run.trace);
     expect((await captureRun(again)).sessions).toEqual(parseRun(text).sessions);
-    await lab.runFor(0.001); // catch up with the replay: capturing a run ends it 1 µs later
+    await lab.runFor(0.001); // capturing a run adds 1 µs, so advance the original to match the replay
     expect([await again.put('k', 1), await again.traceHash()]).toEqual([await lab.put('k', 1), await lab.traceHash()]);
     expect(decodeRunLink(encodeRunLink(run))?.sessions).toEqual(parseRun(text).sessions);
     const broken = text.replace(/"incarnation":\d+/, '"incarnation":"many"');

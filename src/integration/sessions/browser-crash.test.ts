@@ -54,8 +54,8 @@ const CHANGES: Readonly<Record<string, Change>> = {
   },
 };
 
-describe('a lab that crashes right after a change', () => {
-  it.each(Object.entries(CHANGES))('restores %s', async (_what, change) => {
+describe('after a browser crash, the reopened lab', () => {
+  it.each(Object.entries(CHANGES))('still has %s', async (_what, change) => {
     const sessions = new Sessions();
     const lab = await sessions.create({ n: 3, r: 2, w: 2 }, 9);
     await lab.put('cart', 'milk');
@@ -182,7 +182,7 @@ describe('a lab that crashes at any step', () => {
 });
 
 describe('write-ahead journalling', () => {
-  it('records a node’s incarnation number before the node receives it', async () => {
+  it('stores a node’s incarnation number in the journal before starting the node with it', async () => {
     const sessions = new Sessions();
     const lab = await sessions.create();
     await lab.wipe('n3');

@@ -15,7 +15,7 @@ import { Sessions } from '../testing/sessions';
 
 const SEEDS = sweep({ whole: 300, sample: 8 });
 
-/** Calls that affect persistent state. The lab may crash between any two of them. */
+/** The calls that affect persistent state. The test may crash the lab between any two of them. */
 const CALLS = ['commit', 'run', 'start', 'kill', 'wipe', 'flipBit', 'importDisk', 'quarantine'] as const;
 
 const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.now() });

@@ -111,7 +111,7 @@ it('the Jepsen history distinguishes long values with the same prefix', async ()
   expect(new Set(lines).size).toBe(2);
 });
 
-it('the Knossos export has one register per file, and the Elle export has unique writes', async () => {
+it('the Knossos export has one file per key, and the Elle export gives each write a unique value', async () => {
   const other = await create({}, { seed: 1 });
   const client = other.client('phone');
   await client.get('../b');

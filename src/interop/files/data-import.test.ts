@@ -130,7 +130,7 @@ it.each<[string, string, unknown]>([
   expect(values(await read(text))).toEqual(expected);
 });
 
-it('the importer says when it assumed a header row instead of detecting one', async () => {
+it('the importer adds a note when it can only assume that the first row is a header', async () => {
   expect((await read('ann,pen\nbob,ink')).notes).toEqual([
     expect.stringContaining('Row 1 is assumed to be the header'),
   ]);

@@ -84,7 +84,7 @@ it('JSON and CSV exports round-trip special characters, siblings and data on a d
     expect(inOrder(await storedAfter(await entriesIn(utf8(text))))).toEqual(inOrder(stored));
 });
 
-it('a CSV export is recognised despite extra rows and columns, but a similar table is not', async () => {
+it('the importer recognises Ringside’s CSV export despite added rows or columns, but not a similar table', async () => {
   const stored: readonly StoredKey[] = [{ key: '=1+1', values: ['-5 apples'] }];
   const csv = keysAsCsv(stored).replace('\ufeff', '');
   for (const text of [`sep=,\n${csv}`, `Export of May,,\n \n${csv} , ,\n`, csv.replace('value\n', 'value,Remarks\n')])
@@ -93,7 +93,7 @@ it('a CSV export is recognised despite extra rows and columns, but a similar tab
   expect(own?.values).toEqual([{ type: 'number', value: '5' }]);
 });
 
-it('a repeated import replaces values, and rejected writes are reported', async () => {
+it('importing a key again replaces its value, and the import reports writes that the cluster rejects', async () => {
   const lab = await create({ nodes: 3, n: 3, w: 3 }, { seed: 1 });
   const [one, two] = [await entriesIn(utf8('id,v\na,1\nb,2\n')), await entriesIn(utf8('id,v\na,3\nb,4\n'))];
   await putEntries(lab, 'phone', one);

@@ -53,7 +53,7 @@ it('two students stay separate even if their file names look like uploads from o
   expect(buildRoster(ASSIGNMENT, await collect(zip(files))).students).toHaveLength(2);
 });
 
-describe('a Canvas download', () => {
+describe('grading a Canvas download', () => {
   let gradebook: Gradebook;
   beforeAll(async () => {
     gradebook = await grade({
@@ -66,7 +66,7 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('has every file reported, and students with the same name kept apart', () => {
+  it('reports a status for every file, and keeps students with the same name apart', () => {
     expect(gradebook.files.map(({ status }) => status).join(' ')).toBe(
       'graded superseded graded ignored graded unreadable ignored',
     );
@@ -78,13 +78,13 @@ describe('a Canvas download', () => {
     });
   });
 
-  it('yields feedback in which spreadsheet formulas from students are escaped', () => {
+  it('escapes students’ spreadsheet formulas in the grades CSV', () => {
     const [, late, eve] = Papa.parse(gradesCsv(gradebook), { header: true }).data;
     expect(late).toMatchObject({ late: 'late', 'lms id': '2', points: '3' });
     expect(eve).toMatchObject({ student: "'=cmd()\nEve", feedback: expect.stringContaining('Use the key cart:') });
   });
 
-  it('fills in only the grade cells of the sheet', () => {
+  it('fills in only the grade cells of the Canvas grade sheet', () => {
     const sheet = (first: string, second: string) =>
       `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,${first}\r\n\r\n"Lee, Ann",1,"",,${second}\r\nEve,3,,,EX\r\nBo,4,,,2`;
     const { text, notes } = fill(sheet('', '1'), gradebook);
@@ -96,7 +96,7 @@ describe('a Canvas download', () => {
   });
 });
 
-it('a Moodle sheet is filled in using its own language, with points scaled to its maximum', async () => {
+it('a Moodle grade sheet is filled in with its own number format, and points are scaled to its maximum', async () => {
   const assignment = assignmentOf(LESSON, { ...LESSON, name: 'replication', points: 2 });
   const gradebook = await grade(
     { 'Ann_7_assignsubmission_file/a.json': solvedSubmission(assignmentOf(LESSON), '<b>Ann', 'a1') },
@@ -111,7 +111,7 @@ it('a Moodle sheet is filled in using its own language, with points scaled to it
   expect(fill('First name,ID number,Assignment: Quorums (Real)\nAnn,A1,-\n', gradebook).text).toContain('Ann,A1,1\n');
 });
 
-it('grading flags 59 copies of one file, and a copy with renamed keys and nodes', { tags: 'long' }, async () => {
+it('grading flags 59 identical files, and a copy with renamed keys and nodes', { tags: 'long' }, async () => {
   const original = solvedBy('Ann', 'a1');
   const copies = Array.from({ length: 59 }, (_, i) => [`student_${i}_1_a.json`, original]);
   const { students } = await grade({ 'eve_99_1_a.json': solvedBy('Eve', 'e', 'a1'), ...Object.fromEntries(copies) });
@@ -119,7 +119,7 @@ it('grading flags 59 copies of one file, and a copy with renamed keys and nodes'
   expect(students.filter(({ flags }) => flags[0]?.startsWith('Same student id'))).toHaveLength(59);
 });
 
-it('grading uses the rules in the teacher’s file, not the student’s, and limits an attempt to an hour', async () => {
+it('grading uses the teacher’s exercise rules, not the student’s, and rejects runs longer than an hour', async () => {
   const lenient = assignmentOf(exerciseItem('bring-it-home', { points: 99 }));
   const strict = assignmentOf(exerciseItem('bring-it-home', { allow: ['cut'] }), exerciseItem('two-truths'));
   const { students } = await grade(
@@ -173,7 +173,7 @@ it('oversized, nested and damaged zips are reported without stopping the grading
   );
 });
 
-it('the better submission is kept and flagged if a later upload has a different student id', async () => {
+it('if a student uploads again under a different id, the higher-scoring submission is graded and flagged', async () => {
   const later = submissionText(ASSIGNMENT, { name: 'Ann Lee', id: '1a' }, {}, 2000);
   const { students, files } = await grade({
     'leeann_1_10_a.json': solvedBy('Ann Lee', 'a1'),
@@ -185,7 +185,7 @@ it('the better submission is kept and flagged if a later upload has a different 
   expect(files.map(({ status }) => status)).toEqual(['graded', 'superseded']);
 });
 
-it('every group member gets a grade when an older Moodle repeats the submission per member', async () => {
+it('every group member gets a grade when an older Moodle exports one copy of the submission per member', async () => {
   const file = solvedBy('Ann', 'a1');
   const gradebook = await grade({
     'Pair-Ann_1_assignsubmission_file_/a.json': file,

@@ -54,8 +54,8 @@ function generateClass(random: Random) {
   const uploaders = hasGroups ? students.filter((_, i) => i % 3 === 0) : students;
   for (const { account, first, last, id, group, behaviour } of uploaders) {
     const name = `${first} ${last}`;
-    // Pick another student whose id may be typed by mistake. Avoid equal names: a file with the same name and id would
-    // be indistinguishable from that student's own.
+    // Pick another student whose id this student may type by mistake. The names must differ: a file with the same name
+    // and id would be indistinguishable from the other student's own.
     const other = pick(students.filter((each) => each.group !== group && each.first !== first && each.last !== last));
     const otherId = other?.id ?? 'none';
     const upload = (typed: { name: string; id: string }, counts: boolean, order = 1): void => {
@@ -143,12 +143,12 @@ async function checkClass(seed: number): Promise<void> {
     if (grade === '') expect(notes.filter((note) => note.startsWith('Not filled in')).join(), where).toContain(label);
     else expect(own.map(gradeOf), where).toContain(grade);
 
-    // Unambiguous students must get their grade; otherwise leaving every row empty would pass the checks above.
+    // A student who is clearly identified must get a grade. Otherwise an empty sheet would pass the checks above.
     const uploader = course.students.find(({ group }) => group === student.group) ?? student;
     const isHonest = !['absent', 'mistypes', 'borrows'].includes(uploader.behaviour);
     const isIdentified = course.hasGroups && !course.isCanvas ? listsGroups : uploader === student;
     const isClear = !uploader.isRenamed && sameNumber(uploader.id).length === 1;
-    // The two ids could belong to two group members.
+    // A group's uploads under two different ids are ambiguous, because each id could belong to a different member.
     const hasTwoIds = course.download === 'Canvas groups' && uploader.behaviour === 'mistypes later';
     if (isHonest && isIdentified && isClear && !hasTwoIds)
       expect([grade], `${where}\n${notes.join('\n')}`).toEqual(own.filter(({ counts }) => counts).map(gradeOf));

@@ -50,7 +50,7 @@ it('a stale-read counterexample is minimised to the read and two writes', () => 
   expect(textsOf(STALE.replaceAll(/^\{/gm, '#jepsen.history.Op{'))).toEqual(all);
 });
 
-it('the checker treats keys independently and lets an indeterminate write take effect', () => {
+it('the linearizability checker checks each key separately, and allows that an indeterminate write took effect', () => {
   const text = `{:type :invoke, :process 0, :f :write, :value [a 1]}
 {:type :info, :process 0, :f :write, :value [a 1]}
 {:type :invoke, :process 1, :f :read, :value [b nil]}
@@ -88,7 +88,7 @@ it.each<[string, string, boolean | undefined]>([
     false,
   ],
   ['a missing invocation', `1 :ok :write 2\n${sequentialHistory('read 2', 'write 1')}`, undefined],
-])('the checker gives the right verdict, or none, for %s', (_what, text, linearizable) => {
+])('the linearizability checker gives the right verdict, or none, for %s', (_what, text, linearizable) => {
   expect(check(text).verdict.linearizable).toBe(linearizable);
 });
 

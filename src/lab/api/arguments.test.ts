@@ -69,7 +69,7 @@ describe('argument validation', () => {
 it.each([
   ['n2', undefined],
   [undefined, 'n2'],
-])('heal(%s, %s) heals all links of that one node', async (a, b) => {
+])('heal(%s, %s) heals all links of the one node that it names', async (a, b) => {
   const lab = await create({ nodes: 3 });
   await lab.partition([['n1'], ['n2'], ['n3']]);
   await lab.heal(a, b);

@@ -5,7 +5,7 @@ import { settingsFrom } from '../../protocol/settings';
 import { ConductorService } from './conductor-service';
 import { createInProcessExecutor } from './in-process';
 
-it('the conductor applies backpressure: a run pauses until the page consumes its events', async () => {
+it('the simulation pauses until the page has consumed the events sent so far (backpressure)', async () => {
   let take = (): void => {};
   const taken = new Promise<void>((resolve) => {
     take = resolve;
@@ -23,7 +23,7 @@ it('the conductor applies backpressure: a run pauses until the page consumes its
     },
   );
   const ran = service.call('runUntil', labTime(200_000_000));
-  // Enough turns to finish the run (one per lab second) if nothing held it back.
+  // Each event loop turn simulates one second, so without backpressure these turns would finish the run.
   for (let turns = 0; turns < 1000; turns++) await realClock.yieldToEventLoop();
   expect(fed).toBeLessThan(1500);
   take();

@@ -34,7 +34,7 @@ describe('RingLab.open', () => {
 });
 
 describe('RingLab.close', () => {
-  it('rejects calls that are still waiting for their events', async () => {
+  it('rejects all pending calls with a “lab is closed” error', async () => {
     const lab = await RingLab.open(OPTIONS, async () => silentConductor);
     const waiting = [lab.runFor(5), lab.kill('n1'), lab.put('k', 'v'), lab.whenIdle()].map((call) =>
       call.then(
@@ -48,8 +48,8 @@ describe('RingLab.close', () => {
   });
 });
 
-describe('calls to a lab whose clock advances on demand', () => {
-  it('reject instead of waiting for a paused node, which still runs the request when it resumes', async () => {
+describe('Lab API calls', () => {
+  it('to a paused node are rejected if the clock advances on demand, but still run when the node resumes', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.pauseNode('n2');
     await expect(lab.put('k', 'v', { via: 'n2' })).rejects.toMatchObject({ code: 'paused' });
@@ -85,20 +85,17 @@ describe('calls to a lab whose clock advances on demand', () => {
     await lab.close();
   });
 
-  it.each([0, 1, 2, 3, 5, 8, 13, 21])(
-    'both complete when the second is made %i microtasks after the first',
-    async (ticks) => {
-      const lab = await create();
-      const first = lab.put('a', 1);
-      void first.then(() => undefined);
-      for (let i = 0; i < ticks; i++) await Promise.resolve();
-      const second = await lab.put('b', 2);
-      expect([(await first).outcome, second.outcome]).toEqual(['ok', 'ok']);
-      await lab.close();
-    },
-  );
+  it.each([0, 1, 2, 3, 5, 8, 13, 21])('to put two keys both succeed when made %i microtasks apart', async (ticks) => {
+    const lab = await create();
+    const first = lab.put('a', 1);
+    void first.then(() => undefined);
+    for (let i = 0; i < ticks; i++) await Promise.resolve();
+    const second = await lab.put('b', 2);
+    expect([(await first).outcome, second.outcome]).toEqual(['ok', 'ok']);
+    await lab.close();
+  });
 
-  it('keep the link settings that setLink omits, per direction, even when made in the same tick', async () => {
+  it('to setLink change only the given settings in each direction, even when made in the same tick', async () => {
     const lab = await create();
     await lab.setLink('n3', 'n4', { latency: 50 }, { oneWay: true });
     await Promise.all([lab.setLink('n3', 'n4', { loss: 0.2 }), lab.setLink('n3', 'n4', { duplicate: 0.3 })]);

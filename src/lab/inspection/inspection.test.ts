@@ -32,7 +32,7 @@ describe('lab inspection', () => {
     await lab.close();
   });
 
-  it('replays to any past time, forwards or backwards, and can be cancelled', async () => {
+  it('returns the stored records as of any past time, in any query order, and can be cancelled', async () => {
     const lab = await create();
     await lab.put('cart', 'first');
     const early = await lab.inspect(RECORDS);

@@ -14,7 +14,7 @@ function secondsOf(tempo: ReturnType<typeof lessonTempo>, from: number, to: numb
 }
 
 describe('lesson playback tempo', () => {
-  it('stretches a put of a few milliseconds to seconds and compresses a long wait', async () => {
+  it('plays a put that took milliseconds over several seconds, and speeds through a long wait', async () => {
     const lab = await create();
     const begins = lab.now();
     await lab.put('cart', 'pen');

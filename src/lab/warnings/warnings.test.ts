@@ -81,7 +81,7 @@ describe('a newly added node', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('waits with a warning while most members have lost their disks and another member is down', async () => {
+  it('waits to join, with a warning, if three of five members were wiped and a fourth is down', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n5');
       for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);

@@ -7,7 +7,7 @@ import { freshNode } from '../testing/fresh-node';
 import { valueFrom } from '../value';
 import type { Outcome } from './outcome';
 
-// n2 is not in the preference list of cart:alice (n1 n3 n4).
+// The preference list of cart:alice is n1, n3, n4, so n2 is not a home replica.
 const request = requestId('r1');
 const put: Input = {
   kind: 'Client',

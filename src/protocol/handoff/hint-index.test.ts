@@ -26,7 +26,7 @@ describe('the hint index (rule 26)', () => {
     expect(index.nextToDeliver(n2)).toBeUndefined();
   });
 
-  it('counts stored and in-flight hints across replacements and deletions', () => {
+  it('keeps its counts of stored and in-flight hints correct when hints are replaced or deleted', () => {
     const index = indexOf(['a', 1], ['b', 2]);
     index.put(n2, 'a', labTime(3));
     expect([index.held, index.inFlight]).toEqual([3, 0]);
@@ -42,7 +42,7 @@ describe('the hint index (rule 26)', () => {
     expect([index.held, index.inFlight, index.owners()]).toEqual([2, 0, [n1]]);
   });
 
-  it('returns overdue hints oldest first and then round-robin, and dates a replaced hint from its update', () => {
+  it('returns overdue hints oldest first, cycles through them on later calls, and resets a replaced hint’s age', () => {
     const index = indexOf(['a', 1], ['b', 2], ['c', 3]);
     index.put(n1, 'a', labTime(4));
     const takeHints = (time: number, limit: number): readonly string[] =>

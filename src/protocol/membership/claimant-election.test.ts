@@ -57,7 +57,7 @@ describe('in a claimant election (rule 33)', () => {
     expect(outputs.map(({ kind }) => kind)).toEqual(['Write']);
   });
 
-  it('a wiped candidate is denied the term that it used before the wipe, so that no term is won twice', () => {
+  it('a candidate that lost its disk is denied a second vote in the same term, so that no term is won twice', () => {
     expect(
       answersTo([
         { term: 1, incarnation: 1 },
@@ -67,7 +67,7 @@ describe('in a claimant election (rule 33)', () => {
     ).toEqual([true, false, true]);
   });
 
-  it('a wiped candidate still adopts a ring from a term lower than the one it is running for (swarm seed 148)', () => {
+  it('a candidate for term 2 that lost its disk still adopts the ring of term 1’s winner (swarm seed 148)', () => {
     const node = freshNode('n3', { incarnation: 2 }); // restarted with an empty disk
     const stored = (outputs: readonly Output[], now: LabTime): Output[] =>
       outputs.flatMap((output) =>

@@ -40,14 +40,14 @@ const proposedTo = (outputs: readonly Output[]): string[] =>
     output.kind === 'Send' && output.message.kind === 'ProposeRingChange' ? [output.to] : [],
   );
 
-it('a joining node proposes its join again if a new claimant’s ring drops it (rule 32)', () => {
+it('a joining node asks to join again if a new claimant’s ring omits the pending join (rule 32)', () => {
   const step = joiningNode();
   const adopt = (from: string, configuration: RingConfiguration): void => {
     step({ kind: 'Message', from: nodeId(from), message: { kind: 'AdoptRing', ring: configuration } });
   };
   const tick = (): string[] => proposedTo(step({ kind: 'Timer', timer: { kind: 'GossipTick' } }));
   expect(tick()).toEqual(['n1']);
-  adopt('n1', ring(1, 'n1', change)); // includes the join, but n2's ring will supersede it
+  adopt('n1', ring(1, 'n1', change)); // this ring includes the join; n2's later ring does not
   expect(tick()).toEqual([]);
   adopt('n2', ring(2, 'n2', undefined));
   expect(tick()).toContain('n2');

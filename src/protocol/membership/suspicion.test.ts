@@ -149,14 +149,14 @@ describe('a node that hears it is suspected (rule 24)', () => {
   });
   const written = ({ outputs }: TestNode): number => outputs.filter(({ kind }) => kind === 'Write').length;
 
-  it('persists a higher incarnation only once, and ignores suspicions of its older incarnations', () => {
+  it('raises its incarnation only once, and ignores suspicions about its older incarnations', () => {
     expect(written(new TestNode().receive(1, 'n2', asked(1)).receive(1, 'n3', asked(1)))).toBe(1);
     expect(written(new TestNode().receive(1, 'n2', asked(0)))).toBe(0);
   });
 });
 
-describe('a down status for a later incarnation of a node already marked down (rules 23, 24)', () => {
-  it('replaces the earlier status, and is cleared only by an even higher incarnation', () => {
+describe('a peer that is marked down again at a higher incarnation (rules 23, 24)', () => {
+  it('stays marked down until gossip shows an even higher incarnation', () => {
     const verdict = (incarnation: number) => ({ ...row('n5', 3, incarnation), down: true });
     const seen = new TestNode()
       .receive(1, 'n2', gossipOf([verdict(1)]))

@@ -48,7 +48,7 @@ describe('when a cp node rebuilds its lost replicas (rule 18)', () => {
     expect(sent(tick(3000), 'StreamCopies').map(({ to }) => to)).toEqual(['n2', 'n3']);
   });
 
-  it('its source does not send a batch if the ring’s members changed while the batch was being read', () => {
+  it('the sending node drops a batch if the ring’s members changed while it was reading that batch', () => {
     const node = start('n2', 1);
     const ring = initialConfiguration(settings);
     const question = { kind: 'StreamCopies', rebuilding: '2.1', ring, changes: 0, after: '' } as const;
@@ -89,7 +89,7 @@ describe('when a cp node rebuilds its lost replicas (rule 18)', () => {
     ]);
   });
 
-  it('its source skips a damaged block, sends the readable keys, and records its own data loss (rule 37)', () => {
+  it('the sending node skips a damaged block, sends the readable keys and reports its own data loss (rule 37)', () => {
     const node = start('n2', 1);
     const ring = initialConfiguration(settings);
     const question = { kind: 'StreamCopies', rebuilding: '2.1', ring, changes: 0, after: 'k' } as const;

@@ -5,7 +5,7 @@ import { TombstoneIndex } from './tombstone-index';
 const now = labTime;
 
 describe('the tombstone index (rule 28)', () => {
-  it('returns each tombstone that is due for purging once, earliest first, up to the given limit', () => {
+  it('returns due tombstones earliest first, up to the given limit, and never returns one twice', () => {
     const index = new TombstoneIndex();
     for (const [key, at] of [
       ['c', 3],

@@ -32,7 +32,7 @@ const newOwners = ({ gains }: Moves): NodeId[] => [...gains.keys()];
 const keys = Array.from({ length: 2000 }, (_, i) => `key ${i}`);
 
 describe.each(PLACEMENTS)('with %s placement', (placement) => {
-  it('movesBetween reports the same new owners as comparing the two rings key by key (rule 5)', () => {
+  it('movesBetween reports the same data movement as a key-by-key comparison of the two rings (rule 5)', () => {
     const { before, after, moves } = change({ nodes: 6, placement }, [add('x')]);
     const seen = new Map<NodeId, number>();
     let moved = 0;

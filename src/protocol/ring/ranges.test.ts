@@ -30,7 +30,7 @@ describe('the key ranges that Merkle trees cover (rule 29)', () => {
     }
   });
 
-  it('are at most ten in number for five nodes and N = 3, however many tokens the nodes have', () => {
+  it('number at most ten (5 choose 3) for five nodes and N = 3, even with 64 tokens per node', () => {
     const { ranges, ring } = ringOf({ nodes: 5, tokensPerNode: 64 });
     const all = new Set(ring.nodes.flatMap((node) => ranges.ofNode(node).map(({ name }) => name)));
     expect(all.size).toBeLessThanOrEqual(10);
@@ -48,7 +48,7 @@ describe('the key ranges that Merkle trees cover (rule 29)', () => {
     for (const count of counts) expect(Math.abs(count - 250)).toBeLessThan(75);
   });
 
-  it('have a different layout hash in a different ring, even if their home replicas are the same', () => {
+  it('get a different layout hash when the ring changes, even if their home replicas stay the same', () => {
     const name = 'n1,n2,n3';
     const layouts = [5, 6].map((nodes) => {
       const { ranges } = ringOf({ nodes });

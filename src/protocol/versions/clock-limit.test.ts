@@ -82,7 +82,7 @@ describe('vector clock truncation (rule 14)', () => {
           const isCovered = covered.some((past) =>
             past.some((one) => one.actor === actor && one.counter >= Number(counter)),
           );
-          if (!isCovered) expect([...held]).toContain(text); // truncation may add false siblings but must lose none
+          if (!isCovered) expect([...held]).toContain(text); // truncation may add siblings but never loses a write
         }
       }),
       { numRuns: 300 },

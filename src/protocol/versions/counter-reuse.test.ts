@@ -84,7 +84,7 @@ function play(
 }
 
 describe('when a node has lost its replica of a key (rule 15)', () => {
-  it('a new actor ID ensures that exactly the values that no later put has seen survive', () => {
+  it('it takes a new actor ID, so a value is dropped only if a later put has seen it', () => {
     fc.assert(
       fc.property(steps, (history) => {
         const { survivors, expected } = play(history, true);
@@ -109,7 +109,7 @@ describe('when a node has lost its replica of a key (rule 15)', () => {
     [0, 'a:2'],
     [2, 'a:3'],
   ])(
-    'after a tombstone purge, starting counters above %i makes %s survive (Riak’s kv679_tombstone)',
+    'a write with a counter above %i, merged with a purged tombstone, leaves only %s (Riak’s kv679_tombstone)',
     (above, survivor) => {
       const put = (stored: VersionSet, value: string | undefined, context: Clock, floor = 0): VersionSet =>
         createVersion(stored, {

@@ -16,7 +16,7 @@ const isLater = (a: Sibling, b: Sibling): boolean =>
     (a.dot.actor > b.dot.actor || (a.dot.actor === b.dot.actor && a.dot.counter > b.dot.counter)));
 
 describe('last-write-wins', () => {
-  it('keeps the later timestamp even against a causally newer write, and reports that write as lost', () => {
+  it('discards a causally newer write that has an earlier timestamp, and reports it as lost', () => {
     const first = put(EMPTY_SET, 'a', 100).set;
     const { set, dropped, overruled } = put(first, 'b', 50, first.clock);
     expect([winnerOf(set), dropped]).toEqual(['a:1', []]);

@@ -103,7 +103,7 @@ describe('mergeSiblings', () => {
     expect(merge(deleted, put(base, 'b', { n: 2 }, base.clock))).toMatchObject({ outcome: 'conflict' });
   });
 
-  it('treats binary values as indivisible, so two different changes to one conflict', () => {
+  it('treats a binary value as indivisible, and reports a conflict if both siblings changed it', () => {
     const bytes = (byte: number) => Uint8Array.of(1, 2, byte);
     const base = put(EMPTY_SET, 'a', bytes(1));
     const same = put(base, 'a', bytes(1), base.clock);

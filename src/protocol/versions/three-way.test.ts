@@ -70,7 +70,7 @@ describe('three-way merge', () => {
     }
   });
 
-  it('reports a conflict if one side changed an item and the other removed it, or both created it differently', () => {
+  it('reports a conflict if one side edits an item that the other removes, or both add it differently', () => {
     const cart = (qty: number): Json => [{ sku: 'pen', qty, colour: `${qty}` }];
     expect(conflicts({ cart: cart(1) }, { cart: cart(2) }, { cart: [] })).toEqual(['cart[sku=pen]']);
     expect(conflicts({}, { cart: cart(2) }, { cart: cart(3) })).toEqual(['cart[sku=pen].colour', 'cart[sku=pen].qty']);
@@ -94,7 +94,7 @@ describe('three-way merge', () => {
     expect(merged([line(1), cup], [line(2)], [line(2), cup])).toEqual([line(2)]);
   });
 
-  it('merges values that both sides created without a base', () => {
+  it('merges objects and arrays that both sides created, even though there is no base value', () => {
     expect(merged(undefined, { a: 1 }, { b: 2 })).toEqual({ a: 1, b: 2 });
     expect(merged({}, { list: [1] }, { list: [2] })).toEqual({ list: [1, 2] });
     expect(conflicts({}, { n: 1 }, { n: 2 })).toEqual(['n']); // a counter needs a base value
@@ -164,7 +164,7 @@ describe('three-way merge', () => {
     );
   });
 
-  it('returns the changed side if only one side changed, and the shared value if both sides created it', () => {
+  it('needs no merging if only one side changed the value, or if both sides created the same value', () => {
     fc.assert(
       fc.property(fc.oneof(json, small), fc.oneof(json, small), (base, changed) => {
         expect(textOf(merged(base, base, changed))).toBe(textOf(changed));

@@ -118,7 +118,7 @@ describe('merging version sets (rule 11)', () => {
     );
   });
 
-  it('keeps exactly the versions that no write’s context covers, under a clock that covers them all', () => {
+  it('keeps exactly the versions that no other write has seen, and the merged clock covers them all', () => {
     fc.assert(
       fc.property(histories, (steps) => {
         const writes: { dot: Dot; context: Clock }[] = [];

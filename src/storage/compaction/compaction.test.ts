@@ -70,7 +70,7 @@ describe('compaction (rule 36)', () => {
     }
   });
 
-  it('keeps the tables of each level above 0 disjoint, and the level close to its size limit', () => {
+  it('keeps each level after level 0 free of overlapping tables and close to its size limit', () => {
     const { engine } = observed('levelled');
     for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
     const levels = levelsOf(engine);
@@ -137,7 +137,7 @@ describe('compaction (rule 36)', () => {
   });
 });
 
-describe('during a merge of tables, compaction (rule 36)', () => {
+describe('when it merges tables, compaction (rule 36)', () => {
   it.each(STYLES)(
     'drops tombstones and the versions they shadow once no deeper level can hold the key (%s)',
     (style) => {
@@ -251,7 +251,7 @@ describe('a compaction (rule 36)', () => {
     expect(observed('levelled', cut).only('EngineRecovered')[0]?.orphans).toBe(0);
   });
 
-  it('of level 1 starts at varying keys, not always at the first', () => {
+  it('picks its level 1 inputs from across the key range, not always from the start', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 3_000; n++) expectSync(engine.append([put(key((n * 37) % 1_000), 'v'.repeat(40))]));
     const outputs = only('CompactionEnded').filter(({ level }) => level === 1);
@@ -266,7 +266,7 @@ describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
     ['levelled', 90_000, 40],
     ['size-tiered', 600_000, 20],
   ] as const)(
-    'keeps compacting on a corrupt disk and across restarts (%s, values of %i bytes)',
+    'keeps compacting despite a corrupt table and repeated restarts (%s, values of %i bytes)',
     (compaction, valueBytes, keys) => {
       const disk = faultyDisk(memoryDisk());
       const options = { memtableBytes: Math.max(16_000, valueBytes / 3), compaction };

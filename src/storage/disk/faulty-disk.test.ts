@@ -124,12 +124,12 @@ const DAMAGES = (['flipped', 'truncated', 'missing'] as const).flatMap((how) =>
   PLACES.flatMap((chunk) => PLACES.map((offset): DiskFault => ({ kind: 'Damage', store: 'sst', how, chunk, offset }))),
 );
 
-describe('a damaged table (rule 37)', () => {
-  it.each(DAMAGES)('is never returned as data: %j', (damage) => neverReturned(damage, 100));
+describe('reading a damaged table (rule 37)', () => {
+  it.each(DAMAGES)('never returns wrong data: %j', (damage) => neverReturned(damage, 100));
 
   // These positions avoid a file's last chunk, which has no next chunk to swap with.
   it.each([0, 0.3, 0.5, 0.99])(
-    'is never returned as data when two adjacent chunks are swapped at relative position %d',
+    'never returns wrong data when two adjacent chunks are swapped at relative position %d',
     (chunk) => neverReturned({ kind: 'Damage', store: 'sst', how: 'swapped', chunk, offset: 0 }, 40_000),
   );
 });

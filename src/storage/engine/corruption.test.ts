@@ -109,7 +109,7 @@ describe('the engine reports corruption (rule 37)', () => {
     }
   });
 
-  it('in one block by name, while other blocks and newer versions stay readable', () => {
+  it('and names the damaged block, while other blocks and newer writes stay readable', () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 10_000 });
     for (let n = 0; n < 101; n++)

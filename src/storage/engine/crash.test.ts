@@ -81,7 +81,10 @@ const sorted = (content: Content): Content =>
 
 type Transactions = readonly (readonly DiskWrite[])[];
 
-/** The recovered contents, and the contents after a second crash at any step of that recovery or the next write. */
+/**
+ * `found` is the data after recovery. `foundAgain` is the data after each possible second crash, during that recovery
+ * or the next write.
+ */
 interface Recovery {
   readonly found: Content;
   readonly foundAgain: readonly Content[];
@@ -123,33 +126,30 @@ function expectRecovered(transactions: Transactions, content: Content, options: 
 }
 
 describe.each(['levelled', 'size-tiered'] as const)('with %s compaction, a crash at any disk step', (style) => {
-  it.each(STATES)(
-    'leaves the state from just before or just after a commit (database preloaded with %i writes)',
-    (written) => {
-      let crashes = 0;
-      for (const workload of WORKLOADS) {
-        const { engine, transactions, content: before, options } = prepare(style, written);
-        let content = before;
-        const first = transactions.length;
-        // durable[i] is the expected database content once disk transaction i has completed.
-        const durable = transactions.map(() => before);
-        for (const operation of [...workload, OPERATIONS.at(-1)]) {
-          operation?.run(engine);
-          content = operation?.apply(content) ?? content;
-          while (durable.length < transactions.length) durable.push(content);
-        }
-        // A crash leaves a prefix of whole transactions on disk. With strict durability, the prefix includes all
-        // acknowledged ones; with relaxed durability and a power loss, it may be shorter. So try every prefix.
-        for (let step = first; step <= transactions.length; step++) {
-          expectRecovered(transactions.slice(0, step), durable[step - 1] ?? {}, options);
-          crashes++;
-        }
+  it.each(STATES)('recovers to just before or just after a commit (database preloaded with %i writes)', (written) => {
+    let crashes = 0;
+    for (const workload of WORKLOADS) {
+      const { engine, transactions, content: before, options } = prepare(style, written);
+      let content = before;
+      const first = transactions.length;
+      // durable[i] is the expected database content once disk transaction i has completed.
+      const durable = transactions.map(() => before);
+      for (const operation of [...workload, OPERATIONS.at(-1)]) {
+        operation?.run(engine);
+        content = operation?.apply(content) ?? content;
+        while (durable.length < transactions.length) durable.push(content);
       }
-      expect(crashes).toBeGreaterThan(WORKLOADS.length);
-    },
-  );
+      // A crash leaves a prefix of whole transactions on disk. With strict durability, the prefix includes all
+      // acknowledged ones; with relaxed durability and a power loss, it may be shorter. So try every prefix.
+      for (let step = first; step <= transactions.length; step++) {
+        expectRecovered(transactions.slice(0, step), durable[step - 1] ?? {}, options);
+        crashes++;
+      }
+    }
+    expect(crashes).toBeGreaterThan(WORKLOADS.length);
+  });
 
-  it('of a compaction loses no committed data, even with partial output on disk', () => {
+  it('loses no committed data, even if it leaves a compaction’s partial output on disk', () => {
     const { events } = prepare(style, Math.max(...STATES));
     expect(events.map(({ kind }) => kind)).toContain('CompactionEnded');
     const { engine, transactions, options, events: all } = prepare(style, 0);

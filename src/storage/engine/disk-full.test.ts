@@ -16,7 +16,7 @@ describe('a full disk', () => {
     ['a flush', writesTo('sst')],
     ['a compaction', removesTables],
   ])(
-    'during a write for %s makes the engine read-only, and nothing is lost once space is freed',
+    'makes the engine read-only when a write for %s fails, and nothing is lost once space is freed',
     (_, meetsTheLimit) => {
       let isFull = false;
       const disk = limitedDisk((writes) => isFull && meetsTheLimit(writes));

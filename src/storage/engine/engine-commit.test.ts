@@ -18,7 +18,7 @@ const hexFiles = (disk: Disk): string[][] => filesOf(disk).map(([name, bytes]) =
 describe('an engine’s events, results and files (rule 34)', () => {
   const SMALL = 2_000;
 
-  /** Runs a fixed script. `commits` decides when to commit, and the disk's speed decides when reads finish. */
+  /** Runs a fixed sequence of writes and reads. Only the timing of commits (`commits`) and the disk's speed vary. */
   async function run(disk: Disk, memtableBytes: number, commits: 'never' | 'always' | 'sometimes', seed: number) {
     const events: StorageEvent[] = [];
     const engine = await openEngine(disk, { memtableBytes, onEvent: (event) => events.push(event) });

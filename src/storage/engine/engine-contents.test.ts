@@ -31,7 +31,7 @@ it('inspecting an engine changes no statistics, emits no events and does not con
   expect(() => getText(engine, 'k1002')).toThrow('The disk could not be read');
 });
 
-it('readContents lists the entries of only a limited number of tables, including those that can hold the key', () => {
+it('readContents lists entries for at most MAX_LISTED_TABLES tables, including the one with the given key', () => {
   const engine = openEngineSync(memoryDisk(), { memtableBytes: 256 });
   fill(engine, 400, 60);
   const { tables } = contentsOf(engine, 'k1000');

@@ -112,7 +112,7 @@ describe('the real LevelDB opens the engine’s files (rules 34–37)', () => {
     },
   );
 
-  it('for an empty database', async () => {
+  it('when the database is empty', async () => {
     const disk = memoryDisk();
     await (await openQuietly(disk)).close();
     await inDirectory(filesOf(disk), async (path) => {
@@ -201,7 +201,7 @@ describe('a LevelDB directory after a power cut (rule 37)', () => {
     ([each, bytes]: ExportedFile): ExportedFile => [each, name.test(each) ? concatBytes([bytes, tail]) : bytes];
   const halfRecord = Uint8Array.of(1, 2, 3, 4, 40, 0, 1, 9, 9);
 
-  it('opens in our engine and in LevelDB if it was left with an empty log just after being opened', async () => {
+  it('opens in our engine and in LevelDB if its log is empty and its MANIFEST ends in half a record', async () => {
     const files = await inDirectory([], async (path) => {
       await withLevel(path, async (level) => {
         for (let n = 0; n < 20; n++) await level.put(utf8(`key ${n}`), utf8(`${n}`));

@@ -57,7 +57,7 @@ describe.each(TARGETS)("KillChecker for the target '%s' (rules 34, 36)", (target
     expect(checker.opened(3, contentsAfter(target, 1, [21], found))).toContain('overwritten long ago');
   });
 
-  it('checks each new writer against the contents that it recovered at start-up', () => {
+  it('uses the contents that each new writer recovered at start-up as the baseline for the next check', () => {
     const checker = checkerOf(target, 3);
     const found = contentsAfter(target, 1, upTo(5));
     expect(checker.opened(2, found)).toBeUndefined();

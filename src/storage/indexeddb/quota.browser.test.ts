@@ -68,7 +68,7 @@ it('a disk over its quota is read-only, even after a restart, until space is fre
   await other.fill(10_000_000);
   const engine = await open();
   let writes = 0;
-  // A retried commit may succeed in the space that its rejected attempt had allocated.
+  // Loop until three rejections in a row, because a retry may fit in the space that a rejected commit had allocated.
   for (let rejections = 0; rejections < 3; ) {
     if (rejections === 0) await engine.append([{ key: Uint8Array.of(writes++), value: randomBytes(500_000) }]);
     const answer = await codeOf(() => engine.commit());

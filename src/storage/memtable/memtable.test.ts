@@ -30,7 +30,7 @@ describe('a memtable', () => {
   const listOf = (view: MemtableView): string[] =>
     Array.from(view.forward(), ({ key, newest }) => `${textOf(key)}@${newest.sequence}`);
 
-  it('returns views that later writes do not change', () => {
+  it('returns point-in-time views that later writes do not change', () => {
     const memtable = new Memtable();
     const put = (sequence: number, key: string): void => memtable.put(sequence, utf8(key), utf8('v'), NO_SNAPSHOT);
     put(1, 'b');

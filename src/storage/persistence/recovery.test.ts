@@ -184,7 +184,7 @@ describe('when the end of a log is missing or damaged, recovery (rules 15, 37)',
     expect(scanText(recovered, '')).toEqual({ 'key-1': 'value-1' });
   });
 
-  it('keeps later writes, even if the MANIFEST refers to entries that were lost', () => {
+  it('keeps writes made after the recovery, even if the MANIFEST refers to log entries that were lost', () => {
     const disk = faultyDisk(memoryDisk());
     const options = { memtableBytes: 2_000 };
     const merged: StorageEvent[] = [];

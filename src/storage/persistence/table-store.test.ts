@@ -9,7 +9,7 @@ const MEMTABLE_BYTES = 100_000;
 
 const key = (n: number): string => `key-${String(n).padStart(6, '0')}`;
 
-/** A disk with multi-chunk tables, and one table that fits in a single chunk of either size. */
+/** Returns a disk with several multi-chunk tables and one table that is small enough for a single chunk. */
 function filledDisk(writes = 1_900): { disk: Disk; model: Record<string, string> } {
   const disk = memoryDisk();
   const model: Record<string, string> = {};

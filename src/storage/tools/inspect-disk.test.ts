@@ -36,7 +36,7 @@ describe('inspecting a disk', () => {
     expect(scanText(openEngineSync(disk), 'm/1')).toEqual({ 'm/1': 'new' });
   });
 
-  it('returns the last marker passed to commit(), or none after an import', () => {
+  it('returns the last marker passed to commit(), and no marker after an import replaces the disk’s files', () => {
     const disk = usedDisk();
     expect(inspect(disk).mark).toEqual(utf8('first'));
     const engine = openEngineSync(disk);

@@ -9,7 +9,7 @@ const killed = (at: number, node: string): LabEvent =>
   ({ kind: 'NodeKilled', subject: nodeId(node), node: 'lab', at: labTime(at), seq: at }) as LabEvent;
 
 describe('the first difference of two traces', () => {
-  it('is found as events arrive, ignores different initial settings and stays fixed once found', () => {
+  it('is found as events arrive, even if the settings differ, and does not change once found', () => {
     const [one, other] = [new TraceLog(), new TraceLog()];
     const comparison = new Comparison(one, other);
     one.append([opened(1), killed(10, 'n1'), killed(20, 'n2')]);

@@ -31,7 +31,7 @@ const heartbeats = (count: number) => {
 };
 
 describe('TraceLog', () => {
-  it('returns the same view after moving n events forward and back', () => {
+  it('returns the same cluster state after moving n events forward and back', () => {
     fc.assert(
       fc.property(randomTrace({ minLength: 1, maxLength: 120 }), fc.nat(120), fc.nat(120), (events, start, n) => {
         const log = new TraceLog(ROOMY);
@@ -46,7 +46,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the view built from the events up to a given time, in any query order', { tags: 'long' }, () => {
+  it('returns the cluster state as of any given time, in any query order', { tags: 'long' }, () => {
     fc.assert(
       fc.property(randomTrace({ maxLength: 120 }), fc.array(fc.nat(150), { maxLength: 20 }), (events, times) => {
         const log = new TraceLog(ROOMY);
@@ -62,7 +62,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns correct views after dropping old events, however the events were batched', { tags: 'long' }, () => {
+  it('returns the correct state after dropping old events, for any batch sizes', { tags: 'long' }, () => {
     const questions = fc.array(fc.nat(240), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(
@@ -86,7 +86,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('keeps a past view stable during appends, and drops the oldest quarter of events at the limit', () => {
+  it('drops the oldest quarter of its events at the limit, without changing a state that it returned earlier', () => {
     const events = heartbeats(60);
     const log = new TraceLog(TIGHT);
     log.append(events.slice(0, 40));
@@ -107,7 +107,7 @@ describe('TraceLog', () => {
     expect(log.at(0).counts.events).toBe(20);
   });
 
-  it('applies a large backlog of events as they arrive, without mutating a view still in use', () => {
+  it('applies events as they are appended, without mutating a state that it returned earlier', () => {
     const log = new TraceLog({ ...ROOMY, checkpoints: { ...ROOMY.checkpoints, spacing: 1000 } });
     const events = heartbeats(200);
     log.append(events.slice(0, 1));
@@ -173,7 +173,7 @@ describe('TraceLog', () => {
     const shiftToSessionStart = (events: readonly LabEvent[]): LabEvent[] =>
       events.map((event) => ({ ...event, at: labTime(event.at + START_MS * 1000) }));
 
-    it("keeps each session's views independent and its event indexes stable", () => {
+    it('keeps each session’s state separate, and does not renumber the current session’s events', () => {
       const traces = fc.tuple(
         randomTrace({ minLength: 1, maxLength: 60 }),
         randomTrace({ minLength: 1, maxLength: 60 }),
@@ -225,7 +225,7 @@ describe('TraceLog', () => {
     expect(() => log.append([late, early].flatMap((event) => event ?? []))).toThrow('in time order');
   });
 
-  it('returns the same view object until an append, and notifies subscribers', () => {
+  it('returns the same state object until events are appended, and notifies subscribers of them', () => {
     const log = new TraceLog();
     const [first, second] = heartbeats(2).map((event) => [event]);
     const heard: unknown[] = [];

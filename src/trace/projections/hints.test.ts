@@ -15,7 +15,7 @@ const hintStored = (key: string, held: number, ...dots: string[]): EventBody => 
 const hints = (trace: TraceBuilder) => foldOf(trace.events).hints;
 const held = (trace: TraceBuilder) => foldOf(trace.events).nodes.get(node('n3'))?.hintsHeld;
 
-describe('the hints view', () => {
+describe('the trace’s hints projection', () => {
   it('tracks a hint from storage to delivery', () => {
     const trace = new TraceBuilder()
       .at(1)
@@ -38,7 +38,7 @@ describe('the hints view', () => {
     expect(held(trace)).toBe(0);
   });
 
-  it('records why an expired hint is kept, and measures a hint’s age from its oldest version', () => {
+  it('records why an expired hint is kept, and resets a hint’s age only when its oldest version is replaced', () => {
     const trace = new TraceBuilder().at(1).by('n3', hintStored('k', 1, 'n3:1'));
     const primaries = [node('n2')];
     trace.at(9).by('n3', { kind: 'HintKept', key: 'k', owner, ageMs: 8, primaries, needed: 2, held: 1 });
@@ -58,7 +58,7 @@ describe('the hints view', () => {
     expect(hints(trace)).toEqual({ held: new Map(), delivered: 0, expired: 1, refused: 0 });
   });
 
-  it('lists exactly the recovered hints after a restart, and none after a wipe', () => {
+  it('lists only the hints that a node recovered from disk after a restart, and none after a wipe', () => {
     const trace = new TraceBuilder()
       .by('n3', hintStored('durable', 1, 'n3:1'))
       .by('n3', { kind: 'HintSent', key: 'durable', owner, attempt: 3 })

@@ -8,7 +8,7 @@ const [n1, n2] = [node('n1'), node('n2')];
 const settings = sampleSettings(5);
 const slow = { ...settings.link, latency: { minMs: 100, maxMs: 200 } };
 
-describe('the links view', () => {
+describe('the trace’s links projection', () => {
   it('lists each cut direction until it heals, keeping the original time if it is cut again', () => {
     const trace = new TraceBuilder()
       .at(1)
@@ -19,7 +19,7 @@ describe('the links view', () => {
     expect(foldOf(trace.by('lab', { kind: 'LinkHealed', from: n1, to: n2 }).events).links.cut.size).toBe(0);
   });
 
-  it('drops the links of a departed node, which can no longer be healed', () => {
+  it('drops the cuts and settings of a node’s links when the node leaves the cluster', () => {
     const trace = new TraceBuilder()
       .by('lab', { kind: 'LinkCut', from: n1, to: n2 })
       .by('lab', { kind: 'LinkChanged', from: n2, to: n1, link: slow })

@@ -25,7 +25,7 @@ const loadCounted = (from: number): EventBody => {
   return { kind: 'LoadCounted', load, from: ms(from), nodes: [{ node: node('n1'), ...answers }] };
 };
 
-it('a load’s recent throughput drops to zero when responses stop arriving', () => {
+it('the recent throughput of generated load drops to zero when responses stop arriving', () => {
   const trace = new TraceBuilder().by('lab', PLAN);
   for (let at = 100; at <= 2000; at += 100) trace.at(at).by('lab', loadCounted(at - 100));
   const perSecond = (nowMs: number) => {

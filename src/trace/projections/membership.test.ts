@@ -16,8 +16,8 @@ const suspected = () =>
 
 const memberStatus = (trace: TraceBuilder) => foldOf(trace.events).membership.get(node('n1'))?.get(node('n3'));
 
-describe('the membership view', () => {
-  it('tracks a peer from first gossip through suspected and down, and back to up', () => {
+describe('the trace’s membership projection', () => {
+  it('tracks a peer’s status from up to suspected to down, and back to up', () => {
     expect(memberStatus(start())).toEqual({
       incarnation: 1,
       heartbeat: 6,
@@ -56,7 +56,7 @@ describe('the membership view', () => {
     });
   });
 
-  it('records a failure learned through gossip and a node that raised its incarnation', () => {
+  it('marks a peer down on gossip from another node, and records the new incarnation when the peer refutes it', () => {
     const trace = new TraceBuilder()
       .by('n4', { kind: 'VerdictLearned', of: node('n3'), incarnation: 1, from: node('n1') })
       .by('n3', { kind: 'SuspicionRefuted', incarnation: 2, heardFrom: node('n4') })
@@ -85,7 +85,7 @@ describe('the membership view', () => {
     expect(view.suspicions.suspicions[0]?.ended).toEqual({ at: 7_000_000, incarnation: undefined, gone: 'subject' });
   });
 
-  it("freezes a dead node's table and clears it on restart", () => {
+  it('keeps a dead node’s membership table until the node restarts', () => {
     const killed = start()
       .at(2)
       .by('lab', { kind: 'NodeKilled', subject: node('n1') });

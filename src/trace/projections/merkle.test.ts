@@ -31,8 +31,8 @@ const ended = (round: string, outcome: 'agreed' | 'exchanged' | 'silent'): Event
 const merkle = (trace: TraceBuilder) => foldOf(trace.events).merkle;
 const roundOf = (trace: TraceBuilder) => merkle(trace).latest.get(pairKey(node('n1'), peer, range));
 
-describe('the Merkle view', () => {
-  it('records a round’s tree comparison by level, with its buckets and keys (rule 30)', () => {
+describe('the trace’s Merkle projection', () => {
+  it('records the tree levels, buckets and keys that an anti-entropy round compared (rule 30)', () => {
     const trace = new TraceBuilder()
       .at(1)
       .by('n1', started('n1.1.1'))
@@ -67,7 +67,7 @@ describe('the Merkle view', () => {
     expect([...merkle(trace).differed.keys()]).toEqual(['n1.1.1']);
   });
 
-  it('keeps only the latest round for two replicas that agree (rule 30)', () => {
+  it('keeps only the latest anti-entropy round between two replicas that agree (rule 30)', () => {
     const trace = new TraceBuilder().by('n1', started('n1.1.1'));
     const nodes = [{ index: 0, mine: 'a', theirs: 'a' }];
     trace.by('n1', { kind: 'MerkleLevelCompared', round: 'n1.1.1', peer, range, level: 0, nodes });

@@ -29,7 +29,7 @@ const lost = (id: string): EventBody => ({
   because: 'cut',
 });
 
-describe('the messages view', () => {
+describe('the trace’s messages projection', () => {
   it('keeps a message in flight until it is delivered or lost, and tracks duplicates separately', () => {
     const trace = new TraceBuilder().at(1).by('n1', sent('m1')).by('n1', sent("m1'", 'm1'));
     const under = foldOf(trace.events).messages;

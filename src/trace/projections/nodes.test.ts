@@ -14,7 +14,7 @@ const opened = () =>
 const started = () => opened().at(1).by('lab', { kind: 'NodeStarted', subject: n1, incarnation: 1, freshDisk: true });
 const view = (trace: TraceBuilder, name = 'n1') => foldOf(trace.events).nodes.get(node(name));
 
-describe('the nodes view', () => {
+describe('the trace’s nodes projection', () => {
   it('lists every configured node as down until it starts', () => {
     const { nodes, cluster } = foldOf(started().events);
     expect([...nodes.values()].map(({ node: name, state }) => [name, state])).toEqual([
@@ -40,7 +40,7 @@ describe('the nodes view', () => {
     ).toMatchObject({ state: 'live', reason: undefined, incarnation: 2 });
   });
 
-  it('shows a node with a replaced disk as rebuilding, even if killed, until the rebuild ends', () => {
+  it('shows a node as rebuilding after its disk is replaced, even if the node is then killed', () => {
     const replaced = started()
       .at(6)
       .by('lab', { kind: 'DiskPutAside', subject: n1, damage: 'log 3 has a hole', files: 3, bytes: 90 });
@@ -60,7 +60,7 @@ describe('the nodes view', () => {
     expect(view(wiped)).toMatchObject({ state: 'dead', reason: undefined });
   });
 
-  it('shows why and since when a node is read-only, until space is freed or it stops', () => {
+  it('shows why and since when a node’s disk is full, until space is freed or the node stops', () => {
     const full = started().at(6).by('n1', { kind: 'DiskFull', reason: 'free disk space' });
     expect(view(full)).toMatchObject({ state: 'live', full: { reason: 'free disk space', since: 6000 } });
     expect(view(full.at(7).by('n1', { kind: 'DiskHasRoom', attempts: 1 }))?.full).toBeUndefined();
@@ -93,7 +93,7 @@ describe('the nodes view', () => {
     expect(view(slow.by('lab', { kind: 'DiskChanged', subject: n1, latency: defaultLatency }))?.disk).toBeUndefined();
   });
 
-  it('shows a node that lost data as rebuilding until it has finished or stopped (rule 18)', () => {
+  it('shows a node that lost data as rebuilding until the rebuild finishes or the node stops (rule 18)', () => {
     const lost = started().at(2).by('n1', { kind: 'CopiesForgotten', because: 'disk-lost' });
     expect(view(lost)?.rebuilding).toEqual({ because: 'disk-lost', since: 2000 });
     const killed = lost.at(3).by('lab', { kind: 'NodeKilled', subject: n1 });
@@ -106,7 +106,7 @@ describe('the nodes view', () => {
     expect(view(rebuilt)?.rebuilding).toBeUndefined();
   });
 
-  it('tracks refuted suspicions and nodes that consider themselves isolated', () => {
+  it('records a node’s new incarnation after it refutes a suspicion, and whether it considers itself isolated', () => {
     const trace = started()
       .by('n1', { kind: 'SelfDoubted', lastHeardAt: 0 })
       .by('n1', { kind: 'SuspicionRefuted', incarnation: 4, heardFrom: node('n2') });
@@ -114,7 +114,7 @@ describe('the nodes view', () => {
     expect(view(trace.by('n1', { kind: 'SelfDoubtEnded', heardFrom: node('n2') }))?.selfDoubt).toBe(false);
   });
 
-  it('gives each node a stable number, and reuses a departed node’s number only when no unused one is left', () => {
+  it('gives each node a stable number, and reuses a departed node’s number only when all others have been used', () => {
     const trace = opened();
     const add = (name: string) =>
       trace.by('lab', {

@@ -61,7 +61,7 @@ const states = (trace: TraceBuilder) =>
     replacedBy,
   ]);
 
-describe('the requests view', () => {
+describe('the trace’s requests projection', () => {
   it('counts an acknowledgement when the coordinator receives it, not when it is sent', () => {
     const trace = coordinated(received('n1'), 'n1').by('n1', {
       kind: 'MessageSent',
@@ -112,7 +112,7 @@ describe('the requests view', () => {
     ]);
   });
 
-  it('shows which nodes a rejected request could reach, and that none was contacted (rule 20)', () => {
+  it('records the reachable and skipped replicas of a request that was rejected before being sent (rule 20)', () => {
     const trace = received('n1').by('n1', {
       kind: 'RequestRefused',
       request: req(1),
@@ -165,7 +165,7 @@ describe('the requests view', () => {
     expect(states(trace)?.[1]).toEqual(['n2', 'primary', 'timed-out', undefined, undefined]);
   });
 
-  it('takes a forwarded write’s outcome from the node that forwarded it, or from the lab if it died', () => {
+  it('takes a forwarded write’s outcome from the forwarding node, or from the lab if that node died', () => {
     const forwarded = () =>
       coordinated(
         received('n5')

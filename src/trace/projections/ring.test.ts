@@ -7,7 +7,7 @@ import { node, TraceBuilder } from '../testing/trace-builder';
 const [n1, n6] = [node('n1'), node('n6')];
 const member = { id: n6, capacity: 1, rack: undefined };
 
-it('the ring view lists joining nodes, but not a removed node that is still running', () => {
+it('the trace’s ring projection lists joining nodes, but not a removed node that is still running', () => {
   const trace = new TraceBuilder()
     .by('lab', { kind: 'LabOpened', settings: sampleSettings(5), seed: 1, session: 1 })
     .by('lab', { kind: 'NodeAdded', subject: n6, capacity: 1, rack: undefined, seed: n1, replaces: undefined });

@@ -38,7 +38,7 @@ const RECOVERED: EventBody = {
 };
 const view = (trace: TraceBuilder) => foldOf(trace.events).storage.get(node('n1'));
 
-describe('the storage view', () => {
+describe('the trace’s storage projection', () => {
   it('tracks log and memtable growth and the flush to a table', () => {
     const trace = new TraceBuilder().by('n1', appended(60)).by('n1', appended(120));
     expect(view(trace)).toMatchObject({
@@ -72,7 +72,7 @@ describe('the storage view', () => {
     expect(view(trace)?.unreadable).toEqual([{ key: 'a', at: 5000, backAt: undefined }]);
   });
 
-  it('shows a flipped bit until the node starts, then the quarantined disk', () => {
+  it('lists an injected bit flip until the node crashes on it, then lists the quarantined disk', () => {
     const subject = node('n1');
     const trace = new TraceBuilder().at(1).by('lab', { kind: 'BitFlipped', subject, file: '000003.log' });
     expect(view(trace)?.flipped).toEqual({ file: '000003.log', at: 1000 });
@@ -109,7 +109,7 @@ describe('the storage view', () => {
     expect(view(trace.by('n1', RECOVERED))?.written.logBytes).toBe(350);
   });
 
-  it('counts log growth when not every append is traced', () => {
+  it('takes the log bytes written from the log’s size, so that untraced appends are counted too', () => {
     const trace = new TraceBuilder().by('n1', { ...RECOVERED, logBytes: 0 } as EventBody).by('n1', appended(50));
     expect(view(trace.by('n1', appended(900)))?.written.logBytes).toBe(900);
   });
@@ -198,7 +198,7 @@ describe('the storage view', () => {
     });
   });
 
-  it('keeps tables and shows recovered records after a restart, and clears everything on a wipe', () => {
+  it('keeps a node’s tables and counts its replayed log records after a restart, and clears both after a wipe', () => {
     const trace = new TraceBuilder()
       .by('n1', table(5))
       .by('lab', { kind: 'NodeKilled', subject: node('n1') })

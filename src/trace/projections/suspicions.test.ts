@@ -13,7 +13,7 @@ const suspected = () =>
     .by('n1', { kind: 'SuspicionConfirmed', of: node('n3'), by: node('n2'), count: 1, needed: 2 })
     .by('n1', { kind: 'SuspicionDenied', of: node('n3'), by: node('n4') });
 
-describe('the suspicions view', () => {
+describe('the trace’s suspicions projection', () => {
   it('records each confirming and denying peer once, and the verdict (rule 23)', () => {
     const trace = suspected()
       .at(7020)
@@ -69,7 +69,7 @@ describe('the suspicions view', () => {
     ]);
   });
 
-  it('ends the suspicions that a node holds when it restarts, and evicts the oldest at the limit', () => {
+  it('ends a node’s suspicions of its peers when it restarts, and keeps only the newest MAX_SUSPICIONS', () => {
     const restarted = suspected()
       .at(9000)
       .by('lab', { kind: 'NodeStarted', subject: node('n1'), incarnation: 2, freshDisk: false });

@@ -16,7 +16,7 @@ const ringAdopted = (epoch: number, underWay: RingChange | undefined): EventBody
   queue: [],
 });
 
-it('the transfers view drops an unfinished transfer once the ring change completes (rule 32)', () => {
+it('the trace’s transfers projection drops an unfinished transfer once the ring change completes (rule 32)', () => {
   const trace = new TraceBuilder()
     .by('n1', { kind: 'RingChangeBegun', change, ownedShare: 0.2, share: 0.5, gains: [] })
     .by('n6', ringAdopted(1, change))

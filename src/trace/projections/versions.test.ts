@@ -83,7 +83,7 @@ describe('the version graph', () => {
     ]);
   });
 
-  it('keeps 200 versions, first evicting the oldest that no node holds', () => {
+  it('keeps at most 200 versions of a key, and first evicts the oldest that no node holds', () => {
     const trace = new TraceBuilder().by('n1', stored('cart', 'n1:1', [sibling('n1:1', 'held')]));
     for (let i = 2; i <= MAX_VERSIONS + 2; i++) mint(trace, 'cart', `n1:${i}`);
     const ids = [...(cart(trace)?.versions.keys() ?? [])];
@@ -121,7 +121,7 @@ describe('the version graph', () => {
     expect(versions.filter(({ request }) => request === undefined)).toEqual([]);
   });
 
-  it('limits versions whose write was not traced too, but keeps every version that a node holds', () => {
+  it('applies the per-key limit even to versions whose writes were not traced, but keeps any that a node holds', () => {
     const trace = new TraceBuilder();
     for (let i = 1; i < 500; i++) mint(trace, `k${i}`, 'n1:1');
     for (let i = 1; i <= 300; i++)
@@ -133,7 +133,7 @@ describe('the version graph', () => {
     expect(cart(trace)?.versions.size).toBe(32);
   });
 
-  it('keeps 10,000 keys and lowers a node’s key count when a key is evicted', { tags: 'long' }, () => {
+  it('tracks at most 10,000 keys, and lowers a node’s key count on eviction', { tags: 'long' }, () => {
     const trace = new TraceBuilder();
     for (let i = 0; i < MAX_KEYS; i++) trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')]));
     expect(foldOf(trace.events).nodes.get(node('n1'))?.keys).toBe(10_000);
@@ -148,7 +148,7 @@ describe('the version graph', () => {
   });
 });
 
-describe('the versions view', () => {
+describe('the trace’s versions projection', () => {
   it('keeps a dead node’s last stored versions, and clears them after a wipe', () => {
     const trace = figureThree()
       .at(9)
@@ -187,7 +187,7 @@ describe('the versions view', () => {
     expect(held()).toEqual(['c', 1]);
   });
 
-  it('keeps a node’s known keys when it has too many keys to report them all at start-up', () => {
+  it('still lists a key on a restarted node if the node had too many keys to report them all', () => {
     const trace = new TraceBuilder().by('n1', stored('z', 'n1:1', [sibling('n1:1', 'v')])).at(9);
     for (let i = 0; i < MAX_TRACED_KEYS_AT_START; i++)
       trace.by('n1', stored(`k${i}`, 'n1:1', [sibling('n1:1', 'v')], 'recovered'));

@@ -30,7 +30,7 @@ describe('hint descriptions', () => {
     expect(hintsHeldBy(view(hint('n4', 'n3'), hint('n5', 'n3')), nodeId('n5'))).toHaveLength(1);
   });
 
-  it('show the age, and expiry at the hint window or tombstone grace period if shorter (rule 26)', () => {
+  it('show a hint’s age, and its expiry after the hint window or a shorter tombstone grace period (rule 26)', () => {
     const settings = { ...defaultSettings(), hintWindowMs: 10_000 };
     expect(hintAge(hint('n4', 'n3'), 4_500_000, settings)).toEqual({ age: '3.5 s', expiresIn: 'expires in 6.5 s' });
     expect(hintAge(hint('n4', 'n3'), 12_000_000, settings).expiresIn).toBe(

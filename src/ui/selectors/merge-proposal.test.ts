@@ -11,7 +11,7 @@ const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({
 });
 const CARTS = [['ink'], ['pen', 'ink', 'cup']];
 
-it('proposeMerge prefers the three-way merge, and offers the union with the items it would resurrect', () => {
+it('proposeMerge prefers the three-way merge, and also offers the union, naming the items that it resurrects', () => {
   const proposal = proposeMerge(CARTS, ancestryOf(['pen', 'ink'], ['ink', 'cup']));
   expect(safeMergeValue(proposal)).toEqual(['ink', 'cup']);
   expect(alternativeProposal(proposal)).toEqual({

@@ -24,7 +24,7 @@ it('a stale read is explained by the quorums of the read and the write, not the 
   await lab.close();
 });
 
-it('a failed local_quorum read counts only local replicas and suggests the other datacenter', async () => {
+it('advice for a failed local_quorum read counts only local replicas and suggests the other datacenter', async () => {
   const lab = await create(TWO_REGIONS);
   for (const node of ['n2', 'n3', 'n4']) await lab.kill(node);
   const { shortfall } = explain(lab, await lab.get('k', { via: 'n1', r: 'local_quorum' }));

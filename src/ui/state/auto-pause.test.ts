@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { autoPause, autoResume } from './auto-pause';
 
-it('an auto-paused lab resumes even after the user rapidly switches away and back', async () => {
+it('autoResume undoes autoPause, even in rapid succession, but does not undo the user’s own pause', async () => {
   const lab = await create();
   const transport = async () => {
     await lab.speed('auto'); // waits for earlier calls, which execute in order

@@ -25,7 +25,7 @@ describe('the client form’s value field', () => {
     expect(formAfterRead(DEFAULT_FORM, KEY, responseWith()).text).toBe(DEFAULT_FORM.text);
   });
 
-  it('keeps unsaved input until it is written, and offers to replace it with the value read', () => {
+  it('keeps unsaved input after a read, and offers to replace it with the value read', () => {
     const typed = applyEdit(DEFAULT_FORM, { text: 'mine' });
     const read = formAfterRead(typed, KEY, responseWith('theirs'));
     expect(read.text).toBe('mine');

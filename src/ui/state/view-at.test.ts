@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf, viewAt } from './view-at';
 
-describe('seeking backwards and forwards in the trace', () => {
-  it('restores the same view after n steps forward and n back', async () => {
+describe('stepping backwards and forwards through the trace', () => {
+  it('restores the same cluster state after n steps forward and n back', async () => {
     const lab = await create({}, { seed: 7 });
     await lab.put('cart:alice', ['pen']);
     const starts: number[] = [];
@@ -22,7 +22,7 @@ describe('seeking backwards and forwards in the trace', () => {
     await lab.close();
   });
 
-  it('returns to the live view after the last event and clamps to the trace', async () => {
+  it('switches to live mode after the last event, and stops at the start of the trace', async () => {
     const lab = await create();
     await lab.runFor(2000);
     expect(positionAfter(lab, lab.trace.length)).toBe('live');

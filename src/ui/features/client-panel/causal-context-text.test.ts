@@ -4,7 +4,7 @@ import { lastResponseOf } from '../../../trace/projections/client-contexts';
 import { describeCausalContext } from './causal-context-text';
 
 describe('causal context text', () => {
-  it('describes the context that the client has, at every point in history (rule 9)', async () => {
+  it('describes the context that a client holds, now or at an earlier time (rule 9)', async () => {
     const lab = await create({}, { seed: 3 });
     const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
     const contextText = (client: string, at?: number) =>

@@ -39,7 +39,7 @@ it('swapping or merging draft steps preserves their actions', () => {
   expect(swapWithNextStep(draft, 2)).toEqual(draft);
 });
 
-it('the default question for a recorded put has exactly one correct answer in the trace', async () => {
+it('the default quiz question for a recorded put marks the put’s actual outcome as the right answer', async () => {
   const lab = await create();
   await lab.client('phone').put('cart', 'pen');
   const written = lessonFromRun(await captureRun(lab));

@@ -3,7 +3,7 @@ import { comparePlacements } from '../../../analysis/placement/compare-placement
 import { create } from '../../../lab/node-lab';
 import { initialComparison } from './initial-comparison';
 
-it('the placement comparison starts from the cluster’s last ring change', async () => {
+it('the placement comparison initially shows the cluster’s last join or removal', async () => {
   const lab = await create({ nodes: 4 });
   const currentComparison = () => initialComparison(lab.config, lab.view('ring'));
   const lastStepText = () => {

@@ -50,7 +50,7 @@ describe('the settings form', () => {
     }
   });
 
-  it('is rejected by validation if a node’s capacity is left empty', () => {
+  it('fails validation if a node’s capacity is left empty', () => {
     const nodes = resizedNodes([{ id: 'n1', capacity: '', rack: '' }], 5);
     expect(checkSettings(configFromForm(toFormValues(defaultSettings()), nodes), 'in-process').accepted).toBe(false);
   });

@@ -53,7 +53,7 @@ describe('the gossip view’s headline and suspicion timeline', () => {
     await lab.close();
   });
 
-  it('show that a partitioned node is running although marked down, until it refutes this', async () => {
+  it('show that a partitioned node is running but marked down, until it refutes the suspicion', async () => {
     const lab = await started();
     await lab.partition([['n1', 'n2']]);
     expect(shown(lab).headline).toBe('n1 is cut off from n3, n4 and n5, but no peer suspects it yet');
@@ -70,7 +70,7 @@ describe('the gossip view’s headline and suspicion timeline', () => {
     await lab.close();
   });
 
-  it('explain a single cut link, and a node that receives no messages', async () => {
+  it('explain a single cut link, and report a node that receives no messages', async () => {
     const lab = await started();
     await lab.cut('n1', 'n5', { oneWay: true });
     expect(shown(lab).detail).toBe('The link from n1 to n5 is cut, but other nodes pass its heartbeats on.');
@@ -82,7 +82,7 @@ describe('the gossip view’s headline and suspicion timeline', () => {
   });
 });
 
-it('the plotted heartbeats and gossip exchanges match the membership tables in either seek direction', async () => {
+it('the plotted heartbeats and gossip exchanges match the membership tables at any playback position', async () => {
   const lab = await started();
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(7000);

@@ -41,7 +41,7 @@ describe('the text of a membership table cell', () => {
     expect(describeMembership(cellFor({ ...down, confirmers: [nodeId('n4')] }))).toContain('n4 confirmed');
   });
 
-  it('distinguishes the observer itself from an unknown node', () => {
+  it('has separate states for a node’s own entry and for a peer that it does not know', () => {
     expect(cellState({ believer: 'n1', subject: 'n1', belief: belief() })).toBe('own');
     expect(describeMembership(cellFor(belief(), 'n1'))).toBe('n1 itself: heartbeat 42 of incarnation 1.');
     expect(cellState(cellFor(undefined))).toBe('unknown');

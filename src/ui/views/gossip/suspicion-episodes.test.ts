@@ -37,7 +37,7 @@ describe('suspicion episodes', () => {
     expect(episodesOf([suspicionOf()])[0]?.lines[0]?.text).toBe('no heartbeat for 5 s; no confirmations');
   });
 
-  it('group overlapping suspicions with their refutation, and list later suspicions separately', () => {
+  it('combine overlapping suspicions of one node and its refutation, and list a later suspicion separately', () => {
     const verdict = { at: at(5020), incarnation: 1, from: undefined };
     const ended = { at: at(9000), incarnation: 2 };
     const stories = episodesOf(

@@ -23,7 +23,7 @@ function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeS
 const STAGE = { width: 620, height: 380 };
 
 describe('the Merkle layout', () => {
-  it('omits the number of differing keys when asked for totals only', () => {
+  it('omits the number of differing keys from a bucket’s description when `onlyTotals` is set', () => {
     expect(describeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
       'bucket 3: n1 has aaaa, n2 has bbbb; 3 keys',
     );
@@ -41,12 +41,12 @@ describe('the Merkle layout', () => {
     expect([4, 64, 1024].map((buckets) => countHashesCompared(sceneOf(buckets, [1])))).toEqual([5, 13, 21]);
   });
 
-  it('draws a small matching tree in full, with only its root compared', () => {
+  it('draws every node of a small tree whose root hashes match, and marks all but the root as unvisited', () => {
     const { nodes } = layoutTree(sceneOf(4, []), { width: 358, height: 230 }, undefined, false);
     expect(nodes.map(({ state }) => state)).toEqual(['matches', ...Array.from({ length: 6 }, () => 'unvisited')]);
   });
 
-  it('always shows the selected bucket, covers each bucket once, and has no overlap or overflow', () => {
+  it('always shows the selected bucket, covers each bucket once, and fits its boxes without overlap', () => {
     const random = randomStream(1, 'merkle layout');
     for (let trial = 0; trial < 150; trial++) {
       const buckets = 2 ** random.integer(2, 10);

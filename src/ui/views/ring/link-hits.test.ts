@@ -19,7 +19,7 @@ describe('the link under a pointer', () => {
     expect(nearestLink({ x: 40, y: 30 }, [flat, steep], 12)).toBeUndefined();
   });
 
-  it('is selected in both directions mid-link, and in one near an end or with a modifier key', () => {
+  it('is selected in both directions at its middle, but in one direction near an end or with a modifier key', () => {
     expect(clickedDirection({ line: flat, along: 0.5 }, false)).toBe('both');
     expect(clickedDirection({ line: flat, along: 0.95 }, false)).toBe('forth');
     expect(clickedDirection({ line: flat, along: 0.05 }, false)).toBe('back');
@@ -27,7 +27,7 @@ describe('the link under a pointer', () => {
     expect(clickedDirection({ line: flat, along: 0.4 }, true)).toBe('back');
   });
 
-  it('offers to cut or heal, depending on its state and the pointer’s position', () => {
+  it('is cut or healed by a click, depending on the link’s state and the pointer’s position', () => {
     expect(linkClickAction({ line: flat, along: 0.5 }, 'no', false)).toMatchObject({
       act: 'cut',
       tooltip: 'Cut n1 ↔ n2',

@@ -33,7 +33,7 @@ describe('a message on the ring', () => {
     });
   });
 
-  it('appears in a paused lesson step only if sent in that step and in flight or a delivered hint', () => {
+  it('is drawn in a paused lesson only if the current step sent it and it is in flight or is a delivered hint', () => {
     const still = (message: MessageView, time: number, stepStart = 0) =>
       spritesAt({ inFlight: new Map(), ended: [message] }, { ...at(time), stepStart }).map(({ phase }) => phase);
     const put = ended(11_000, 'delivered');
@@ -53,7 +53,7 @@ describe('a message on the ring', () => {
     expect(spriteOf(ended(11_000, 'delivered'), at(15_000))).toBeUndefined();
   });
 
-  it('stops at a cut link’s marker, or where it was when the link was cut if already past it', () => {
+  it('stops at the marker of a cut link, or stops where it is if it has already passed the marker', () => {
     expect(spriteOf(flight(), at(10_000, 500))?.along).toBeCloseTo(0.45);
     expect(spriteOf(flight(), at(10_000, 8000))?.along).toBeCloseTo(0.7);
     expect(spriteOf(ended(11_000, 'cut'), at(12_000, 8000))).toMatchObject({ phase: 'lost', along: 0.7 });
@@ -100,7 +100,7 @@ describe('a thousand messages on one link', () => {
   const lost = { ...ended(9000, 'cut'), id: messageId('n1>n2#lost') };
   const messages = { inFlight: new Map([...many, back].map((one) => [one.id, one])), ended: [lost] };
 
-  it('are sampled for drawing without hiding losses, other links or the selected message', () => {
+  it('are drawn as a small sample that still includes lost messages, the reverse link and the selected message', () => {
     const ids = spritesAt(messages, { ...at(11_500), selected: 'n1>n2#777' }).map((sprite) => sprite.flight.id);
     expect(ids).toEqual(expect.arrayContaining([back.id, lost.id, 'n1>n2#777']));
     expect(ids.length).toBeGreaterThan(10);

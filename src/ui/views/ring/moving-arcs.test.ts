@@ -15,7 +15,7 @@ const member = { id: nodeId('n6'), capacity: 1, rack: undefined };
 const add = { kind: 'add', member } as const;
 
 describe('ranges moved by a ring change', () => {
-  it('are those just before each new token, taken from their previous owner (rule 5)', () => {
+  it('end at each new token and move from their previous owner to the new node (rule 5)', () => {
     const before = [token(0.25, 'n1'), token(0.75, 'n2')];
     const moves = movesBetween(before, [...before.slice(0, 1), token(0.5, 'n3'), ...before.slice(1)]);
     expect(moves).toHaveLength(1);

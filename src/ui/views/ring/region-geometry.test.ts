@@ -25,7 +25,7 @@ const SIZES = [
   { width: 900, height: 260 },
 ];
 
-it('nodes are reordered on the ring only if their partition side is not contiguous', () => {
+it('a partition reorders the nodes on the ring only if one side’s nodes are not adjacent', () => {
   expect(split('ABBCA').order).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   expect(split('ABABB').order).toEqual(['n1', 'n3', 'n2', 'n4', 'n5']);
 });

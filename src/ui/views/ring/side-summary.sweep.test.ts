@@ -66,7 +66,7 @@ it.each(['ap', 'cp', 'ca'] as const)(
   },
 );
 
-it('the partition summary shows each side’s value, hints and client, also at an earlier time', async () => {
+it('the partition summary shows each side’s value, hints and client, both live and for a past time', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
@@ -106,7 +106,7 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.close();
 });
 
-it('partition sides are detected only when no message can pass between their live nodes', async () => {
+it('nodes are shown as partitioned only if no message can pass between the live nodes of the two sides', async () => {
   const lab = await create({ nodes: 3 });
   await lab.cut('n1', 'n2');
   await lab.cut('n1', 'n3', { oneWay: true });

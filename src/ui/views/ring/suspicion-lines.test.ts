@@ -36,7 +36,7 @@ function linesOf(suspicions: Suspicions, focus?: string, count = 5, dead = '') {
 }
 
 describe('suspicion lines on the ring', () => {
-  it('show all open suspicions, but down verdicts only for the focused node', () => {
+  it('show every unresolved suspicion, but show “marked down” only for the focused node', () => {
     const suspicions: Suspicions = [
       ['n1', 'n3', 'suspected'],
       ['n2', 'n3', 'up'],
@@ -47,7 +47,7 @@ describe('suspicion lines on the ring', () => {
     expect(linesOf(suspicions, 'n3')).toEqual(['n1>n3 suspected', 'n4>n3 down']);
   });
 
-  it('omit dead observers, and show only the focused node when there are too many lines', () => {
+  it('omit suspicions held by dead nodes, and show only those of the focused node when there are too many', () => {
     expect(linesOf([['n1', 'n3', 'suspected']], undefined, 5, 'n1')).toEqual([]);
     const all: Suspicions = names(12).flatMap((a) => ['n1', 'n2', 'n3'].map((b) => [a, b, 'suspected'] as const));
     expect(linesOf(all, undefined, 12)).toEqual([]);

@@ -27,7 +27,7 @@ it('nodes with close tokens are spread apart, even across the top of the ring, a
       if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2.4 * layout.nodeRadius);
 });
 
-it('a partition side gets several regions if its nodes are not adjacent', () => {
+it('a partition side is drawn as several regions if its nodes are not adjacent', () => {
   const { nodes, layout, angles, points } = placed([0.01, 0.02, 0.4, 0.7, 0.99]);
   const side = (name: string, members: readonly number[]) => ({
     name,

@@ -1,4 +1,4 @@
-// Uses the trace of a real load, with a node isolated midway and a single put much later.
+// Tests a crowded timeline with a real trace: generated load, a node isolated midway, and one put much later.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { create } from '../../../lab/node-lab';
@@ -31,7 +31,7 @@ beforeAll(async () => {
 
 describe('a crowded timeline', () => {
   it.each(['n1', 'n3'])(
-    'counts each message that %s sent or lost once, in a histogram column or as an arrow',
+    'shows each message from %s exactly once, either in a histogram column or as an arrow',
     (node) => {
       const columns = scene().bursts.flatMap((burst) => burst.columns.filter((column) => column.node === node));
       const single = new Set(singles(scene()));

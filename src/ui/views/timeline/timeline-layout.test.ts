@@ -9,7 +9,7 @@ describe('the lanes of the timeline', () => {
     expect(countHiddenLanes(layoutTimeline(1200, 155, nodes(5), true, 1), 0)).toEqual({ above: 0, below: 0 });
   });
 
-  it('are counted when scrolled out of view above or below', () => {
+  it('that are scrolled out of view are counted separately above and below', () => {
     const layout = layoutTimeline(1200, 115, nodes(12), true, 1);
     const atTop = countHiddenLanes(layout, 0);
     expect(atTop.above).toBe(0);

@@ -16,8 +16,8 @@ import {
 const plot = { left: 50, right: 1050 };
 const window = { from: 1_000_000, to: 2_000_000 };
 
-describe('times and timeline pixel positions', () => {
-  it('convert back and forth without loss', () => {
+describe('the timeline scale', () => {
+  it('converts a pixel position to a time and back without loss', () => {
     for (const x of [50, 333, 1050]) expect(xAtTime(timeAtX(x, window, plot), window, plot)).toBeCloseTo(x);
   });
 });

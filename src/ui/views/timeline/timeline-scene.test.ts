@@ -88,7 +88,7 @@ describe('timeline tracks', () => {
     expect(timelineTooltipText({ kind: 'downtime', downtime })).toBe('n2 read-only (disk full) for 4 ms');
   });
 
-  it('mark a replaced disk until it is rebuilt, without ending a later “disk full” bar', () => {
+  it('show a “rebuilding” bar for a replaced disk, and a later rebuild event does not end a “disk full” bar', () => {
     const tracks = tracksOf([
       event(0, 'lab', {
         kind: 'LabOpened',
@@ -109,7 +109,7 @@ describe('timeline tracks', () => {
     ]);
   });
 
-  it('mark a pause, even during a rebuild, and keep messages delayed by it visible', () => {
+  it('show a bar for a paused node, even during a rebuild, and keep drawing the messages that the pause delays', () => {
     const tracks = tracksOf([
       event(0, 'n2', { kind: 'CopiesForgotten', because: 'disk-lost' }),
       sent(500, 'n1', 'n2', 1, 1500),
@@ -127,7 +127,7 @@ describe('timeline tracks', () => {
     expect(buildTimelineScene(tracks, { window, layout, scroll: 0, knownUntil: 1_000_000 }).arrows).toHaveLength(1);
   });
 
-  it('drop items that ended before the retained trace', () => {
+  it('drop requests and messages that ended before the oldest event still in the trace', () => {
     const events = [
       event(0, 'n1', { kind: 'RequestReceived', request: requestId('r1'), op: 'put', key: 'k' }),
       sent(0, 'n1', 'n2', 1, 1000),
@@ -163,7 +163,7 @@ describe('timeline tracks', () => {
     expect(tracks.arrows[0]?.endedAt).toBe(10_000);
   });
 
-  it('mark downtime only for nodes that remain dead after the lab reopens', () => {
+  it('show a downtime bar only for nodes that do not start when the lab reopens', () => {
     const tracks = tracksOf([
       event(7, 'lab', { kind: 'LabOpened', settings: { nodes: [{ id: n1 }, { id: n2 }] }, seed: 1, session: 2 }),
       event(7, 'lab', { kind: 'NodeStarted', subject: n1 }),
@@ -235,7 +235,7 @@ describe('link cuts on the timeline', () => {
     until: until === undefined ? undefined : labTime(until),
   });
 
-  it('are merged into one interval when simultaneous', () => {
+  it('are grouped into time intervals, with a new interval whenever the set of cut links changes', () => {
     const stretches = cutIntervals([bar('n1', 'n2', 10), bar('n2', 'n1', 10), bar('n1', 'n3', 20, 30)], 0, 100);
     expect(stretches.map(({ from, to, links }) => [from, to, links.length])).toEqual([
       [10, 20, 2],
@@ -261,7 +261,7 @@ describe('the timeline scene', () => {
   ]);
   const moment = { window: { from: 40_000, to: 80_000 }, layout, scroll: 0, knownUntil: 80_000 };
 
-  it('omits messages that ended before the window and truncates those in flight', () => {
+  it('omits messages that ended before the visible window, and draws in-flight messages part of the way', () => {
     expect(buildTimelineScene(tracks, moment).arrows.map(({ arrow }) => arrow.id)).toEqual(['n1>n2#2']);
     const [half] = buildTimelineScene(tracks, { ...moment, knownUntil: 55_000 }).arrows;
     expect(half?.flying).toBe(true);

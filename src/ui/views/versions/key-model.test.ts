@@ -26,7 +26,7 @@ function clocksOf(model: KeyModel) {
   return versions.map((version) => shownClock(version, model, hasMisleadingClockOrder(versions), 22));
 }
 
-/** Returns the view's headline, the relation between the two versions that it compares, and the causes. */
+/** Returns the Versions view's headline, how the two compared versions relate, and the causes that it lists. */
 function story(model: KeyModel) {
   const pair = pickPairToCompare(model);
   const relation = pair && relationOf(pair, model);
@@ -45,7 +45,7 @@ const lanesText = (model: KeyModel) =>
   );
 
 describe('the explanation of a key’s versions', () => {
-  it('attributes siblings to the earlier read, the partition and the two writes', async () => {
+  it('explains siblings by listing the earlier read, the partition and the two concurrent writes', async () => {
     const { lab, model } = await open({ ...QUIET, w: 1 });
     const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
     await phone.put('k', ['pen'], { via: 'n1' });
@@ -128,7 +128,7 @@ describe('the explanation of a key’s versions', () => {
   it.each([
     ['dotted', ['n1:2 saw nothing', 'n1:3 saw n1:1'], /dots .* decide/],
     ['plain', ['n1:3 shared', 'n1:3 shared'], /siblings share one clock/],
-  ] as const)('shows the %s clocks of siblings from one coordinator', async (versioning, clocks, explanation) => {
+  ] as const)('shows the %s vector clocks of one coordinator’s siblings', async (versioning, clocks, explanation) => {
     const { lab, model } = await open({ ...QUIET, versioning });
     for (const client of ['phone', 'laptop', 'phone']) await lab.client(client).put('k', client, { via: 'n1' });
     await lab.whenIdle();
@@ -183,7 +183,7 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
-  it('defaults to the key with siblings, and is not rebuilt after gossip or writes to other keys', async () => {
+  it('defaults to the key that has siblings, and is not recomputed after gossip or writes to other keys', async () => {
     const { lab, model } = await open({ nodes: 3 });
     for (const key of ['k', 'k', 'other']) await lab.put(key, 1);
     await lab.whenIdle();
@@ -256,7 +256,7 @@ describe('the replica lanes of the Versions view', () => {
     },
   );
 
-  it('stay correct under a metrics-only load by using records read from the nodes', async () => {
+  it('match the disks under metrics-only load, once the stored records have been read from the nodes', async () => {
     const { lab, select } = await open({}, 1, 'k1');
     await lab.put('k1', 'traced');
     await lab.load({ keys: 1, prefix: 'k', durationMs: 100, reads: 0, clients: 2, trace: 'counts' });

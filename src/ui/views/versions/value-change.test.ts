@@ -25,7 +25,7 @@ describe('the summary of what a version changed', () => {
     expect(changes(value, parents)).toEqual(expected);
   });
 
-  it('shows where values without a common parent differ, even in the middle', () => {
+  it('previews the part where two versions without a common parent differ, even if it is mid-value', () => {
     const both = [
       ['pen', 'ink', 'cup', 'hat'],
       ['pen', 'ink', 'book', 'hat'],

@@ -28,7 +28,7 @@ describe('the version graph layout', () => {
     );
   });
 
-  it('keeps the compared versions, then the newest siblings, then recent history when space is short', async () => {
+  it('prioritises the compared versions, then the newest siblings, then recent history if space is short', async () => {
     const lab = await create({ nodes: 3 }, { seed: 1 });
     const labels = (pinned: number) => {
       const { key, siblings } = summarizeKey(lab.trace.latest(), 'k');

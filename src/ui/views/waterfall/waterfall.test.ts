@@ -34,7 +34,7 @@ describe('a request’s waterfall diagram', () => {
     await lab.close();
   });
 
-  it('starts with the entry node, which forwards the write to the primary', async () => {
+  it('starts with the node that received the write and forwarded it to the primary', async () => {
     const lab = await create({ nodes: 3, replication: 'primary-secondary' });
     const [primary, , entry = ''] = preferenceListOf(lab.config, 'cart');
     const { rows } = waterfallFor(lab, await lab.put('cart', 1, { via: entry }));
