@@ -56,8 +56,4 @@ const expiredText = (kept: HintView['kept']): string =>
 const roundedDuration = (ms: number): string => (ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : durationText(ms));
 
 export const attemptsText = ({ sentAttempts }: HintView): string =>
-  sentAttempts === 0
-    ? 'no delivery attempts'
-    : sentAttempts === 1
-      ? '1 delivery attempt'
-      : `${sentAttempts} delivery attempts`;
+  `${sentAttempts === 0 ? 'no' : sentAttempts} delivery attempt${sentAttempts === 1 ? '' : 's'}`;

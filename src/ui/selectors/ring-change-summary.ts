@@ -1,5 +1,6 @@
 // Describes ring changes. The share of keys that move is estimated from sample keys, so that it works on an empty
 // cluster, and is compared with `modulo` placement (rule 5).
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { type Ring, ringOf } from '../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../trace/events/event';
@@ -11,13 +12,8 @@ const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);
 
 const moduloSettingsCache = new WeakMap<Settings, Settings>();
 
-function withModuloPlacement(settings: Settings): Settings {
-  const known = moduloSettingsCache.get(settings);
-  if (known !== undefined) return known;
-  const moduloSettings: Settings = { ...settings, placement: 'modulo' };
-  moduloSettingsCache.set(settings, moduloSettings);
-  return moduloSettings;
-}
+const withModuloPlacement = (settings: Settings): Settings =>
+  getOrInsert(moduloSettingsCache, settings, () => ({ ...settings, placement: 'modulo' as const }));
 
 /** Returns the fraction of sample keys whose first replica changes. */
 export function movedKeyFraction(before: Ring, after: Ring): number {

@@ -19,13 +19,13 @@ export function unionOf(siblings: readonly PlainValue[]): PlainValue | undefined
 function mergeArrays(arrays: readonly (readonly PlainValue[])[]): PlainValue | undefined {
   const field = findIdentityField(arrays);
   const items = arrays.flat();
-  if (field === undefined) return union(items);
+  if (field === undefined) return withoutDuplicates(items);
   const names = [...new Set(items.map((item) => itemIdOf(item, field)))];
   const merged = names.map((name) => unionOf(items.filter((item) => itemIdOf(item, field) === name)));
   return merged.includes(undefined) ? undefined : (merged as unknown as PlainValue);
 }
 
-function union(items: readonly PlainValue[]): PlainValue {
+function withoutDuplicates(items: readonly PlainValue[]): PlainValue {
   const seen = new Map(items.map((item) => [JSON.stringify(item), item]));
   return [...seen.values()] as unknown as PlainValue;
 }

@@ -36,7 +36,7 @@ registerRoute(
 );
 registerRoute(
   ({ url }) => precache.getCacheKeyForURL(url.origin + url.pathname.replace(/\/$/, '/index.html')),
-  ({ request, params: cacheKey }) => networkFirst(request, cacheName, String(cacheKey)),
+  ({ request, params: cacheKey }) => networkFirst(request, String(cacheKey)),
 );
 
 self.addEventListener('message', (event) => {
@@ -71,7 +71,7 @@ const cachedResponse = (url: string, options: MultiCacheQueryOptions = {}): Prom
 const cacheFirst = async (request: Request): Promise<Response> => (await cachedResponse(request.url)) ?? fetch(request);
 
 /** Uses the cache only if the server is unreachable, failing or slow. */
-async function networkFirst(request: Request, cacheName: string, cacheKey: string): Promise<Response> {
+async function networkFirst(request: Request, cacheKey: string): Promise<Response> {
   const fromServer = fetch(request, { cache: 'no-cache' });
   const response = await Promise.race([fromServer.catch(() => undefined), networkTimeout()]);
   if (response !== undefined && response.status < 500) return response;

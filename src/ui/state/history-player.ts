@@ -9,13 +9,10 @@ import { type PlaybackSegment, useUiStore, type ViewPosition } from './ui-store'
 const REFRESH_INTERVAL_MS = 100;
 
 export class HistoryPlayer {
-  private readonly lab: ObservableLab;
   private timer: ReturnType<typeof setInterval> | undefined;
   private offFrames: () => void = () => {};
 
-  constructor(lab: ObservableLab) {
-    this.lab = lab;
-  }
+  constructor(private readonly lab: ObservableLab) {}
 
   /** Starts following the playhead. Returns a cleanup function. */
   connect(): () => void {

@@ -101,7 +101,7 @@ export const startLesson = (
   openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
     const story = await withChunkRetry(() => prepareLesson(text), { signal });
     const step = Math.max(0, Math.min(wanted, story.steps.length - 1));
-    const at = story.steps[step]?.from ?? BEGINNING;
+    const at = story.steps[step]?.from ?? labTime(0);
     // Replay only up to the start of the step. The remaining commands execute as the lesson advances.
     const truncateRunAtStep = (run: Run): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
     const route = stepRoute({ step, hash });
@@ -122,8 +122,6 @@ export const startLesson = (
     };
     return { at, onShow };
   });
-
-const BEGINNING = labTime(0);
 
 const showSideBySide = (run: string, beside: readonly string[]): void =>
   useRuns.setState({ compares: beside.length > 0 && [run, ...beside] });
@@ -218,8 +216,8 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   const isEnd = lab.now() === story.run.until;
   updateActiveLesson({ step: story.steps.length, phase: 'finished' });
   if (isBuiltInLesson(active)) markLessonDone(story.name);
-  const { matchesTraceHash: isTraceOf } = await withChunkRetry(() => import('../../lab/runs/run-file'));
-  if (isEnd && !isTraceOf(story.run, await lab.traceHash()))
+  const { matchesTraceHash } = await withChunkRetry(() => import('../../lab/runs/run-file'));
+  if (isEnd && !matchesTraceHash(story.run, await lab.traceHash()))
     toast('A browser storage error changed this run, so it may not match the lesson text.');
   if (useRuns.getState().shown !== run || !isLessonFinished(useLessonPlayer.getState().active ?? active)) return;
   useUiStore.getState().goTo('live');

@@ -116,7 +116,7 @@ export function setMainLab(mainLab: ObservableLab): void {
   }));
   if (useRuns.getState().shown !== MAIN_RUN) {
     autoPause(mainLab);
-    discardRunUiState(MAIN_RUN);
+    savedStates.delete(MAIN_RUN);
   } else {
     useUiStore.getState().clearSelection();
     useUiStore.setState({ viewPosition: 'live', dialog: undefined });
@@ -267,7 +267,7 @@ export function closeRun(...ids: readonly string[]): void {
     switchToRun(kept.find(({ id }) => id === shown.fork?.run)?.id ?? MAIN_RUN, 'live');
   useRuns.setState({ runs: kept });
   for (const run of closed) {
-    discardRunUiState(run.id);
+    savedStates.delete(run.id);
     void run.close();
     run.onClose?.();
   }
@@ -304,8 +304,10 @@ function rootRunId(id: string): string {
 }
 
 /** Returns the main cluster's client forms, whichever run is displayed. */
-export const mainRunForms = (): UiState['forms'] =>
-  rootRunId(useRuns.getState().shown) === MAIN_RUN ? useUiStore.getState().forms : savedForms(MAIN_RUN);
+export function mainRunForms(): UiState['forms'] {
+  if (rootRunId(useRuns.getState().shown) === MAIN_RUN) return useUiStore.getState().forms;
+  return (savedStates.get(MAIN_RUN) ?? INITIAL_STATE).forms;
+}
 
 function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
@@ -355,10 +357,6 @@ function swapRunUiState(from: string, to: string): void {
   const initial = { ...INITIAL_STATE, inspectorTab: savedStates.get(MAIN_RUN)?.inspectorTab ?? inspectorTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
-
-const savedForms = (id: string): RunUiState['forms'] => (savedStates.get(id) ?? INITIAL_STATE).forms;
-
-const discardRunUiState = (id: string): void => void savedStates.delete(id);
 
 /** Whether the displayed run belongs to a lesson or an exercise. */
 export const useInCourse = (): boolean => useRuns((runs) => shownRun(runs)?.activity !== undefined);

@@ -8,7 +8,7 @@ import { useEffect, useRef } from 'react';
 
 export interface ErrorMarker {
   /** The line to mark, from 1. Errors without a line are shown outside the editor. */
-  readonly line: number | undefined;
+  readonly line?: number | undefined;
   readonly message: string;
 }
 

@@ -1,5 +1,4 @@
 // The merge function's source, with its templates, signature and console output.
-import { useMemo } from 'react';
 import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
 import type { Preview } from '../../../analysis/merging/preview';
 import { declaredSignature, SIGNATURES, signatureWarning, withSignature } from '../../../base/text/merge-signature';
@@ -20,7 +19,6 @@ interface MergeEditorProps {
 
 export function MergeEditor({ text, template, preview, onChange, onRetry }: MergeEditorProps) {
   const error = preview?.result.ok === false ? preview.result.error : undefined;
-  const mark = useMemo(() => error && { line: error.line, message: error.message }, [error]);
   const changeText = (next: string) => onChange(next === template ? undefined : next);
   const warning = signatureWarning(text);
   const signature = declaredSignature(text) ?? SIGNATURES[0];
@@ -46,7 +44,7 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
           </Button>
         ))}
       </div>
-      <CodeEditor label="Merge function" text={text} mark={mark} onChange={changeText} />
+      <CodeEditor label="Merge function" text={text} mark={error} onChange={changeText} />
       {error && isChunkError(error.message) && <Button onClick={onRetry}>Retry preview</Button>}
       {warning !== undefined && (
         <p role="status" className="text-xs text-warn">

@@ -22,7 +22,7 @@ interface MergeWorkbenchProps {
   readonly siblings: readonly PlainValue[];
   readonly ancestry: SiblingAncestry | undefined;
   /** Called when the user picks a merge result. */
-  readonly onTake?: (value: PlainValue) => void;
+  readonly onTake: (value: PlainValue) => void;
 }
 
 export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchProps) {

@@ -118,7 +118,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                   onTake={(taken) => setEdited(toValueInput(taken))}
                 />
               ) : (
-                !siblings.some(isBytes) && (
+                !siblings.some((sibling) => sibling instanceof Uint8Array) && (
                   <Button data-testid="write-merge" onClick={() => setWriting(true)}>
                     Write a merge function…
                   </Button>
@@ -139,8 +139,6 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
     </DialogFrame>
   );
 }
-
-const isBytes = (value: PlainValue): boolean => value instanceof Uint8Array;
 
 interface ReadAllStatusProps {
   readonly response: OperationResult | undefined;

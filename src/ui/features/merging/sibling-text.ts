@@ -68,13 +68,7 @@ export function changesText(before: PlainValue | undefined, after: PlainValue): 
   return phrases.length === 0 ? undefined : phrases.join(', ');
 }
 
-interface Changes {
-  readonly added: readonly string[];
-  readonly removed: readonly string[];
-  readonly changed: readonly string[];
-}
-
-function changesOf(before: PlainValue, after: PlainValue): Changes {
+function changesOf(before: PlainValue, after: PlainValue): Record<'added' | 'removed' | 'changed', readonly string[]> {
   const [oldParts, newParts] = [indexPartsForDiff(before, after), indexPartsForDiff(after, before)];
   if (oldParts === undefined || newParts === undefined)
     return {

@@ -3,10 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
 import { Previewer } from '../../../analysis/merging/previewer';
 
-export function usePreview({ text, orders, root }: PreviewRequest): {
-  preview: Preview | undefined;
-  retry: () => void;
-} {
+export function usePreview({ text, orders, root }: PreviewRequest) {
   const [preview, setPreview] = useState<Preview>();
   const previewer = useRef<Previewer>(undefined);
   useEffect(() => () => previewer.current?.close(), []);

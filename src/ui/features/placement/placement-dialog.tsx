@@ -64,7 +64,7 @@ export function PlacementDialog({ onClose }: { readonly onClose: () => void }) {
         </>
       }
     >
-      <PlacementBoard start={start} steps={steps} />
+      <PlacementBoard start={start} initialSteps={steps} />
     </DialogFrame>
   );
 }
@@ -72,10 +72,10 @@ export function PlacementDialog({ onClose }: { readonly onClose: () => void }) {
 interface PlacementBoardProps {
   readonly start: PlacementStart;
   /** The hypothetical cluster changes that are already applied on mount. */
-  readonly steps?: readonly PlacementStep[];
+  readonly initialSteps: readonly PlacementStep[];
 }
 
-function PlacementBoard({ start, steps: initialSteps = [] }: PlacementBoardProps) {
+function PlacementBoard({ start, initialSteps }: PlacementBoardProps) {
   const [steps, setSteps] = useState(initialSteps);
   const comparison = useMemo(() => comparePlacements(start, steps), [start, steps]);
   return (

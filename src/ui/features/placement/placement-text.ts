@@ -12,7 +12,7 @@ export function placementTitle({ placement, ring }: PlacementStats, { cluster }:
     case 'virtual-nodes':
       return `${countText(cluster.tokensPerNode, 'token')} per node`;
     case 'equal-partitions':
-      return `${countText(cluster.partitions, 'equal partition')}`;
+      return countText(cluster.partitions, 'equal partition');
   }
 }
 

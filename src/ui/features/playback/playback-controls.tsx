@@ -55,26 +55,17 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
   );
 }
 
-const STEP_LABELS: Readonly<Record<Exclude<StepMode, 'key'>, string>> = {
-  event: 'event',
-  message: 'message',
-  fault: 'fault',
-  decision: 'decision',
-};
-
 function useStepLabel(): string {
   const stride = useUiStore((ui) => ui.stride);
   const key = useUiStore((ui) => ui.selectedKey);
-  return stride === 'key'
-    ? `event on ${key === undefined ? 'the selected key' : truncateMiddle(key, 20)}`
-    : STEP_LABELS[stride];
+  return stride === 'key' ? `event on ${key === undefined ? 'the selected key' : truncateMiddle(key, 20)}` : stride;
 }
 
 function StepModeMenu() {
   const stride = useUiStore((ui) => ui.stride);
   const key = useUiStore((ui) => ui.selectedKey);
   const choose = useUiStore((ui) => ui.choose);
-  const items: readonly (readonly [StepMode, string, string?])[] = [
+  const items: readonly (readonly [StepMode, string])[] = [
     ['event', 'Each event'],
     ['message', 'Each delivered or lost message'],
     ['key', key === undefined ? 'Each event on the selected key' : `Each event on ${truncateMiddle(key, 24)}`],

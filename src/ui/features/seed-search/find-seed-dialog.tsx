@@ -84,7 +84,7 @@ export function FindSeedDialog({ onClose }: { readonly onClose: () => void }) {
     try {
       const found = await withChunkRetry(() =>
         findSeed({
-          anomaly: anomaly,
+          anomaly,
           config: { ...config, nodes: [...config.nodes], r: Number(r), w: Number(w) },
           seeds: MAX_SEEDS,
           signal: searching.signal,

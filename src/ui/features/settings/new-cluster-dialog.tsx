@@ -40,8 +40,6 @@ const SEED: NumberSetting = {
   description: 'The same settings, seed and commands give the same run.',
   unit: 'count',
   min: Number.MIN_SAFE_INTEGER,
-  max: undefined,
-  atMost: undefined,
   range: 'any whole number',
 };
 const DEFAULT_SEED = '1';
@@ -192,7 +190,6 @@ const CAPACITY: NumberSetting = {
   unit: 'count',
   min: 1,
   max: 64,
-  atMost: undefined,
 };
 
 function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
@@ -205,42 +202,40 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
         Capacity (1 to 64){datacenters.length > 0 && ', datacenter'} and optional rack of each node
       </p>
       <div className="flex flex-wrap gap-x-4 gap-y-2">
-        {nodes.map(({ id: name, capacity, rack, dc }, index) => {
-          return (
-            <div key={name} className="flex items-center gap-1.5 font-mono text-xs">
-              <span className="max-w-24 min-w-6 shrink-0 truncate" title={name}>
-                {name}
-              </span>
-              <Input
-                type="number"
-                min={CAPACITY.min}
-                max={CAPACITY.max}
-                value={capacity}
-                aria-label={`Capacity of ${name}`}
-                aria-invalid={!isInRange(CAPACITY, capacity)}
-                onChange={(typed) => changeNode(index, { capacity: typed })}
-                className="h-7 max-w-16"
+        {nodes.map(({ id: name, capacity, rack, dc }, index) => (
+          <div key={name} className="flex items-center gap-1.5 font-mono text-xs">
+            <span className="max-w-24 min-w-6 shrink-0 truncate" title={name}>
+              {name}
+            </span>
+            <Input
+              type="number"
+              min={CAPACITY.min}
+              max={CAPACITY.max}
+              value={capacity}
+              aria-label={`Capacity of ${name}`}
+              aria-invalid={!isInRange(CAPACITY, capacity)}
+              onChange={(typed) => changeNode(index, { capacity: typed })}
+              className="h-7 max-w-16"
+            />
+            {dc !== undefined && (
+              <Select
+                value={dc}
+                aria-label={`Datacenter of ${name}`}
+                options={datacenters}
+                onChange={(chosen) => changeNode(index, { dc: chosen })}
+                className="h-7 max-w-24"
               />
-              {dc !== undefined && (
-                <Select
-                  value={dc}
-                  aria-label={`Datacenter of ${name}`}
-                  options={datacenters}
-                  onChange={(chosen) => changeNode(index, { dc: chosen })}
-                  className="h-7 max-w-24"
-                />
-              )}
-              <Input
-                value={rack}
-                maxLength={32}
-                placeholder="rack"
-                aria-label={`Rack of ${name}`}
-                onChange={(typed) => changeNode(index, { rack: typed })}
-                className="h-7 max-w-20"
-              />
-            </div>
-          );
-        })}
+            )}
+            <Input
+              value={rack}
+              maxLength={32}
+              placeholder="rack"
+              aria-label={`Rack of ${name}`}
+              onChange={(typed) => changeNode(index, { rack: typed })}
+              className="h-7 max-w-20"
+            />
+          </div>
+        ))}
       </div>
     </div>
   );

@@ -14,9 +14,9 @@ export interface NumberSetting extends SettingBase {
   readonly unit: 'count' | 'ms' | 'bytes' | 'probability';
   /** The inclusive minimum. For durations it is not enforced: the form accepts any value above 0. */
   readonly min: number;
-  readonly max: number | undefined;
+  readonly max?: number;
   /** Describes a limit that depends on other settings, e.g. `N` or `more than the gossip interval`. */
-  readonly atMost: string | undefined;
+  readonly atMost?: string | undefined;
   /** Overrides the range text generated from the bounds. */
   readonly range?: string;
 }

@@ -10,8 +10,6 @@ const numberSetting = (name: string, label: string, description: string, bounds:
   description,
   unit: 'count',
   min: 1,
-  max: undefined,
-  atMost: undefined,
   ...bounds,
 });
 

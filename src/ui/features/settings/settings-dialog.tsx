@@ -67,7 +67,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
       }
     >
       <div className="gap-8 space-y-5 sm:columns-2">
-        {[...settingLines(lab.config), run].map((group) => (
+        {[...settingSections(lab.config), run].map((group) => (
           <section key={group.title} aria-label={group.title} className="break-inside-avoid">
             <Heading>{group.title}</Heading>
             <dl className="mt-1.5 space-y-1">
@@ -88,18 +88,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-interface SettingLine {
-  readonly name: string;
-  readonly value: string;
-  readonly description: string;
-}
-
-interface SettingLines {
-  readonly title: string;
-  readonly lines: readonly SettingLine[];
-}
-
-function settingLines(settings: Settings): readonly SettingLines[] {
+function settingSections(settings: Settings) {
   const nodes = {
     name: 'nodes',
     value: nodesText(settings),

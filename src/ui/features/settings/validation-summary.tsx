@@ -1,5 +1,4 @@
 // Live validation of the settings form: shows the errors, or a summary of the resulting cluster.
-import type { ReactNode } from 'react';
 import type { SettingsCheck } from '../../../lab/settings/validate-settings';
 import { summarizeSettings } from '../../format/settings-summary';
 import { withFormLabels } from './validation-text';
@@ -11,20 +10,8 @@ interface ValidationSummaryProps {
 }
 
 export function ValidationSummary({ check, problem }: ValidationSummaryProps) {
-  if (problem !== undefined) {
-    return (
-      <ErrorList>
-        <span role="alert">{withFormLabels(problem)}</span>
-      </ErrorList>
-    );
-  }
-  if (!check.accepted) {
-    return (
-      <ErrorList>
-        <span role="status">{withFormLabels(check.message)}</span>
-      </ErrorList>
-    );
-  }
+  if (problem !== undefined) return <ErrorList role="alert" error={problem} />;
+  if (!check.accepted) return <ErrorList role="status" error={check.message} />;
   const { quorum, mode, nodes } = summarizeSettings(check.settings);
   return (
     <p role="status" className="basis-full text-ink-2">
@@ -34,13 +21,13 @@ export function ValidationSummary({ check, problem }: ValidationSummaryProps) {
 }
 
 /** Scrolls, also by keyboard, so that many errors cannot push the form off screen. */
-const ErrorList = ({ children }: { readonly children: ReactNode }) => (
+const ErrorList = ({ role, error }: { readonly role: 'alert' | 'status'; readonly error: string }) => (
   <section
     aria-label="Invalid settings"
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it
     tabIndex={0}
     className="max-h-24 min-w-0 basis-full overflow-auto break-words text-bad max-sm:max-h-20"
   >
-    {children}
+    <span role={role}>{withFormLabels(error)}</span>
   </section>
 );

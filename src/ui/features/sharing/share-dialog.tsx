@@ -28,14 +28,10 @@ import { useSharedRun } from './use-shared-run';
 
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const shared = useSharedRun();
-  if (shared.is === 'there') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
+  if (shared.is === 'ready') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
   return (
     <DialogFrame title="Share this run" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
-      {shared.is === 'refused' ? (
-        <p role="alert">{shared.message}</p>
-      ) : (
-        <p className="text-ink-2">Preparing the run…</p>
-      )}
+      {shared.is === 'failed' ? <p role="alert">{shared.message}</p> : <p className="text-ink-2">Preparing the run…</p>}
     </DialogFrame>
   );
 }
@@ -108,17 +104,13 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
 /** Menu for exporting the trace or the stored keys in other tools' formats. */
 function ExportMenu({ name }: { readonly name: string }) {
   const lab = useLab();
-  const save = (content: Promise<BlobPart>, type: string, extension: string) =>
+  const saveExport = (produce: () => Promise<BlobPart>, type: string, extension: string) =>
     withErrorToast(async () =>
-      download(new Blob([await content], { type }), `${toFileName(name, 'run')}.${extension}`),
+      download(new Blob([await withChunkRetry(produce)], { type }), `${toFileName(name, 'run')}.${extension}`),
     );
   const saveTrace = (kind: ExportFormat) => {
     const { type, extension } = EXPORTERS[kind];
-    void save(
-      withChunkRetry(() => exportTrace(kind, lab.events({ from: 0 }), Date.now())),
-      type,
-      extension,
-    );
+    void saveExport(() => exportTrace(kind, lab.events({ from: 0 }), Date.now()), type, extension);
   };
   return (
     <Menu
@@ -140,11 +132,7 @@ function ExportMenu({ name }: { readonly name: string }) {
         <MenuItem
           key={form}
           onSelect={() =>
-            void save(
-              withChunkRetry(() => exportKeysInWorker(form, lab)),
-              KEY_EXPORT_FORMATS[form].type,
-              `keys.${form}`,
-            )
+            void saveExport(() => exportKeysInWorker(form, lab), KEY_EXPORT_FORMATS[form].type, `keys.${form}`)
           }
         >
           {KEY_EXPORT_FORMATS[form].title}

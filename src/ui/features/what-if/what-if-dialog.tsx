@@ -28,11 +28,7 @@ import { explainQuorum, percentText } from './what-if-text';
 
 const MAX_KEYS = 2000;
 
-interface WhatIfProps {
-  readonly onClose: () => void;
-}
-
-export function WhatIfDialog({ onClose }: WhatIfProps) {
+export function WhatIfDialog({ onClose }: { readonly onClose: () => void }) {
   if (!useAreSettingsHidden()) return <ScenarioEditor onClose={onClose} />;
   return (
     <DialogFrame title="What if …" onClose={onClose}>
@@ -41,7 +37,7 @@ export function WhatIfDialog({ onClose }: WhatIfProps) {
   );
 }
 
-function ScenarioEditor({ onClose }: WhatIfProps) {
+function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
   const { config } = useLab();
   const { view } = useView();
   // Snapshot on open, because the cluster keeps running.
