@@ -2,7 +2,7 @@
 import { toBase64 } from '../base/base64';
 import type { NodeId } from '../base/ids';
 import { LabError } from '../base/lab-error';
-import { isPromise } from '../base/maybe-promise';
+import { expectSync } from '../base/maybe-promise';
 import type { Command } from '../cluster/conductor/commands/command';
 import { loadDiskImageModule } from '../cluster/conductor/disk-images/lazy-disk-image';
 import type { Executor } from '../cluster/wire/executor';
@@ -21,9 +21,7 @@ export class Backups {
   /** Exports the node's disk. Keeps the previous backup if the disk is unreadable or too damaged to import. */
   takeBackup(node: NodeId): void {
     try {
-      const files = this.#executor.exportDisk(node);
-      if (isPromise(files)) throw new Error('broken invariant: memory disks must be synchronous');
-      const zip = packDisk(files);
+      const zip = packDisk(expectSync(this.#executor.exportDisk(node)));
       unpackDisk(zip, () => true, node);
       this.#zips.set(node, toBase64(zip));
     } catch (thrown) {

@@ -1,4 +1,5 @@
 // Tracks each key's home replicas through the trace, to detect when repair has made them converge.
+import { getOrInsert } from '../base/collections';
 import type { NodeId } from '../base/ids';
 import type { LabEvent } from '../cluster/wire/lab-event';
 
@@ -19,7 +20,7 @@ export class ConvergenceMonitor {
     } else if (event.kind === 'KeyHandedOff' && event.node !== 'lab' && event.hintFor === undefined) {
       this.#replicas.get(event.node)?.delete(event.key);
     } else if (event.kind === 'VersionStored' && event.node !== 'lab')
-      this.#replicasOf(event.node).set(event.key, event);
+      getOrInsert(this.#replicas, event.node, () => new Map()).set(event.key, event);
   }
 
   differingKeys(): string[] {
@@ -27,12 +28,6 @@ export class ConvergenceMonitor {
       const contents = new Set(homeReplicas.map((node) => replicaFingerprint(this.#replicas.get(node)?.get(key))));
       return contents.size > 1 ? [key] : [];
     });
-  }
-
-  #replicasOf(node: NodeId): Map<string, Stored> {
-    const replicas = this.#replicas.get(node) ?? new Map<string, Stored>();
-    this.#replicas.set(node, replicas);
-    return replicas;
   }
 }
 

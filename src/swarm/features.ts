@@ -47,16 +47,8 @@ const FEATURES = [
 export type Feature = (typeof FEATURES)[number];
 export type Features = ReadonlySet<Feature>;
 
-const QUIET: readonly Feature[] = [
-  'forget-promise',
-  'delete',
-  'blind-put',
-  'modify',
-  'large-value',
-  'hot-key',
-  'any-node',
-];
-const isCompatibleWithForgetPromise = (feature: Feature): boolean => QUIET.includes(feature);
+/** Workload features that cannot interrupt a scripted sequence of faults. */
+const HARMLESS: readonly Feature[] = ['delete', 'blind-put', 'modify', 'large-value', 'hot-key', 'any-node'];
 
 /** Returns a random subset. The inclusion probability is itself random, so seeds range from few faults to many. */
 export function generateFeatures(random: RandomStream): Features {
@@ -68,6 +60,6 @@ export function generateFeatures(random: RandomStream): Features {
   }
   // 'forget-promise' is a long sequence of steps that other faults would interrupt, so sometimes run it without them.
   if (features.has('forget-promise') && random.chance(0.1))
-    return new Set([...features].filter(isCompatibleWithForgetPromise));
+    return new Set([...features].filter((feature) => HARMLESS.includes(feature) || feature === 'forget-promise'));
   return features;
 }

@@ -1,17 +1,11 @@
 // Generates backups and restores (rule 31) for nodes that may lose their disks. Uses a separate random stream.
 
-import type { NodeId } from '../base/ids';
-import { pick, type RandomStream } from '../base/random';
+import { pick } from '../base/random';
+import type { GeneratorContext } from './generate-faults';
 import type { PlanStep } from './plan';
 
 const PROBABILITY = 0.2;
 const MAX_BACKUPS = 3;
-
-interface GeneratorContext {
-  readonly random: RandomStream;
-  readonly mayLose: readonly NodeId[];
-  readonly endUs: number;
-}
 
 export function generateBackups({ random, mayLose, endUs }: GeneratorContext): PlanStep[] {
   if (mayLose.length === 0 || !random.chance(PROBABILITY)) return [];

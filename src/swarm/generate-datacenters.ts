@@ -1,8 +1,7 @@
 // Spreads a generated cluster over datacenters, and generates faults that affect a whole datacenter.
 import { logUniform, pick, type RandomStream } from '../base/random';
-import type { Command } from '../cluster/conductor/commands/command';
 import type { Settings, SettingsInput } from '../protocol/settings';
-import { type GeneratorContext, randomFaultTime } from './generate-faults';
+import { cutBetween, type GeneratorContext, killAndStart, randomFaultTime } from './generate-faults';
 import type { PlanStep } from './plan';
 
 /** The settings that a generated topology replaces. If the user sets any of them, no topology is generated. */
@@ -48,18 +47,7 @@ export function generateDatacenterFaults(context: GeneratorContext): PlanStep[] 
     const outside = settings.nodes.flatMap(({ id, dc }) => (dc === name ? [] : id));
     const start = randomFaultTime(context);
     const end = start + logUniform(random, 100 * settings.suspectAfterMs, 4000 * settings.suspectAfterMs);
-    const faultAndRepair = (fault: Command, repair: Command): PlanStep[] => [
-      { at: start, command: fault },
-      { at: end, command: repair },
-    ];
-    if (random.chance(0.5))
-      return inside.flatMap((node) => faultAndRepair({ kind: 'Kill', node }, { kind: 'Start', node }));
-    const links = inside.flatMap((a) =>
-      outside.flatMap((b) => [
-        { from: a, to: b },
-        { from: b, to: a },
-      ]),
-    );
-    return faultAndRepair({ kind: 'Cut', links }, { kind: 'Heal', links });
+    if (random.chance(0.5)) return inside.flatMap((node) => killAndStart(node, start, end));
+    return cutBetween([inside, outside], start, end, true);
   });
 }

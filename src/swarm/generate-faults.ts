@@ -36,11 +36,8 @@ export function generateFaults(scene: GeneratorContext, features: Features): Pla
   for (const feature of features) {
     const generate = EPISODES[feature];
     if (generate === undefined) continue;
-    for (
-      let left = feature === 'die-twice' || feature === 'forget-promise' ? 1 : random.integer(1, maxCount);
-      left > 0;
-      left--
-    ) {
+    const count = feature === 'die-twice' || feature === 'forget-promise' ? 1 : random.integer(1, maxCount);
+    for (let i = 0; i < count; i++) {
       const from = randomFaultTime(scene);
       const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
       steps.push(...generate({ scene, from, to }));
@@ -70,7 +67,7 @@ export function randomFaultTime({ random, settings, endUs, busyAt }: GeneratorCo
   return pick(random, busyAt) + random.integer(0, 4000 * settings.replicaTimeoutMs);
 }
 
-const stepAt = (time: number, command: Command): PlanStep => ({ at: time, command });
+export const stepAt = (time: number, command: Command): PlanStep => ({ at: time, command });
 const randomNode = ({ random, settings }: GeneratorContext): NodeId => pick(random, settings.nodes).id;
 
 const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
@@ -157,10 +154,10 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
       stepAt(to, { kind: 'Start', node }),
     ];
   },
-  'read-only': (episode) => fillDisks(episode),
+  'read-only': fillDisks,
   'die-twice': ({ scene, from }) => crashTwice(scene, from),
-  rot: (episode) => corruptHintHolder(episode),
-  'rot-and-wipe': (episode) => corruptAndWipe(episode),
+  rot: corruptHintHolder,
+  'rot-and-wipe': corruptAndWipe,
   'forget-promise': ({ scene, from }) => wipeVoterAfterPromise(scene, from),
   'damage-table': (episode) => damageStore(episode, 'sst'),
   'damage-log': (episode) =>
@@ -169,7 +166,7 @@ const EPISODES: { readonly [Name in Feature]?: EpisodeGenerator } = {
       : damageStore(episode, episode.scene.random.chance(0.7) ? 'wal' : 'manifest'),
 };
 
-const killAndStart = (node: NodeId, from: number, to: number): PlanStep[] => [
+export const killAndStart = (node: NodeId, from: number, to: number): PlanStep[] => [
   stepAt(from, { kind: 'Kill', node }),
   stepAt(to, { kind: 'Start', node }),
 ];
@@ -189,10 +186,8 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   const healed = again + randomPauseUs();
   return [
     ...cutBetween([farSide, nearSide], from, healed, true),
-    stepAt(from, { kind: 'Kill', node: victim }),
-    stepAt(back, { kind: 'Start', node: victim }),
-    stepAt(again, { kind: 'Kill', node: victim }),
-    stepAt(healed + randomPauseUs(), { kind: 'Start', node: victim }),
+    ...killAndStart(victim, from, back),
+    ...killAndStart(victim, again, healed + randomPauseUs()),
   ];
 }
 
@@ -278,24 +273,23 @@ function splitIntoTwoGroups({ random, settings }: GeneratorContext): [NodeId[], 
   return [ids.slice(0, size), ids.slice(size)];
 }
 
-function cutBetween(
+export function cutBetween(
   [here, there]: readonly [readonly NodeId[], readonly NodeId[]],
   from: number,
   to: number,
   bothWays: boolean,
 ): PlanStep[] {
-  const links = here.flatMap((a) =>
-    there.flatMap((b): Link[] =>
-      bothWays
-        ? [
-            { from: a, to: b },
-            { from: b, to: a },
-          ]
-        : [{ from: a, to: b }],
-    ),
-  );
+  const links = bothWays ? twoWayLinks(here, there) : here.flatMap((a) => there.map((b) => ({ from: a, to: b })));
   return [stepAt(from, { kind: 'Cut', links }), stepAt(to, { kind: 'Heal', links })];
 }
+
+export const twoWayLinks = (here: readonly NodeId[], there: readonly NodeId[]): Link[] =>
+  here.flatMap((a) =>
+    there.flatMap((b) => [
+      { from: a, to: b },
+      { from: b, to: a },
+    ]),
+  );
 
 interface LinkDegradation {
   readonly minMs?: number;

@@ -1,10 +1,10 @@
 // Generates partitions that outlast the hint window (rule 26). A fallback node may also stay down past the tombstone
 // grace period and return with hints for deleted keys (rule 28). Uses a separate random stream.
-import { type NodeId, usFromMs } from '../base/ids';
+import { usFromMs } from '../base/ids';
 import type { RandomStream } from '../base/random';
-import type { Link } from '../cluster/conductor/commands/command';
 import { isSloppy } from '../protocol/quorum-kind';
 import type { Settings, SettingsInput } from '../protocol/settings';
+import { cutBetween, type GeneratorContext, killAndStart } from './generate-faults';
 import type { PlanStep } from './plan';
 
 const PROBABILITY = 0.35;
@@ -20,12 +20,6 @@ export function generateShortHintWindow(random: RandomStream, settings: Settings
   };
 }
 
-interface GeneratorContext {
-  readonly random: RandomStream;
-  readonly settings: Settings;
-  readonly endUs: number;
-}
-
 export function generateLongPartitions(context: GeneratorContext): PlanStep[] {
   return Array.from({ length: context.random.integer(1, MAX_PARTITIONS) }).flatMap(() => generatePartition(context));
 }
@@ -39,25 +33,10 @@ function generatePartition({ random, settings, endUs }: GeneratorContext): PlanS
   const from = random.integer(0, endUs);
   const windowUs = usFromMs(Math.min(hintWindowMs, tombstoneGraceMs));
   const to = from + usFromMs(suspectAfterMs) + windowUs * random.integer(1, 4);
-  const cut: PlanStep[] = [
-    { at: from, command: { kind: 'Cut', links: linksBetween(here, there) } },
-    { at: to, command: { kind: 'Heal', links: linksBetween(here, there) } },
-  ];
+  const cut = cutBetween([here, there], from, to, true);
   const [late] = here;
   if (late === undefined || random.chance(0.5)) return cut;
   const back =
     to + random.integer(0, usFromMs(tombstoneGraceMs < hintWindowMs * 10 ? 3 * tombstoneGraceMs : hintWindowMs));
-  return [
-    ...cut,
-    { at: random.integer(from, to), command: { kind: 'Kill', node: late } },
-    { at: back, command: { kind: 'Start', node: late } },
-  ];
+  return [...cut, ...killAndStart(late, random.integer(from, to), back)];
 }
-
-const linksBetween = (here: readonly NodeId[], there: readonly NodeId[]): readonly Link[] =>
-  here.flatMap((a) =>
-    there.flatMap((b) => [
-      { from: a, to: b },
-      { from: b, to: a },
-    ]),
-  );

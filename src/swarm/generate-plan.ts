@@ -92,10 +92,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
     ...generateConnectionFaults({ ...context, random: randomStream(seed, 'swarm connections') }),
     ...generateDatacenterFaults({ ...context, random: randomStream(seed, 'swarm datacenters') }),
   ];
-  const members = generateRingChanges(
-    { random: randomStream(seed, 'swarm members'), settings, mayLose, endUs: workload.endUs },
-    features,
-  );
+  const members = generateRingChanges({ ...context, random: randomStream(seed, 'swarm members') }, features);
   const partitions = shortWindows === undefined ? [] : generateLongPartitions({ ...context, random: partitionRandom });
   const backups = generateBackups({ ...context, random: randomStream(seed, 'swarm backups') });
   const steps = sortByTime([...requests, ...faults, ...members.steps, ...partitions, ...backups]);
@@ -109,8 +106,5 @@ function pickDiskLossNodes(seed: number, settings: Settings, ringChanges: boolea
   return random.sample(settings.nodes, random.integer(Math.min(1, budget), budget)).map(({ id }) => id);
 }
 
-const sortByTime = (steps: readonly PlanStep[]): PlanStep[] =>
-  steps
-    .map((step, order) => ({ step, order }))
-    .sort((a, b) => a.step.at - b.step.at || a.order - b.order)
-    .map(({ step }) => step);
+/** The sort is stable, so steps with equal times keep their order. */
+const sortByTime = (steps: readonly PlanStep[]): PlanStep[] => [...steps].sort((a, b) => a.at - b.at);

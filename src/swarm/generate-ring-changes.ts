@@ -3,23 +3,15 @@
 
 import { dcField } from '../base/dc-field';
 import { type NodeId, nodeId } from '../base/ids';
-import { logUniform, pick, type RandomStream } from '../base/random';
-import type { Command } from '../cluster/conductor/commands/command';
+import { logUniform, pick } from '../base/random';
 import { datacentersOf } from '../protocol/ring/datacenters';
-import type { Settings } from '../protocol/settings';
 import type { Features } from './features';
+import { type GeneratorContext, killAndStart, stepAt } from './generate-faults';
 import type { PlanStep } from './plan';
 
 /** Larger clusters slow a run down without adding coverage. */
 const MAX_MEMBERS = 14;
 const MAX_CHANGES = 4;
-
-export interface RingChangeContext {
-  readonly random: RandomStream;
-  readonly settings: Settings;
-  readonly mayLose: readonly NodeId[];
-  readonly endUs: number;
-}
 
 export interface MemberChanges {
   readonly steps: readonly PlanStep[];
@@ -28,7 +20,7 @@ export interface MemberChanges {
 }
 
 /** The expected membership, assuming that every change is accepted immediately. */
-interface PlannedMembership extends RingChangeContext {
+interface PlannedMembership extends GeneratorContext {
   members: NodeId[];
   joined: number;
   readonly datacenters: Map<NodeId, string>;
@@ -38,7 +30,7 @@ interface PlannedMembership extends RingChangeContext {
 export const hasRingChangeFeature = (features: Features): boolean =>
   features.has('join') || features.has('leave') || features.has('replace');
 
-export function generateRingChanges(context: RingChangeContext, features: Features): MemberChanges {
+export function generateRingChanges(context: GeneratorContext, features: Features): MemberChanges {
   const { random, settings, endUs } = context;
   const kinds = (['join', 'leave', 'replace'] as const).filter((kind) => features.has(kind));
   if (kinds.length === 0) return { steps: [], gone: [] };
@@ -54,8 +46,6 @@ export function generateRingChanges(context: RingChangeContext, features: Featur
   const steps = inOrder.flatMap((time, i) => generateChange(planned, pick(random, kinds), time, i === 0));
   return { steps, gone: planned.gone };
 }
-
-const stepAt = (time: number, command: Command): PlanStep => ({ at: time, command });
 
 function generateChange(
   planned: PlannedMembership,
@@ -126,5 +116,5 @@ function generateJoin(
 function killAndRestartLater({ random, settings }: PlannedMembership, node: NodeId, time: number): PlanStep[] {
   const from = time + logUniform(random, 1000, 1000 * settings.suspectAfterMs);
   const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
-  return [stepAt(from, { kind: 'Kill', node }), stepAt(to, { kind: 'Start', node })];
+  return killAndStart(node, from, to);
 }

@@ -1,7 +1,6 @@
 // Generates a workload of concurrent clients that access a few keys through different nodes.
 import { type NodeId, requestId } from '../base/ids';
 import { logUniform, pick, type RandomStream } from '../base/random';
-import type { Command } from '../cluster/conductor/commands/command';
 import type { ClientRequest } from '../protocol/inputs';
 import type { Settings } from '../protocol/settings';
 import type { Value } from '../protocol/value';
@@ -41,13 +40,12 @@ export function generateWorkload(
     const isBlind = features.has('blind-put') && count < MAX_BLIND_PER_KEY && random.chance(0.1);
     if (isBlind) blind.set(key, count + 1);
     if (features.has('modify') && i < operations && random.chance(0.5)) {
-      steps.push({ at, command: requestCommand(via, { request: requestId(`r${i++}`), key, op: 'get' }) });
+      steps.push({ at, command: { kind: 'Request', request: { request: requestId(`r${i++}`), key, op: 'get' }, via } });
       at += random.integer(0, 4 * gapUs);
     }
     const request = generateRequest(random, features, key, i, readShare);
-    const command = requestCommand(via, request);
-    steps.push(isBlind || request.op === 'get' ? { at, command } : { at, command, client });
-    if (request.op === 'get') steps[steps.length - 1] = { at, command, client };
+    const command = { kind: 'Request', request, via } as const;
+    steps.push(isBlind && request.op !== 'get' ? { at, command } : { at, command, client });
   }
   return { steps, endUs: at };
 }
@@ -55,12 +53,6 @@ export function generateWorkload(
 // Returns each client's entry node; undefined lets the lab choose one.
 const generateClients = (random: RandomStream, { nodes }: Settings): (NodeId | undefined)[] =>
   Array.from({ length: random.integer(1, 10) }, () => (random.chance(0.2) ? undefined : pick(random, nodes).id));
-
-const requestCommand = (via: NodeId | undefined, request: ClientRequest): Command => ({
-  kind: 'Request',
-  request,
-  via,
-});
 
 function generateRequest(
   random: RandomStream,

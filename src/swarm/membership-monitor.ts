@@ -1,4 +1,5 @@
 // Tracks each node's view of its peers through the trace. After healing, every node must see all others as up.
+import { getOrInsert } from '../base/collections';
 import type { NodeId } from '../base/ids';
 import type { LabEvent } from '../cluster/wire/lab-event';
 
@@ -72,9 +73,7 @@ export class MembershipMonitor {
   }
 
   #unhealthyPeersOf(node: NodeId): Map<NodeId, string> {
-    const peers = this.#unhealthyPeers.get(node) ?? new Map<NodeId, string>();
-    this.#unhealthyPeers.set(node, peers);
-    return peers;
+    return getOrInsert(this.#unhealthyPeers, node, () => new Map());
   }
 
   #forget(node: NodeId): void {

@@ -1,8 +1,9 @@
 // Runs a plan synchronously: injects its faults, heals them, and checks that the cluster recovers within a time limit.
 
+import { getOrInsert } from '../base/collections';
 import { dcField } from '../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '../base/ids';
-import { isPromise, type MaybePromise } from '../base/maybe-promise';
+import { expectSync } from '../base/maybe-promise';
 import { describeReason } from '../base/reasons';
 import type { Command } from '../cluster/conductor/commands/command';
 import { ClusterRun } from '../cluster/conductor/run/cluster-run';
@@ -34,13 +35,9 @@ export interface PlanOutcome {
   readonly findings: readonly Finding[];
 }
 
-export interface RunPorts {
-  readonly boot?: typeof prepareBoot;
-}
-
 /** Runs a plan and returns its trace and findings. Exceptions during the run are reported as findings. */
-export function runPlan(plan: Plan, { boot = prepareBoot }: RunPorts = {}): PlanOutcome {
-  const run = new PlanRun(plan, boot);
+export function runPlan(plan: Plan): PlanOutcome {
+  const run = new PlanRun(plan);
   try {
     run.injectFaults();
     run.heal();
@@ -79,12 +76,12 @@ class PlanRun implements PlanOutcome {
   readonly #contexts = new Map<string, Clock>();
   #extra = 0;
 
-  constructor(plan: Plan, boot: typeof prepareBoot) {
+  constructor(plan: Plan) {
     this.#plan = plan;
     this.settings = settingsFrom(plan.config);
     this.#ring = new RingMonitor(this.settings);
     const executor = new InProcessExecutor({
-      boot: (spec) => boot({ ...spec, limits: plan.limits }),
+      boot: (spec) => prepareBoot({ ...spec, limits: plan.limits }),
       diskOf: (node) => this.#diskOf(node),
     });
     this.#backups = new Backups(executor);
@@ -269,9 +266,7 @@ class PlanRun implements PlanOutcome {
 
   /** Creates the disk on demand, so that faults can target a node that has not joined yet. */
   #diskOf(node: NodeId): FaultyDisk {
-    const disk = this.#disks.get(node) ?? faultyDisk(memoryDisk());
-    this.#disks.set(node, disk);
-    return disk;
+    return getOrInsert(this.#disks, node, () => faultyDisk(memoryDisk()));
   }
 
   // A plan cannot predict which ring changes succeed, so a command may be invalid by the time it is due.
@@ -357,8 +352,3 @@ class PlanRun implements PlanOutcome {
 }
 
 const keysOf = (command: Command): string[] => (command.kind === 'Request' ? [command.request.key] : []);
-
-function expectSync<T>(result: MaybePromise<T>): T {
-  if (isPromise(result)) throw new Error('broken invariant: memory disks must be synchronous');
-  return result as T;
-}

@@ -5,6 +5,7 @@ import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command } from '../cluster/conductor/commands/command';
 import { toleratedDiskLosses } from '../protocol/loss-budget';
 import type { Settings, SettingsInput } from '../protocol/settings';
+import { twoWayLinks } from './generate-faults';
 import type { Plan, PlanStep } from './plan';
 
 interface Scene {
@@ -36,16 +37,6 @@ const stepAt = (time: number, command: Command): PlanStep => ({ at: Math.round(t
 const joinSteps = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
   seeds.map((seed) =>
     stepAt(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
-  );
-
-const linksOf = (node: NodeId, nodes: readonly NodeId[]) =>
-  nodes.flatMap((other) =>
-    other === node
-      ? []
-      : [
-          { from: node, to: other },
-          { from: other, to: node },
-        ],
   );
 
 /** Builds a request step. All such steps share one client, so that a delete uses the context of the preceding get. */
@@ -120,7 +111,7 @@ const lostMajority: Scenario = {
     const staysDown = candidates.slice(0, random.chance(0.6) ? fewest : random.integer(fewest, candidates.length));
     const living = nodes.filter((node) => !staysDown.includes(node));
     // Sometimes first partition the nodes that will die, so that the survivors miss their ring changes.
-    const links = living.flatMap((node) => linksOf(node, [node, ...staysDown]));
+    const links = twoWayLinks(living, staysDown);
     const steps = [
       ...(random.chance(0.3) ? [stepAt(start, { kind: 'Cut', links })] : []),
       ...(hasRemoval ? [stepAt(start, { kind: 'RemoveNode', node: leaving })] : []),
@@ -145,7 +136,7 @@ const deadContact: Scenario = {
     const [other, ...rest] = nodes.filter((node) => node !== contact) as [NodeId, ...NodeId[]];
     const died = start + (random.chance(0.3) ? 0 : logUniform(random, 1, usFromMs(2 * settings.gossipIntervalMs)));
     const steps = [
-      ...(random.chance(0.6) ? [stepAt(start, { kind: 'Cut', links: linksOf(contact, nodes) })] : []),
+      ...(random.chance(0.6) ? [stepAt(start, { kind: 'Cut', links: twoWayLinks([contact], [other, ...rest]) })] : []),
       ...(isRemoval
         ? [stepAt(start, { kind: 'RemoveNode', node: other })]
         : joinSteps(start, 'j1', [contact], random.chance(0.3) ? other : undefined)),
@@ -206,8 +197,8 @@ const longAbsence: Scenario = {
     const removed = start + requestUs;
     const deleted = removed + 3 * suspectUs;
     const purged = deleted + 2 * requestUs + usFromMs(settings.tombstoneGraceMs) + 6 * suspectUs;
-    // If the absent node's purge records are evicted, it must discard its data, so allow that only if a disk loss is
-    // tolerated. Otherwise (N = 2), replace all other nodes, to test that new owners inherit the purge records.
+    // The absent node must discard its data if its peers evict their purge records. Allow that only if the settings
+    // tolerate a disk loss. Otherwise (N = 2), replace all its peers, to test that new owners inherit those records.
     const mayExpire = toleratedDiskLosses(settings, true) > 0;
     const absence = [
       ...keys.flatMap((key, i) => [

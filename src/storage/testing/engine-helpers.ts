@@ -1,15 +1,11 @@
 // Test helpers for using an engine on a memory disk with string keys and values.
 import { textOf, utf8 } from '../../base/bytes';
-import { isPromise, type MaybePromise } from '../../base/maybe-promise';
+import { expectSync } from '../../base/maybe-promise';
 import type { Disk } from '../disk/disk';
 import { type Engine, type EngineOptions, openEngine } from '../engine/engine';
 import type { BatchEntry } from '../log/write-batch';
 
-/** Unwraps a result from a memory disk, which is always synchronous. */
-export function expectSync<T>(result: MaybePromise<T>): T {
-  if (isPromise(result)) throw new Error('memory disks must be synchronous');
-  return result;
-}
+export { expectSync };
 
 export const openEngineSync = (disk: Disk, options: Partial<EngineOptions> = {}): Engine =>
   expectSync(openEngine(disk, { onEvent: () => undefined, ...options }));

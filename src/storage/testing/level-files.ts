@@ -3,24 +3,18 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isPromise } from '../../base/maybe-promise';
 import type { Disk } from '../disk/disk';
 import { memoryDisk } from '../disk/memory-disk';
 import { type ExportedFile, exportFiles } from '../import-export/export-files';
 import { fileWrites } from '../import-export/import-files';
 import { expectSync } from './engine-helpers';
 
-export function filesOf(disk: Disk): ExportedFile[] {
-  const files = exportFiles(disk);
-  if (isPromise(files)) throw new Error('this disk is not in memory');
-  return files;
-}
+export const filesOf = (disk: Disk): ExportedFile[] => expectSync(exportFiles(disk));
 
 /** A memory disk that holds these LevelDB files. Files that the engine does not keep (LOCK, LOG) are left out. */
 export function diskOf(files: readonly ExportedFile[]): Disk {
   const disk = memoryDisk();
-  const session = disk.open();
-  if (isPromise(session)) throw new Error('this disk is not in memory');
+  const session = expectSync(disk.open());
   expectSync(session.commit(files.flatMap(([name, bytes]) => fileWrites(name, bytes))));
   return disk;
 }

@@ -162,7 +162,7 @@ export class TraceLog {
 
   private dropSessionsOverLimit(): void {
     while (this.earlier !== undefined && this.countEarlierEvents() + this.kept.length > this.limits.events) {
-      if (!this.earlier.dropOldestSession()) this.earlier = undefined;
+      this.dropOldestSession();
     }
   }
 
@@ -223,6 +223,7 @@ class Cursor {
   }
 
   private moveTo(target: number): void {
+    const { trailSpacing, trailCount } = this.checkpoints.limits;
     const start = this.replayStartFor(target);
     const restored = target < this.index || start.index > this.index;
     if (restored) {
@@ -233,8 +234,8 @@ class Cursor {
       applyEvent(this.state, this.eventAt(this.index));
       this.index++;
       this.checkpoints.saveIfDue(this.index, this.state);
-      if (restored && this.index < target && this.index % this.checkpoints.limits.trailSpacing === 0)
-        this.saveTrailCheckpoint();
+      if (restored && this.index < target && this.index % trailSpacing === 0)
+        pushBounded(this.trail, { index: this.index, state: copyState(this.state) }, trailCount);
     }
   }
 
@@ -244,9 +245,5 @@ class Cursor {
     const checkpoint = this.checkpoints.nearest(target);
     this.trail = this.trail.filter(({ index }) => checkpoint.index < index && index <= target);
     return this.trail.at(-1) ?? checkpoint;
-  }
-
-  private saveTrailCheckpoint(): void {
-    pushBounded(this.trail, { index: this.index, state: copyState(this.state) }, this.checkpoints.limits.trailCount);
   }
 }

@@ -1,11 +1,9 @@
 // Computes the load generator's metrics, in total and per node, for a whole load or its last second.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
-import type { LabEvent } from '../events/event';
+import type { LoadCount } from '../../cluster/wire/lab-event';
 import type { LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
 import { sendingEndTime, sumLoadCounts } from './loads';
-
-type LoadCount = Extract<LabEvent, { readonly kind: 'LoadCounted' }>['nodes'][number];
 
 export interface LoadFigures {
   /** Requests sent. A read-modify-write counts as two. */

@@ -2,6 +2,7 @@
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { addHistograms } from '../../base/latency-histogram';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
+import type { LoadCount } from '../../cluster/wire/lab-event';
 import type { EventOf, LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
@@ -12,8 +13,6 @@ import type { Projection } from './projection';
 const MAX_SPANS = 100;
 /** The number of loads kept; older ones are evicted. */
 const MAX_LOADS = 100;
-
-type LoadCount = EventOf<'LoadCounted'>['nodes'][number];
 
 export interface LoadsState extends LoadsView {
   readonly all: Map<RequestId, LoadView>;

@@ -23,7 +23,8 @@ export const membershipProjection: Projection<MembershipState> = {
       return;
     }
     if (event.kind === 'NodeLeft') {
-      removeNode(state, event.subject);
+      state.delete(event.subject);
+      for (const observer of state.keys()) forgetSubject(state, observer, event.subject);
       return;
     }
     if (event.node === 'lab') return;
@@ -38,11 +39,6 @@ export const membershipProjection: Projection<MembershipState> = {
     if (changes.length > 0) updateRow(state, event.node, event.at, changes);
   },
 };
-
-function removeNode(state: MembershipState, node: NodeId): void {
-  state.delete(node);
-  for (const observer of state.keys()) forgetSubject(state, observer, node);
-}
 
 function forgetSubject(state: MembershipState, observer: NodeId, subject: NodeId): void {
   const row = state.get(observer);

@@ -198,30 +198,15 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
       return { ...view, replicas, answered: event.answered, needed: event.needed };
     }
     case 'ReplicaTimedOut':
-      return {
-        ...view,
-        replicas: replaceReplica(view.replicas, event.replica, { state: 'timed-out' }, event.replacement),
-      };
-    case 'ReplicaRefused':
-      return {
-        ...view,
-        replicas: replaceReplica(
-          view.replicas,
-          event.replica,
-          rejectedReplica(event.because === 'disk-full' ? 'disk-full' : 'no-room'),
-          event.replacement,
-        ),
-      };
+      return withFailedReplica(view, event.replica, { state: 'timed-out' }, event.replacement);
+    case 'ReplicaRefused': {
+      const refusedFor = event.because === 'disk-full' ? 'disk-full' : 'no-room';
+      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor }, event.replacement);
+    }
     case 'ReadRefused':
-      return {
-        ...view,
-        replicas: replaceReplica(view.replicas, event.replica, rejectedReplica('lost-copies'), undefined),
-      };
+      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'lost-copies' });
     case 'RequestOutdated':
-      return {
-        ...view,
-        replicas: replaceReplica(view.replicas, event.replica, rejectedReplica('newer-ring'), undefined),
-      };
+      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'newer-ring' });
     case 'RequestAnswered':
       return applyResponse(view, event);
     case 'RequestClosed': {
@@ -326,21 +311,18 @@ function applyResponse(view: RequestView, event: EventOf<'RequestAnswered'>): Re
 
 const isResponseToClient = ({ via }: RequestView, { node }: LabEvent): boolean => node === via || node === LAB;
 
-const rejectedReplica = (refusedFor: NonNullable<ReplicaView['refusedFor']>): Partial<ReplicaView> => ({
-  state: 'refused',
-  refusedFor,
-});
-
-function replaceReplica(
-  list: readonly ReplicaView[],
+/** Records that a replica timed out or rejected the request, and adds its replacement, if any. */
+function withFailedReplica(
+  view: RequestView,
   node: NodeId,
-  how: Partial<ReplicaView>,
-  replacement: NodeId | undefined,
-): readonly ReplicaView[] {
-  const late = withReplica(list, node, { ...how, replacedBy: replacement });
-  if (replacement === undefined) return late;
-  const standsInFor = list.find((replica) => replica.node === node)?.standsInFor ?? node;
-  return withReplica(late, replacement, waitingReplica({ node: replacement, standsInFor }, []));
+  failure: Partial<ReplicaView>,
+  replacement?: NodeId,
+): RequestView {
+  const replicas = withReplica(view.replicas, node, { ...failure, replacedBy: replacement });
+  if (replacement === undefined) return { ...view, replicas };
+  const standsInFor = view.replicas.find((replica) => replica.node === node)?.standsInFor ?? node;
+  const waiting = waitingReplica({ node: replacement, standsInFor }, []);
+  return { ...view, replicas: withReplica(replicas, replacement, waiting) };
 }
 
 function withReplica(

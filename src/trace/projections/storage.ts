@@ -1,7 +1,7 @@
 // Projects each node's storage engine: log, memtable, tables and the path of the last read.
 import type { LabTime, NodeId } from '../../base/ids';
-import type { LabEvent } from '../events/event';
-import type { ClusterView, StorageView, TableView, VersionsView } from '../views/views';
+import type { EventOf, LabEvent } from '../events/event';
+import type { ClusterView, StorageView, TableView } from '../views/views';
 import type { Projection } from './projection';
 import { summarizeRecovery } from './versions';
 
@@ -47,8 +47,7 @@ export const storageProjection: Projection<StorageState> = {
     if (event.kind === 'NodeLeft') state.delete(event.subject);
     if (event.node === 'lab') return;
     const view = state.get(event.node) ?? EMPTY;
-    const next =
-      event.kind === 'HintsRecovered' ? markUnrecoveredKeys(view, event, versions) : applyStorageEvent(view, event);
+    const next = applyStorageEvent(view, event, versions);
     if (next !== view) state.set(event.node, markReadOutdated(next, event));
   },
 };
@@ -68,7 +67,7 @@ function markReadOutdated(view: StorageView, event: LabEvent): StorageView {
   return { ...view, lastRead: { ...view.lastRead, isOutdated: true } };
 }
 
-function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
+function applyStorageEvent(view: StorageView, event: LabEvent, versions: ClusterView['versions']): StorageView {
   switch (event.kind) {
     case 'LogAppended': {
       const { logBytes, memtableBytes, memtableLimitBytes } = event;
@@ -128,6 +127,11 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
       if (view.corruptions.some((known) => known.where === where && known.detail === detail)) return view;
       return { ...view, corruptions: [...view.corruptions, { where, detail, at }].slice(-MAX_CORRUPTIONS) };
     }
+    case 'HintsRecovered': {
+      // A key is unreadable if the node held it before the restart but did not recover it from disk.
+      const keys = summarizeRecovery(versions, event).missing.map(({ key }) => key);
+      return withUnreadableKeys(view, keys, event.at);
+    }
     case 'RecordUnreadable':
       return event.what === 'copy' ? withUnreadableKeys(view, [event.key], event.at) : view;
     case 'VersionStored': {
@@ -143,16 +147,6 @@ function applyStorageEvent(view: StorageView, event: LabEvent): StorageView {
   }
 }
 
-/** Marks a key as unreadable if the node held it before the restart but did not recover it from disk. */
-function markUnrecoveredKeys(
-  view: StorageView,
-  event: Extract<LabEvent, { kind: 'HintsRecovered' }>,
-  versions: VersionsView,
-) {
-  const keys = summarizeRecovery(versions, event).missing.map(({ key }) => key);
-  return withUnreadableKeys(view, keys, event.at);
-}
-
 function withUnreadableKeys(view: StorageView, keys: readonly string[], at: LabTime): StorageView {
   const isAlreadyUnreadable = (key: string) =>
     view.unreadable.some((known) => known.key === key && known.backAt === undefined);
@@ -160,7 +154,7 @@ function withUnreadableKeys(view: StorageView, keys: readonly string[], at: LabT
   return found.length === 0 ? view : { ...view, unreadable: [...view.unreadable, ...found].slice(-MAX_CORRUPTIONS) };
 }
 
-function applyCompaction(view: StorageView, event: Extract<LabEvent, { kind: 'CompactionEnded' }>): StorageView {
+function applyCompaction(view: StorageView, event: EventOf<'CompactionEnded'>): StorageView {
   const { at, outputLevel, inputs, outputs, droppedVersions, droppedTombstones, readBytes, writtenBytes } = event;
   const gone = [...inputs, ...outputs].map(({ table }) => table);
   return {
@@ -189,7 +183,7 @@ const replaceTables = (
 
 // Resets the view to the state that the engine recovered. The MANIFEST does not record how many entries a table has, so
 // counts known from earlier events are kept.
-function applyRecovery(view: StorageView, event: Extract<LabEvent, { kind: 'EngineRecovered' }>): StorageView {
+function applyRecovery(view: StorageView, event: EventOf<'EngineRecovered'>): StorageView {
   const { records: logRecords, logBytes, memtableBytes, memtableLimitBytes } = event;
   const known = new Map(view.tables.map((table) => [table.table, table.entries]));
   const tables = event.tables.slice(0, MAX_TABLES).map((table) => ({ ...table, entries: known.get(table.table) }));
