@@ -114,7 +114,7 @@ const newSuspicion = (believer: NodeId, subject: NodeId, at: LabTime): Suspicion
   ended: undefined,
 });
 
-/** Updates the open suspicion between the two nodes; returns false if there is none. */
+/** Updates `believer`'s open suspicion of `subject`. Returns false if there is none. */
 function updateSuspicion(
   state: SuspicionsState,
   believer: NodeId,
@@ -136,7 +136,7 @@ function endSuspectedIsolation(state: SuspicionsState, node: NodeId, ended: NonN
   if (doubt !== undefined) state.selfDoubts[index] = { ...doubt, ended };
 }
 
-/** Closes a node's open suspicions when it stops or restarts, since it will emit no end event for them. */
+/** Ends the suspicions that a node held before it stopped or restarted. The node emits no end events for them. */
 function closeSuspicionsOf(state: SuspicionsState, believer: NodeId, ended: NonNullable<SuspicionView['ended']>): void {
   for (const [index, suspicion] of state.suspicions.entries()) {
     if (suspicion.believer === believer && suspicion.ended === undefined)

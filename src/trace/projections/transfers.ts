@@ -17,7 +17,7 @@ export const transfersProjection: Projection<TransfersState> = {
         state.clear();
         return;
       case 'RingAdopted':
-        // This node has completed the change, so its unfinished transfers (e.g. from a dead owner) will never finish.
+        // For this node the ring change is over, so its unfinished transfers (e.g. from a dead owner) never finish.
         if (event.change === undefined && event.node !== LAB) dropUnfinishedTransfers(state, event.node);
         return;
       case 'RangeStreamStarted': {

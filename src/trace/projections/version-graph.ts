@@ -12,10 +12,7 @@ const TOTAL_VERSION_BUDGET = 10_000;
 export const maxVersionsPerKey = (keys: number): number =>
   Math.max(MIN_VERSIONS, Math.min(MAX_VERSIONS, Math.floor(TOTAL_VERSION_BUDGET / keys)));
 
-/**
- * Returns the direct parents of version `id`: the versions that `context` covers, except those that are ancestors of
- * another covered version.
- */
+/** Returns the direct parents of version `id`: the newest versions that its `context` covers. */
 export function parentsOf(id: string, context: Clock, versions: Iterable<VersionNode>): readonly string[] {
   let maximal: VersionNode[] = [];
   for (const version of versions) {
@@ -34,7 +31,7 @@ export function falseSiblings(held: readonly string[], versions: ReadonlyMap<str
   return held.filter((id) => ancestors.has(id));
 }
 
-/** Returns the known lowest common ancestors of all `sides`. Each side lists one version, or the inputs of a merge. */
+/** Returns the lowest common ancestors of all `sides`. A side is one version id, or the ids of already merged ones. */
 export function commonAncestors(
   sides: readonly (readonly string[])[],
   versions: ReadonlyMap<string, VersionNode>,
@@ -69,7 +66,7 @@ export type Holding = Pick<HolderView, 'holds'>;
 export const heldVersionIds = (holders: ReadonlyMap<NodeId, Holding>): ReadonlySet<string> =>
   new Set([...holders.values()].flatMap(({ holds }) => holds));
 
-/** Evicts down to `limit` versions, oldest first, starting with those that no node holds. */
+/** Evicts versions until `limit` remain. Versions that no node holds go first, oldest first. */
 export function evictVersionsOverLimit(
   versions: Map<string, VersionNode>,
   holders: ReadonlyMap<NodeId, Holding>,
@@ -84,8 +81,8 @@ export function evictVersionsOverLimit(
 }
 
 /**
- * Builds a graph node for a version whose creation is not in the trace. Its real context is unknown, so an upper bound
- * is used: the stored set's clock, excluding the siblings.
+ * Builds a graph node for a version whose creation is not in the trace. Its causal context is unknown, so this assumes
+ * the largest possible one: everything in the stored clock except the stored siblings.
  */
 export function untracedVersion(
   sibling: SiblingSummary,
@@ -129,5 +126,5 @@ function withDot(context: Clock, dot: Dot, known: Clock): Clock {
   return [...others, { actor: dot.actor, counter, timeMs }].sort((a, b) => (a.actor < b.actor ? -1 : 1));
 }
 
-// An actor id is a node name, with a suffix after a disk loss (`n1~2`) or when acting as a fallback (`n1+1`).
+// An actor id is a node name plus an optional suffix: `n1~2` after a disk loss, `n1+1` as a fallback.
 const nodeOfActor = (actor: string): NodeId => nodeId(/^[A-Za-z0-9_-]+/.exec(actor)?.[0] ?? actor);

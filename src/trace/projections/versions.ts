@@ -22,7 +22,7 @@ import {
 /** Beyond this limit the oldest keys are evicted with their whole history. */
 export const MAX_KEYS = 10_000;
 const MAX_NOTES = 60;
-/** Extra capacity for versions that are created but not yet stored. */
+/** Room in a key's history for versions that a coordinator has created but no node has stored yet. */
 const MAX_WRITES_IN_FLIGHT = 5;
 
 export type VersionsState = Map<string, KeyView>;
@@ -80,13 +80,13 @@ export const versionsProjection: Projection<VersionsState> = {
   },
 };
 
-// Ignores notes for unknown keys, such as a merge of versions that predate the trace.
+// A note is dropped if its key is not tracked, for example because the key was written before the trace began.
 function addNote(state: VersionsState, key: string, note: KeyNote): void {
   const view = state.get(key);
   if (view !== undefined) state.set(key, { ...view, notes: [...view.notes, note].slice(-MAX_NOTES) });
 }
 
-/** Returns the key that this event will evict, if any. */
+/** Returns the key that will be evicted to make room for this event's key, if any. */
 export function keyEvictedBy(state: ReadonlyMap<string, KeyView>, event: LabEvent): KeyView | undefined {
   if (event.kind !== 'VersionMinted' && event.kind !== 'VersionStored') return undefined;
   if (state.size < MAX_KEYS || state.has(event.key)) return undefined;
@@ -96,9 +96,7 @@ export function keyEvictedBy(state: ReadonlyMap<string, KeyView>, event: LabEven
 export interface RecoverySummary {
   /** Keys that the node held but did not recover from disk. */
   readonly missing: readonly KeyView[];
-  /**
-   * True if the node may hold keys that are not listed, because its start-up events or this view hit their key limit.
-   */
+  /** True if the comparison is incomplete, because the start-up events or `state` hit a key limit. */
   readonly isPart: boolean;
 }
 
@@ -124,8 +122,7 @@ const keyViewOf = (state: VersionsState, key: string): KeyView =>
   state.get(key) ?? { key, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
 
 /**
- * Returns an equal clock that shares entry objects with `known`. This saves memory, since successive clocks of a key
- * are mostly identical.
+ * Returns a copy of `clock` that reuses the equal entries of `known`. This saves memory: a key's clocks differ little.
  */
 function internClock(clock: Clock, known: Clock = []): Clock {
   let next = 0;
@@ -162,7 +159,7 @@ function applyVersionCreated(
     client: recent.get(request)?.client,
   };
   const versions = new Map(view.versions);
-  // Versions that nodes still store are the key's siblings, so the limit is raised to keep them.
+  // Raise the limit if necessary, so that no version that a node still stores is evicted.
   const needed = heldVersionIds(view.holders).size + MAX_WRITES_IN_FLIGHT;
   evictVersionsOverLimit(versions, view.holders, Math.max(limit, needed) - 1);
   versions.set(id, version);
@@ -184,8 +181,7 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
   return { ...known, holders: new Map(known.holders).set(event.node as NodeId, holder) };
 }
 
-// Adds stored versions that have no creation event, because they predate the trace or come from a metrics-only load.
-// Evicts versions that no node holds to stay within the limit.
+// Adds the stored versions that have no creation event: they predate the trace or come from a metrics-only load.
 function withUntracedVersions(
   view: KeyView,
   event: EventOf<'VersionStored'>,

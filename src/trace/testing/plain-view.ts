@@ -7,10 +7,8 @@ import type { ClusterView } from '../views/views';
 export const plain = (view: ClusterView): string =>
   JSON.stringify(view, (_, value: unknown) => (value instanceof Map ? [...value] : value));
 
-/** Returns the view after applying all events from the start. */
 export const foldOf = (events: readonly LabEvent[]): ClusterView => stateOf(events);
 
-/** Like `foldOf`, but returns the mutable state. */
 export function stateOf(events: readonly LabEvent[]): FoldState {
   const state = initialState();
   for (const event of events) applyEvent(state, event);

@@ -1,4 +1,4 @@
-// Settings for a small cluster, spelled out because `trace` and `checks` may import only types from the protocol.
+// Settings for a small cluster. Code in `trace` and `checks` may not import the protocol's defaults, only its types.
 import { nodeId } from '../../base/ids';
 import type { Settings } from '../events/event';
 

@@ -10,7 +10,7 @@ import { describeRingEvent } from './ring-text';
 import { describeStorageEvent } from './storage-text';
 import { describeHandoffEvent, describeVersionEvent } from './version-text';
 
-/** Returns plain text. Never render it as HTML, because it contains user-supplied keys and values. */
+/** The result contains user-supplied keys and values, so never render it as HTML. */
 export function describeEvent(event: LabEvent): string {
   switch (event.kind) {
     case 'CustomFunctionCalled': {

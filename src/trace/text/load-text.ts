@@ -28,7 +28,7 @@ export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
   }
 }
 
-/** Returns a remark that only some or none of the load's requests are traced, or '' if all are. */
+/** Returns a suffix that says how many of the load's requests are traced, or '' if all are. */
 function samplingText({ trace }: Pick<LoadPlan, 'trace'>): string {
   if (trace === 'all') return '';
   return trace === 'counts' ? '; metrics only' : `; one request in ${trace} is traced, the rest are metrics only`;

@@ -10,12 +10,11 @@ import {
   type ValueSummary,
 } from '../events/event';
 
-/** Returns the event's source: a node name or "the lab". */
 export const sourceText = (event: LabEvent): string => (event.node === LAB ? 'the lab' : event.node);
 
 const MAX_VALUE_CHARACTERS = 40;
 
-/** Formats a value, truncated and quoted if it is a string, or returns "a tombstone". */
+/** Formats a value, truncating long text and quoting strings. An undefined value is a tombstone. */
 export function valueText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'a tombstone';
   const text =
@@ -34,7 +33,7 @@ export function siblingsText(siblings: readonly SiblingSummary[]): string {
   return siblings.length === 1 ? ids : `${siblings.length} siblings (${ids})`;
 }
 
-/** Returns a suffix such as ` (W=quorum, PW=2)`, or nothing for a request that uses the cluster's quorums. */
+/** Returns a suffix such as ` (W=quorum, PW=2)`, or '' if the request does not override the cluster's quorums. */
 export function quorumOptionsText(quorum: QuorumOptions = {}): string {
   const levels = Object.entries(quorum).map(([option, level]) => `${option.toUpperCase()}=${level}`);
   return levels.length === 0 ? '' : ` (${levels.join(', ')})`;

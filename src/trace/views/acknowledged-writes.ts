@@ -1,11 +1,10 @@
-// Tracks acknowledged writes per key. A get whose context does not cover them is a stale read.
+// Tracks acknowledged writes per key, to detect stale reads: gets whose returned context misses one of these writes.
 import type { LabTime, RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../protocol/versions/clock';
 import { covers } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import { setBounded } from './bounded';
 
-/** A write that was acknowledged to its client. */
 export interface AcknowledgedWrite {
   readonly request: RequestId;
   readonly dot: Dot;
@@ -23,9 +22,7 @@ export function recordAcknowledgedWrite(known: Acknowledged, key: string, write:
   setBounded(known, key, [...others, write], MAX_KEYS);
 }
 
-/**
- * Stops expecting reads to return a write once a tombstone purge, clock truncation or last-write-wins has removed it.
- */
+/** Forgets writes removed by a tombstone purge, clock truncation or last-write-wins: reads need not return them. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
   switch (event.kind) {
     case 'TombstoneReaped':

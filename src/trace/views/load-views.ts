@@ -8,9 +8,9 @@ export interface LoadView {
   readonly startedAt: LabTime;
   /** When the user stopped the load. */
   readonly stoppedAt: LabTime | undefined;
-  /** When its last request completed or was lost. */
+  /** When the load's last request completed or was lost. */
   readonly endedAt: LabTime | undefined;
-  /** Cumulative counters for each entry node. */
+  /** Cumulative counters for each node that received the load's requests. */
   readonly nodes: ReadonlyMap<NodeId, LoadCount>;
   /** Counters for the most recent intervals, oldest first. */
   readonly recent: readonly LoadSpan[];
@@ -22,7 +22,7 @@ export interface LoadSpan {
   readonly nodes: readonly LoadCount[];
 }
 
-/** For one entry node, the number of reads checked for staleness and the number found stale. */
+/** Of the reads sent to one node, how many were checked for staleness and how many were stale. */
 export interface StaleReadCounts {
   readonly judged: number;
   readonly stale: number;

@@ -8,7 +8,7 @@ export interface MemberStatusView {
   readonly roseAt: LabTime;
   readonly status: 'up' | 'suspected' | 'down';
   readonly statusSince: LabTime;
-  /** The peers that confirmed the current suspicion, out of `needed`. */
+  /** The peers that confirmed the current suspicion. It takes `needed` confirmations to mark the node down. */
   readonly confirmers: readonly NodeId[];
   readonly needed: number;
 }
@@ -21,18 +21,15 @@ export interface SuspicionView {
   readonly believer: NodeId;
   readonly subject: NodeId;
   readonly since: LabTime;
-  /**
-   * The last heartbeat increase and the start of the suspicion; both undefined if the failure was learned only through
-   * gossip.
-   */
+  /** This and `suspectedAt` are undefined if `believer` learned of the failure only through gossip. */
   readonly lastRoseAt: LabTime | undefined;
   readonly suspectedAt: LabTime | undefined;
-  /** Confirmations in arrival order. `needed` is 0 until the first one. */
+  /** Confirmations in arrival order. The required count, `needed`, is 0 until the first one arrives. */
   readonly confirmed: readonly { readonly by: NodeId; readonly at: LabTime }[];
   /** The latest denial from each peer. */
   readonly denied: readonly { readonly by: NodeId; readonly at: LabTime }[];
   readonly needed: number;
-  /** When the subject was marked down. `from` is set if this was learned through gossip. */
+  /** When the subject was marked down. `from` is the peer that reported this, if it was learned through gossip. */
   readonly verdict:
     | { readonly at: LabTime; readonly incarnation: number; readonly from: NodeId | undefined }
     | undefined;
@@ -61,8 +58,7 @@ export interface SelfDoubtView {
   readonly at: LabTime;
   readonly lastHeardAt: LabTime;
   /**
-   * Set once the node no longer suspects that it is isolated. `heardFrom` is the peer that it heard from, or undefined
-   * if the node stopped instead.
+   * When the node stopped considering itself isolated. `heardFrom` is undefined if it ended because the node went down.
    */
   readonly ended: { readonly at: LabTime; readonly heardFrom: NodeId | undefined } | undefined;
 }

@@ -15,7 +15,6 @@ export interface MerkleRoundView {
   readonly keysHere: number;
   readonly buckets: number;
   readonly startedAt: LabTime;
-  /** Undefined while the round is running. */
   readonly endedAt: LabTime | undefined;
   /** `cut-short` means that the initiator went down during the round. */
   readonly outcome: AntiEntropyEnded['outcome'] | 'running' | 'cut-short';
@@ -35,21 +34,19 @@ export interface MerkleRoundView {
 }
 
 export interface MerkleView {
-  /** The latest round for each `node peer range`, limited to the 1,000 most recently started. */
+  /** The latest round for each key `node peer range`. Only the 1,000 most recently started rounds are kept. */
   readonly latest: ReadonlyMap<string, MerkleRoundView>;
   /** The last 100 rounds whose root hashes differed, keyed by round, oldest first. */
   readonly differed: ReadonlyMap<string, MerkleRoundView>;
   /** This and the following fields are totals over all finished rounds. */
   readonly rounds: number;
   readonly agreed: number;
-  /**
-   * Rounds whose root hashes differed. Rounds counted neither here nor in `agreed` timed out or had mismatched rings.
-   */
+  /** Completed rounds whose root hashes differed. Timeouts and ring mismatches count neither here nor in `agreed`. */
   readonly walked: number;
   readonly repaired: number;
   readonly hashes: number;
   readonly sentBytes: number;
-  /** The bytes that the rounds with differing root hashes would have sent if they had copied the whole range. */
+  /** For comparison with `sentBytes`: the bytes needed to copy the whole range in each `walked` round. */
   readonly fullCopyBytes: number;
   readonly tombstonesReaped: number;
 }

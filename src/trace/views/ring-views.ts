@@ -11,24 +11,21 @@ export interface RingView {
   readonly claimant: NodeId | undefined;
   /** Completed changes, oldest first. `ringOf(settings, changes)` is the ring that serves requests. */
   readonly changes: readonly RingChange[];
-  /**
-   * The change in progress. New owners fetch their ranges and receive all writes while the old ring serves requests.
-   */
+  /** The ring change in progress. The old ring serves requests while new owners fetch ranges and receive writes. */
   readonly change: RingChange | undefined;
   readonly queue: readonly RingChange[];
   /** Members in join order; during a change, those of the old ring. */
   readonly members: readonly NodeSettings[];
-  /** Nodes added after the cluster was created that have not left. */
+  /** Current nodes that were added after the cluster was created. */
   readonly added: readonly AddedHost[];
-  /** Nodes that have left the cluster. */
   readonly left: readonly NodeId[];
   /** Nodes that were added but are not yet members. */
   readonly joining: readonly NodeId[];
   /** Nodes whose removal or replacement is requested and not complete. */
   readonly leaving: readonly NodeId[];
-  /** Why the current or next change is blocked. */
+  /** Why the current or next ring change is blocked. */
   readonly waits: string | undefined;
-  /** Data movement caused by the most recently started change (rule 5). */
+  /** Data movement caused by the most recently started ring change (rule 5). */
   readonly moves: RingMovesView | undefined;
   /** The ring version that each node has adopted, as `term.epoch`. Nodes still on the initial ring have no entry. */
   readonly followed: ReadonlyMap<NodeId, string>;
@@ -44,7 +41,7 @@ export interface RingMovesView {
   readonly change: RingChange;
   /** Fraction of the token space whose first replica changes. */
   readonly ownedShare: number;
-  /** Share of the token space whose preference list has a new node. */
+  /** Fraction of the token space whose preference list gains a node. */
   readonly share: number;
   readonly gains: readonly { readonly node: NodeId; readonly share: number; readonly ranges: number }[];
   /** Number of key replicas streamed to their new owners. */

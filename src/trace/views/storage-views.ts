@@ -44,13 +44,13 @@ export interface FinishedCompactionView {
 }
 
 export interface StorageView {
-  /** An injected bit flip, shown until the node starts. */
+  /** The last injected bit flip. Cleared when the node next starts. */
   readonly flipped: { readonly file: string; readonly at: LabTime } | undefined;
-  /** Set if the node's previous disk was corrupt and was quarantined and replaced. */
+  /** Set if the node's corrupt disk was replaced with an empty one. Describes the corrupt disk. */
   readonly putAside:
     | { readonly damage: string; readonly files: number; readonly bytes: number; readonly at: LabTime }
     | undefined;
-  /** Summary of an imported disk, shown until the node starts and the engine reports its contents. */
+  /** Summary of an imported disk. Cleared when the node starts and the engine reports its contents. */
   readonly imported: { readonly files: number; readonly bytes: number; readonly records: number } | undefined;
   /** False while the node is down: the memtables are lost and the logs await replay. */
   readonly isOpen: boolean;
@@ -69,9 +69,7 @@ export interface StorageView {
   readonly lastFlush: FlushView | undefined;
   readonly merging: RunningCompactionView | undefined;
   readonly lastMerge: FinishedCompactionView | undefined;
-  /**
-   * Bytes written since the trace began: to the log (including its initial contents), by flushes and by compactions.
-   */
+  /** Bytes written since the trace began. `logBytes` also includes what the log held at that time. */
   readonly written: { readonly logBytes: number; readonly flushBytes: number; readonly compactionBytes: number };
   readonly lastRead:
     | {
@@ -80,7 +78,7 @@ export interface StorageView {
         /** True if the engine's contents have changed since this read. */
         readonly isOutdated: boolean;
         readonly memtable: 'hit' | 'miss' | 'tombstone';
-        /** Lookup result in the immutable memtable; `absent` if there was none. */
+        /** Lookup result in the immutable memtable; `absent` if there was none or it was not checked. */
         readonly immutable: 'hit' | 'miss' | 'tombstone' | 'absent';
         readonly tables: readonly {
           readonly table: number;

@@ -15,7 +15,7 @@ export interface VersionNode {
   readonly context: Clock;
   /** The context plus this version's dot, for display. */
   readonly clock: Clock;
-  /** A summary of the value; undefined for a tombstone. */
+  /** Undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
   /** Ids of the versions that this one directly supersedes: the newest ones that its context covers. */
   readonly parents: readonly string[];
@@ -24,9 +24,9 @@ export interface VersionNode {
   /** The coordinator's wall-clock timestamp, used by last-write-wins. Undefined if the version predates the trace. */
   readonly writtenMs: number | undefined;
   readonly coordinator: NodeId;
-  /** Undefined for a version that is older than the trace. */
+  /** Undefined if the version's creation is not in the trace. */
   readonly request: RequestId | undefined;
-  /** The writing client; undefined if it is unnamed or its request was evicted. */
+  /** The writing client. Undefined if the client has no name or the request is no longer in the `requests` view. */
   readonly client: string | undefined;
 }
 
@@ -66,7 +66,7 @@ export type KeyNote = { readonly at: LabTime; readonly node: NodeId } & (
 
 export interface KeyView {
   readonly key: string;
-  /** Number of versions seen so far, used for the next label. */
+  /** Number of versions seen so far. The next version gets the label `D${seen + 1}`. */
   readonly seen: number;
   /** Up to 200 versions, oldest first. Versions that no node holds are evicted first. */
   readonly versions: ReadonlyMap<string, VersionNode>;
@@ -87,8 +87,8 @@ export interface HintView {
   readonly storedAt: LabTime;
   readonly sentAttempts: number;
   /**
-   * Set if the hint is kept past the hint window because too few home replicas have confirmed that they hold its data.
-   * `primaries` lists those that have, and `needed` is how many must.
+   * Set if the hint has outlived the hint window but cannot be dropped yet. Only the home replicas in `primaries` have
+   * confirmed that they hold its data, and `needed` must.
    */
   readonly kept?: { readonly primaries: readonly NodeId[]; readonly needed: number } | undefined;
 }

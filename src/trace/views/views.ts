@@ -43,7 +43,7 @@ export interface ClusterView {
   readonly storage: ReadonlyMap<NodeId, StorageView>;
   readonly counts: CountsView;
   readonly ring: RingView;
-  /** Range transfers of the current or last ring change, keyed `source gainer`. */
+  /** Range transfers of the current or last ring change, keyed by sending and receiving node: `n1 n4`. */
   readonly transfers: ReadonlyMap<string, TransferView>;
   readonly loads: LoadsView;
 }
@@ -63,7 +63,6 @@ export interface ClusterInfoView {
 export interface NodeView {
   readonly node: NodeId;
   readonly state: 'live' | 'dead' | 'crashed';
-  /** The cause of the crash, if the node crashed. */
   readonly reason: string | undefined;
   readonly since: LabTime;
   readonly capacity: number;
@@ -71,9 +70,9 @@ export interface NodeView {
   /** Absent in a cluster without datacenters. */
   readonly dc?: string;
   readonly incarnation: number;
-  /** Number of live keys, excluding tombstones, hints and keys evicted from `versions`. */
+  /** Number of keys that the node holds a value for. Excludes hints and keys evicted from the `versions` view. */
   readonly keys: number;
-  /** True if `keys` is only a lower bound, because keys were evicted from `versions` or not reported at start-up. */
+  /** True if `keys` is only a lower bound, because the trace does not track all of the node's keys. */
   readonly hasMoreKeys: boolean;
   readonly hintsHeld: number;
   readonly selfDoubt: boolean;
@@ -86,14 +85,14 @@ export interface NodeView {
   /** Set while a full disk makes the node read-only. */
   readonly full: { readonly reason: string; readonly since: LabTime } | undefined;
   /**
-   * Set while the node rebuilds lost data. In `cp` mode it serves no reads until it is done. The exception is
-   * 'disk-replaced' (a corrupt disk was swapped for an empty one), where the node keeps serving what it has.
+   * Set while the node rebuilds lost data. In `cp` mode the node serves no reads meanwhile, unless the cause is
+   * 'disk-replaced' (a corrupt disk was swapped for an empty one).
    */
   readonly rebuilding: { readonly because: DataLossCause | 'disk-replaced'; readonly since: LabTime } | undefined;
 }
 
 export interface LinksView {
-  /** Keyed `n1>n2`; only links that are cut or changed. */
+  /** Both maps are keyed by direction, such as `n1>n2`. */
   readonly cut: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId; readonly since: LabTime }>;
   readonly changed: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId; readonly link: LinkSettings }>;
 }
@@ -114,7 +113,7 @@ export interface MessageView {
 
 export interface MessagesView {
   readonly inFlight: ReadonlyMap<MessageId, MessageView>;
-  /** The last 4,000 delivered or lost messages, oldest first, for the timeline and fading trails. */
+  /** The last 4,000 delivered or lost messages, oldest first. The timeline and the ring's animations draw them. */
   readonly ended: readonly MessageView[];
 }
 
@@ -125,7 +124,6 @@ export type ReplicaView = ReplicaState & {
   readonly replacedBy: NodeId | undefined;
   /** For a get, whether the replica had the key. */
   readonly found: boolean | undefined;
-  /** Why the replica rejected the request, if it did. */
   readonly refusedFor: 'no-room' | 'disk-full' | 'lost-copies' | 'newer-ring' | undefined;
 };
 
@@ -145,7 +143,7 @@ export interface RequestView {
   readonly via: NodeId | 'lab';
   /** The last node that the request was forwarded to; undefined if the entry node coordinates. */
   readonly handedTo: NodeId | undefined;
-  /** Nodes to which the request was forwarded earlier and that did not accept it in time. */
+  /** Nodes that the request was forwarded to before `handedTo`. They did not accept it in time. */
   readonly silent: readonly NodeId[];
   readonly coordinator: NodeId | undefined;
   readonly startedAt: LabTime;
@@ -161,7 +159,7 @@ export interface RequestView {
     readonly since: LabTime;
     readonly standIn: NodeId | undefined;
   }[];
-  /** Set if the coordinator saw too few healthy nodes for a quorum; `reached` lists them. */
+  /** Set if the coordinator rejected the request for lack of a quorum. `reached` lists the healthy nodes. */
   readonly refusal: { readonly by: NodeId; readonly reached: readonly NodeId[] } | undefined;
   readonly answered: number;
   readonly needed: number;
@@ -169,7 +167,7 @@ export interface RequestView {
   readonly reason: string | undefined;
   readonly reasonCode?: string | undefined;
   readonly siblings: readonly SiblingSummary[] | undefined;
-  /** The merged value returned instead of siblings (`conflicts: merge`). An undefined `value` is a deletion. */
+  /** The merged value returned instead of siblings (`conflicts: merge`). `value` is undefined for a tombstone. */
   readonly merged: { readonly value: ValueSummary | undefined } | undefined;
   readonly context: Clock;
   /** The dot of the version that this write created. If two coordinators each created one, this is the later dot. */
@@ -198,7 +196,7 @@ export interface CountsView {
   readonly messagesSent: number;
   readonly messagesDelivered: number;
   readonly messagesLost: number;
-  /** The number of messages that were ignored because they came from outside this cluster. */
+  /** Messages that were ignored because they came from outside this cluster. */
   readonly foreignIgnored: number;
   /** Read repairs that reached a replica and were stored. */
   readonly readRepairs: number;

@@ -49,13 +49,11 @@ export function createActions(lab: ObservableLab, past: HistoryPlayer) {
   };
 }
 
-/** Id of the toast that reports a failed request. */
 export const REQUEST_TOAST = 'request';
 
-/** Id of the toast that says actions are disabled in history. It is dismissed on return to the live view. */
+/** Id of the toast that says actions are disabled while viewing history. Returning to the live view dismisses it. */
 export const HISTORY_TOAST = 'past';
 
-/** Returns a wrapper that skips actions while the user views history and shows their errors as toasts. */
 const createActionRunner =
   (lab: ObservableLab, past: HistoryPlayer): ActionRunner =>
   async (act) => {
@@ -68,7 +66,7 @@ const createActionRunner =
     try {
       return await act();
     } catch (thrown) {
-      const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // errors from a closed lab are irrelevant
+      const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
       if (!closedMeanwhile) toast.error(thrownMessage(thrown));
       return undefined;
     }
@@ -90,7 +88,6 @@ function notifyLessonActive(lab: ObservableLab): void {
   });
 }
 
-/** Warns that a request to a paused lab makes no progress until the lab resumes. */
 function notifyIfPaused(lab: ObservableLab): void {
   if (lab.status().transport !== 'paused') return;
   toast('The lab is paused. The request will run when you resume it.', {
@@ -103,7 +100,7 @@ interface ClientRequest {
   readonly client: string | undefined;
   readonly op: Operation;
   readonly key: string;
-  /** The value and options of a write. An identical write is not sent while this one is pending. */
+  /** Identifies a write by its value and options. A duplicate is not sent while the first write is pending. */
   readonly dedupeKey?: unknown;
   readonly work: (by: Lab | LabClient) => Promise<OperationResult>;
   readonly follow: (form: ClientForm, result: OperationResult, merged: PlainValue | undefined) => ClientForm;
@@ -116,7 +113,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   };
   // Deduplicate pending writes: two identical concurrent puts would create siblings.
   const once = createSingleFlight();
-  // Read existing keys first, so that loading again overwrites them instead of creating siblings.
+  // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
   const writeAll = async (samples: readonly Sample[]): Promise<void> => {
     const writeSample = async ({ key, value }: Sample) => {
       const context = lab.view('versions').has(key) ? (await lab.get(key)).context : undefined;
@@ -176,9 +173,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/**
- * Returns the merged value of the siblings, or undefined if merging would resurrect an item that one of them removed.
- */
+/** Merges the siblings. Returns undefined if the merge would resurrect an item that one sibling removed. */
 async function safeMergeOf(
   lab: ObservableLab,
   { request, siblings = [] }: OperationResult,
@@ -194,8 +189,8 @@ async function safeMergeOf(
 const POLL_INTERVAL_MS = 5;
 
 /**
- * Advances lab time until the request closes, for at most the request timeout. In on-demand mode the clock would
- * otherwise stop at the response, with replication still in flight.
+ * Advances lab time until all replicas have responded, for at most the request timeout. In on-demand mode the lab's
+ * clock would otherwise stop at the client's response, with replication still in flight.
  */
 async function waitForReplicas(lab: ObservableLab, client: LabClient, request: RequestId): Promise<void> {
   const isRequestOpen = () => lab.view('requests').recent.get(request)?.closedAt === undefined;
@@ -217,8 +212,8 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
 }
 
 /**
- * Suggests choosing a node for each client. With automatic routing, all clients of a key use the same node, so they
- * would not notice the partition.
+ * Suggests choosing a node for each client. Automatic routing sends all requests for a key to the same node, so the
+ * clients would not notice the partition.
  */
 function showPartitionTip(): void {
   const { clients, forms } = useUiStore.getState();
@@ -278,7 +273,7 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       const fault = faultHistory.last(lab);
       if (fault === undefined) return;
       await run(async () => {
-        // Pop first, so that a failing undo (e.g. its node has left) does not block earlier entries.
+        // Pop first, so that an undo that fails (e.g. its node has left) does not block the undo of earlier faults.
         faultHistory.pop(lab);
         await fault.undo?.();
         const next = faultHistory.last(lab);
@@ -332,7 +327,7 @@ function branchActions(lab: ObservableLab) {
     branchHere: async () => void (await openBranch({})),
     /** Replays the same commands from the start to the displayed time, with changed settings. */
     branchWith: async (changes: Changes, name: string) => void (await openBranch(changes, name)),
-    /** Continues the run in an in-process branch, whose trace is the same as it would be on workers. */
+    /** Branches the run onto the in-process executor and resumes it there. The trace is the same as on Web Workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();
       await lab.pause();

@@ -42,7 +42,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
     startNode,
     toggleNode: (node: NodeId) => (nodeStateOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
     wipeNode: (node: NodeId) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
-    /** Corrupts one bit on disk, restarting the node if it is live. */
+    /** Flips one bit on the node's disk. A running node is restarted. */
     flipBit: (node: NodeId, file: DamagedFile) =>
       run(() => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file))),
     exportDisk: (node: NodeId) =>
@@ -69,7 +69,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Actions that kill or start a whole datacenter. Their undo affects only the nodes whose state they changed. */
+/** Actions that kill or start a whole datacenter. Undo reverts only the nodes that the action killed or started. */
 function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
     run(async () => {

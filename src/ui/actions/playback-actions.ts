@@ -31,7 +31,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       else if (shown.playing === true) player.pause();
       else player.play();
     },
-    /** Steps forward in the current step mode, through history or by advancing the live cluster. */
+    /** Steps forward by the selected step size. In the live view this advances the cluster. */
     step: async () => {
       toast.dismiss(PAUSED_TOAST);
       const { stride } = useUiStore.getState();
@@ -44,7 +44,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
       else await withErrorToast(() => stepUntil(lab, stepEndPredicate(stride)));
     },
-    /** Pauses the lab and steps back in the current step mode. */
+    /** Pauses the lab and steps back by the selected step size. */
     back: async () => {
       const { stride } = useUiStore.getState();
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
@@ -66,7 +66,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
 
 const MAX_SILENT_STEPS = 50;
 
-/** Steps until the trace grows, skipping a bounded number of steps that emit nothing, such as obsolete timers. */
+/** Steps the lab until it emits an event. Some steps emit none, such as the firing of an obsolete timer. */
 async function stepUntilTraceGrows(lab: ObservableLab): Promise<void> {
   const before = lab.trace.length;
   for (let i = 0; i < MAX_SILENT_STEPS && lab.trace.length === before; i++) await lab.step();

@@ -15,9 +15,9 @@ export const SAMPLES: readonly Sample[] = [
   { key: 'hashed_key:ABC', value: "{'username':'john_doe'}" },
 ];
 
-/** Larger memtables would take too long to fill. */
+/** The largest memtable size that the UI offers to fill. Larger ones would take too long. */
 export const MAX_FILLED_BYTES = 4 * 1024 * 1024;
-/** Extra data, because ranges are uneven and a flush starts only on the first write after the memtable fills. */
+/** Write more than the memtables hold: keys spread unevenly, and a full memtable is flushed only by a later write. */
 const OVERFILL_FACTOR = 2;
 
 /** Generates enough data to fill the memtable of each of `nodes` nodes. */

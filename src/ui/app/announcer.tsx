@@ -39,10 +39,7 @@ const viewingHistoryMessage = (at: LabTime): string =>
 const MAX_PER_ANNOUNCEMENT = 3;
 const INTERVAL_MS = 1000;
 
-/**
- * Announces events from lab time `since`, when the page appeared. This component loads lazily, so some of them may
- * precede its first render.
- */
+/** `since` is the lab time when the page appeared. The announcer loads later and catches up from that time. */
 export function Announcer({ since }: { readonly since?: LabTime }) {
   const lab = useLab();
   const [text, setText] = useState('');

@@ -72,7 +72,7 @@ export function App() {
   );
 }
 
-/** Loading page shown while a run is replayed and no other cluster is open. */
+/** Shown while a run is being replayed and no other cluster is open. */
 function RunLoadingPage() {
   useRemovePlaceholder();
   return (
@@ -88,10 +88,7 @@ interface OtherTabPageProps {
   readonly onTakeOver: () => void;
 }
 
-/**
- * Shown when another tab runs the cluster. Two writers would corrupt its disks, so this tab can only watch or take
- * over.
- */
+/** Two tabs writing the same cluster would corrupt its disks, so this tab can only watch or take over. */
 function OtherTabPage({ busy, onWatch, onTakeOver }: OtherTabPageProps) {
   useRemovePlaceholder();
   return (
@@ -122,7 +119,6 @@ interface StartupErrorPageProps {
   readonly onRetry: () => void;
 }
 
-/** Error page for a lab that cannot start on workers. Offers a retry or the in-process simulation. */
 function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErrorPageProps) {
   useRemovePlaceholder();
   return (
@@ -160,7 +156,7 @@ function openTeacherLink(): boolean {
   const { hash, pathname, search } = window.location;
   const key = /^#teach=(.*)/.exec(hash)?.[1];
   if (key === undefined) return false;
-  window.history.replaceState(null, '', pathname + search); // hide the key: the screen may be projected
+  window.history.replaceState(null, '', pathname + search); // hide the teacher's key: the screen may be projected
   openClass(key);
   return true;
 }

@@ -43,8 +43,8 @@ export function LabPage() {
   const isPresenting = useLessonPlayer((player) => player.isPresenting) && lesson !== undefined;
   useLargeType(isPresenting);
   const { isTeaching, hidesStudentText } = useTeaching();
-  // While student text is hidden, show only the ring, because the other views display what students typed. A lesson
-  // runs its own cluster, which contains no student text.
+  // The teacher can hide what students typed. Only the ring is free of that text, and so are lessons, which run their
+  // own cluster.
   const isRingOnly = hidesStudentText && lesson === undefined;
   const guided = useGuidedLesson();
   const isPractice = (useIsExercise() || lesson !== undefined) && guided === undefined && screen !== 'phone';

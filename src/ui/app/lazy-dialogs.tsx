@@ -1,4 +1,4 @@
-// Buffers keyboard input for a dialog that is opened before the dialogs' chunk has loaded.
+// Loads the dialogs lazily. Keyboard input for a dialog that opens before they have loaded is buffered.
 import { prefetchedComponent } from '../browser/lazy-component';
 import { useUiStore } from '../state/ui-store';
 

@@ -1,4 +1,4 @@
-// Mounts the React app. The static shell in index.html stays visible until the lab is open.
+// Mounts the React app. The static placeholder in index.html stays visible until React has a page to show.
 
 import { createRoot } from 'react-dom/client';
 import { warnOnBlockedForms } from '../browser/frame-sandbox';

@@ -1,5 +1,5 @@
 // Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster. For the main cluster,
-// the URL also records the view on the stage, as `#stage=…`.
+// the URL also records the chosen diagram, as `#stage=…`.
 import { useEffect } from 'react';
 import { thrownMessage } from '../../base/lab-error';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -73,7 +73,7 @@ function writeStageToUrl(): void {
   window.history.replaceState(null, '', pathname + search + (stage === 'ring' ? '' : `#stage=${stage}`));
 }
 
-/** `signal` aborts at the next navigation. */
+/** Opens the link. If that fails or is cancelled, resets the URL. The next navigation aborts `signal`. */
 async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<void> {
   try {
     if (await openLink(hash, signal)) return;
@@ -90,7 +90,7 @@ async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<
   if (!signal.aborted && window.location.hash === hash) restoreRunUrl();
 }
 
-/** Resolves to false if the link's run was cancelled. Rejects with a LabError. */
+/** Resolves to false if the user cancels loading the linked run. Rejects with a LabError. */
 async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   const builtIn = parseLessonRoute(hash);
   if (isActiveLessonLink(hash)) returnToLesson();
@@ -141,5 +141,5 @@ function returnToMainCluster(): void {
     goTo('live');
     if (mainLab !== undefined) autoResume(mainLab);
   }
-  choose({ dialog }); // reopen the dialog, which switching runs has closed
+  choose({ dialog }); // switching runs closed the dialog, so reopen it
 }

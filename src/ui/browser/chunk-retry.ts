@@ -1,4 +1,4 @@
-// Suspends work whose lazily loaded chunk failed to download, until the user retries or cancels (chunk-error.tsx).
+// Retries failed downloads of lazily loaded chunks. The user chooses to retry or cancel in chunk-error.tsx.
 import { create } from 'zustand';
 import { LabError, thrownMessage } from '../../base/lab-error';
 
@@ -10,7 +10,7 @@ interface FailedLoad {
 
 interface FailedLoads {
   readonly loads: readonly FailedLoad[];
-  /** True if the user closed the error dialog. It is reset when a load that started after that fails. */
+  /** True after the user closes the error dialog, until a load that started later fails. */
   readonly isDismissed: boolean;
 }
 
@@ -21,10 +21,7 @@ const IMPORT_FAILED = /dynamically imported module|Importing a module script fai
 
 export const isChunkError = (message: string): boolean => IMPORT_FAILED.test(message);
 
-/**
- * Counts how often the user closed the error dialog. A load that started before the last dismissal does not reopen the
- * dialog when it fails.
- */
+/** How often the user closed the error dialog. Only loads that started after the last closing may reopen it. */
 let dismissals = 0;
 
 interface RetryOptions {

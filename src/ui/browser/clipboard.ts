@@ -1,6 +1,6 @@
-// Copies text, also over plain http, where browsers provide no Clipboard API.
+// Copies text to the clipboard. Also works over plain http, where browsers provide no Clipboard API.
 
-/** Call it from a user gesture. Returns false if the browser does not allow copying. */
+/** Must be called from a user gesture. Returns false if the browser does not allow copying. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);

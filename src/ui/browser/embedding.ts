@@ -3,5 +3,5 @@
 
 export const IS_EMBED = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');
 
-/** An embed may move the focus only if it is already focused; otherwise it would steal the host page's keys. */
+/** An embed that is not focused must not move the focus: it would steal keyboard input from the host page. */
 export const mayMoveFocus = (): boolean => !IS_EMBED || document.hasFocus();

@@ -1,13 +1,11 @@
-// The page's only requestAnimationFrame loop. Gives subscribers the lab time to draw. During playback it interpolates
-// towards the lab's clock without overtaking it, and runs at the display's rate only while a subscriber has something in
-// motion. Otherwise it emits one frame per change. With reduced motion it updates twice a second.
+// The page's only requestAnimationFrame loop, which tells subscribers the lab time to draw. During playback that time
+// advances smoothly, but never past the lab's clock. Frames run at the display's rate only while something is moving;
+// otherwise there is one per change. With reduced motion there are two per second.
 import { useEffect, useEffectEvent } from 'react';
 import { type LabTime, labTime } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 
-/**
- * Draws the frame for lab time `at`. Returns when it next needs a frame: `at` if it is animating, Infinity if never.
- */
+/** Draws lab time `at`. Returns the lab time of the next frame it needs: `at` while animating, Infinity for none. */
 type FrameListener = (at: LabTime) => number;
 
 /** The playback state that drives the displayed time. */
@@ -24,10 +22,10 @@ interface FrameSource {
 }
 
 const STOPPED: FrameSource = { motion: 'still', pace: 0, now: labTime(0) };
-// If the display lags by more than this much wall time, it skips ahead.
+// The display skips ahead if it lags the lab by more than this many wall-clock seconds.
 const MAX_LAG_S = 0.3;
 const FRAME_MS = 16;
-/** The longest time between two frames of a replay. During live playback each update from the lab causes a frame. */
+/** The longest time between two frames while replaying history. Live playback draws whenever the lab updates. */
 const REPLAY_STEP_MS = 50;
 const REDUCED_STEP_MS = 500;
 
@@ -35,7 +33,7 @@ class FrameClock {
   private readonly listeners = new Set<FrameListener>();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private source: FrameSource = STOPPED;
-  /** The interpolated lab time at `advancedMs`. */
+  /** The interpolated lab time, as of wall-clock time `advancedMs`. */
   private displayUs = 0;
   private advancedMs = 0;
   /** The lab time on screen. It is updated from `displayUs` once per frame. */
@@ -58,7 +56,7 @@ class FrameClock {
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   setSource(source: FrameSource): void {
-    this.advance(); // catch up using the old `source` first, or the display would skip new events
+    this.advance(); // advance under the old playback state first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;

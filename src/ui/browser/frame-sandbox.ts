@@ -1,5 +1,5 @@
-// Reports a frame whose `sandbox` attribute blocks forms or downloads. Browsers block both silently, and a page cannot
-// read the attribute of a frame on another site.
+// Reports an error when this page is in an iframe whose `sandbox` attribute blocks forms or downloads. Browsers block
+// both silently, and the page cannot read that attribute across sites.
 import { toast } from './toast';
 
 const DOWNLOAD_START_MS = 1000;
@@ -12,7 +12,7 @@ const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
     { id: 'frame-sandbox', duration: Number.POSITIVE_INFINITY, closeButton: true },
   );
 
-/** Reports an error if the frame blocks forms. It submits a test form: a blocked one fires no `submit` event. */
+/** Submits a test form and reports an error if no `submit` event fires, which means that the iframe blocks forms. */
 export function reportIfFormsBlocked(): void {
   if (!isFramed()) return;
   const form = document.body.appendChild(document.createElement('form'));
@@ -33,7 +33,7 @@ export const warnOnBlockedForms = (): void =>
     if (button?.type === 'submit' && button.form !== null) reportIfFormsBlocked();
   });
 
-/** Call before starting a download. Detects a blocked download by its missing `navigate` event, where supported. */
+/** Call before starting a download. Reports an error if no `navigate` event follows. Needs the Navigation API. */
 export function warnIfDownloadBlocked(): void {
   const { navigation } = window as { navigation?: EventTarget };
   if (!isFramed() || navigation === undefined) return;

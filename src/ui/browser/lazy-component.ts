@@ -5,10 +5,7 @@ import { useTypeAhead } from './type-ahead';
 
 type Load<Props> = () => Promise<ComponentType<Props>>;
 
-/**
- * A component that receives `onClose` is treated as an open dialog, menu or popover: keyboard input is buffered until
- * it has loaded.
- */
+/** A component that is given `onClose` counts as an open dialog or menu: key presses are buffered while it loads. */
 interface OverlayProps {
   readonly onClose?: (() => void) | undefined;
 }
@@ -23,7 +20,7 @@ export const lazyComponent = <Props extends object>(load: Load<Props>, fallback?
 export function prefetchedComponent<Props extends object>(load: Load<Props>): ComponentType<Props> {
   const { Part, fetched } = createLoader(() => firstPaint.then(load));
   preloads.push(fetched);
-  fetched().catch(() => undefined); // rendering retries the load and reports errors
+  fetched().catch(() => undefined); // a failed load is retried and reported when the component renders
   return Part;
 }
 
@@ -33,7 +30,7 @@ export const firstPaint = new Promise<void>((resolve) => {
   resolveFirstPaint = resolve;
 });
 
-/** The longest wait for an idle callback, which a page that renders no frames may never get. */
+/** The longest wait for an idle callback. A page that renders no frames may never get one. */
 const IDLE_TIMEOUT_MS = 300;
 
 export function markFirstPaint(): void {
@@ -49,8 +46,7 @@ function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactN
   };
   const fetchWithChildren = async () => {
     const Fetched = await fetched();
-    // Wait for all prefetched components: children such as menu items can take the focus only if they are in the first
-    // render.
+    // Its children may be prefetched too. A menu item can get the focus only if it renders together with its menu.
     if (preloads.includes(fetched)) await Promise.allSettled(preloads.map((preload) => preload()));
     return Fetched;
   };
@@ -64,8 +60,7 @@ function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactN
     const hasStarted = useRef(false);
     useTypeAhead(Shown === undefined && isOpen, () => onClose?.());
     useEffect(() => {
-      // The effect reruns when an overlay closes. Do not restart the load then, because the user may just have
-      // cancelled it.
+      // This effect reruns when a dialog or menu closes. Do not restart the load then: the user may have cancelled it.
       if (Shown !== undefined || (hasStarted.current && !isOpen)) return undefined;
       hasStarted.current = true;
       const needed = new AbortController();

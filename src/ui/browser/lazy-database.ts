@@ -1,7 +1,7 @@
 // An IndexedDB connection that opens on first use and reopens after it is lost.
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 
-/** Returns a function that connects to the database. An upgrade creates the object stores that are missing. */
+/** Returns a function that connects to the database. A version upgrade creates any missing object stores. */
 export function lazyDatabase(name: string, version: number, stores: readonly string[]): () => Promise<IDBPDatabase> {
   let connection: Promise<IDBPDatabase> | undefined;
   const forgetConnection = (): void => {

@@ -1,5 +1,4 @@
-// The UI's validated access to localStorage and sessionStorage. Blocked, full or corrupt storage is treated as empty,
-// and so is the storage of an embed.
+// Validated access to localStorage and sessionStorage. Blocked or corrupt storage reads as empty. Embeds store nothing.
 import type { z } from 'zod';
 import { IS_EMBED } from './embedding';
 

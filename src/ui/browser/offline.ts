@@ -32,7 +32,7 @@ export async function enableOffline(): Promise<void> {
   await checkForUpdate();
 }
 
-/** Keeps this build's cache until the page closes: its workers and lazy chunks may load long after an update. */
+/** Holds a lock that keeps this build's cache until the page closes. The page may load chunks long after an update. */
 function retainBuildCache(build: string): Promise<void> {
   const name = buildCacheName(siteUrl(), build);
   return new Promise((resolve, reject) => {
@@ -46,14 +46,14 @@ async function checkForUpdate(): Promise<void> {
   const found = await serviceWorker.getRegistration().catch(() => undefined);
   const registration = found?.scope === siteUrl() ? found : undefined; // ignore a parent folder's registration
   await (registration?.update() ?? serviceWorker.register('sw.js')).catch(() => undefined);
-  // Ask the active worker for its cache status, unless an update is in progress. In that case it may be older than this
-  // page, so wait for `controllerchange`.
+  // Ask the active worker for its cache status. During an update, wait for `controllerchange` instead, because the
+  // active worker may be older than this page.
   if (registration?.installing === null && registration.waiting === null) registration.active?.postMessage('status');
 }
 
 /**
- * Refills a deleted cache by registering a new script URL, which forces an installation. Unregistering would not: a
- * browser may revive the old worker while it controls a page. After a failure, the next check tries again.
+ * Refills a deleted cache. Registering a new script URL forces an installation. Unregistering does not, because a
+ * browser may revive the old worker while it controls a page. If this fails, the next update check tries again.
  */
 function reinstallServiceWorker(): void {
   navigator.serviceWorker.register(`sw.js?reinstall=${Date.now()}`).catch(() => undefined);

@@ -1,5 +1,5 @@
-// Delivers buffered input to the focused element. Browsers run no default action for a synthetic key event, so text editing,
-// activation and Tab are performed here.
+// Delivers buffered input to the focused element. Synthetic key events trigger no default action, so this module edits
+// text, clicks buttons and handles Tab itself.
 
 /** A key press, or pasted text. */
 export type BufferedInput = KeyboardEvent | string;

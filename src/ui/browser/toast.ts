@@ -7,7 +7,7 @@ const toaster = new Promise<typeof sonnerToast>((resolve) => {
   connect = resolve;
 });
 
-/** The toaster calls this when it mounts. Earlier toasts are queued until then. */
+/** Called by the Toaster component when it mounts. Toasts raised before that are queued. */
 export const connectToaster = (show: typeof sonnerToast): void => connect(show);
 
 const withSonner = (callback: (toast: typeof sonnerToast) => unknown): void => void toaster.then(callback);
@@ -22,7 +22,6 @@ export const toast = Object.assign(
 
 export const showError = (thrown: unknown): void => toast.error(thrownMessage(thrown));
 
-/** Runs an action and shows its error, if any. */
 export async function withErrorToast(act: () => unknown): Promise<void> {
   try {
     await act();

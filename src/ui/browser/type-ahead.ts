@@ -7,7 +7,6 @@ interface Hold {
   readonly cancel: () => void;
 }
 
-/** Input beyond this many buffered items is dropped. */
 const MAX_BUFFERED = 1000;
 
 const holds = new Set<Hold>();
@@ -24,8 +23,7 @@ export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: H
     if (!isLoading) return undefined;
     const hold = { blocks, cancel: () => cancel() };
     holds.add(hold);
-    // Adding the same listener twice has no effect. The listeners stay after loading ends, so that new input queues
-    // behind the replay.
+    // The listeners are never removed, so later input queues behind the replay. Adding them again has no effect.
     window.addEventListener('keydown', onKeyDown, true);
     window.addEventListener('paste', onPaste, true);
     window.addEventListener('pointerdown', onPointerDown, true);
@@ -75,7 +73,7 @@ function cancelBuffering(): void {
   for (const hold of holds) hold.cancel();
 }
 
-/** Replay one input per task, so that React can render and the focus can move between keys, as in real typing. */
+/** Replays one input per task, so that React can render and the focus can move between keys, as in real typing. */
 function scheduleReplay(hasTarget = always): void {
   clearTimeout(replayTimer);
   replayTimer = setTimeout(() => {

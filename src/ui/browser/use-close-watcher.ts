@@ -11,7 +11,6 @@ declare global {
   }
 }
 
-/** Active while the calling component is mounted. */
 export function useCloseWatcher(onClose: () => void): void {
   const close = useEffectEvent(onClose);
   useEffect(() => {

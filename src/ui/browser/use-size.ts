@@ -6,7 +6,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Undefined until the first layout. */
+/** Returns a ref to attach to the element, and the element's size. The size is undefined until the first layout. */
 export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>, Size | undefined] {
   const ref = useRef<E>(null);
   const [size, setSize] = useState<Size>();

@@ -1,4 +1,4 @@
-// Reports chunks that failed to load. After the dialog is dismissed, a button stays until the missing parts load.
+// Reports chunks that failed to load. If the user dismisses the dialog, a retry button remains until they load.
 
 import { useId, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';

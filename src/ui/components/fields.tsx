@@ -2,7 +2,6 @@
 import { type ChangeEvent, type ComponentProps, type ReactNode, useRef } from 'react';
 import { Button } from './button';
 
-/** CSS classes shared by form inputs. */
 const INPUT_CLASS =
   'w-full rounded-md border border-line bg-panel px-2.5 font-mono text-xs text-ink placeholder:text-ink-2 focus:border-accent aria-invalid:border-bad';
 
@@ -26,7 +25,7 @@ interface SelectProps extends ControlProps<'select'> {
   readonly options: readonly (string | readonly [value: string | number, label: string])[];
 }
 
-/** A select with only the given classes, for toolbars. Forms use `Select`. */
+/** An unstyled select, for toolbars. Forms use `Select`. */
 export const PlainSelect = ({ options, children, onChange, ...rest }: SelectProps) => (
   <select {...rest} onChange={({ target }) => onChange?.(target.value)}>
     {children}
@@ -52,7 +51,6 @@ interface LabelledProps {
   readonly children: ReactNode;
 }
 
-/** A control below its label. */
 export const Labelled = ({ label, small = false, className = 'block', children }: LabelledProps) => (
   // biome-ignore lint/a11y/noLabelWithoutControl: the control is the child
   <label className={className}>
@@ -115,7 +113,7 @@ export function FileInput({ label, onFiles, ...rest }: FileInputProps) {
 
 type FileButtonProps = ComponentProps<typeof Button> & Omit<FileInputProps, 'ref'>;
 
-/** A button that opens the file chooser. It shows the label unless it has children. */
+/** A button that opens the file chooser. Its text defaults to `label`. */
 export function FileButton({ label, accept, multiple, onFiles, children = `${label}…`, ...rest }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (

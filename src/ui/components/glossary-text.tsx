@@ -10,17 +10,17 @@ import { Popover } from './popover';
 
 interface GlossaryTextProps {
   readonly text: string;
-  /** Removes the terms from the tab order, for long lists. They remain reachable through the glossary. */
+  /** Removes the terms from the tab order, for long lists. Keyboard users can still open the glossary. */
   readonly skipTabStops?: boolean;
 }
 
-/** Renders buttons, so it must not be nested in a button. */
+/** Each term becomes a button, so do not nest this component in a button. */
 export function GlossaryText({ text, skipTabStops = false }: GlossaryTextProps) {
   const parts = useMemo(() => findTerms(text), [text]);
   return renderParts(parts, skipTabStops);
 }
 
-/** Links only the spans that name a glossary entry; nothing is matched by spelling. */
+/** Like GlossaryText, but links only the spans that explicitly name a glossary term. */
 export function LinkedText({ spans }: { readonly spans: readonly TextSpan[] }) {
   const parts = spans.map(({ text, term }) => ({ text, term: term === undefined ? undefined : findTerm(term) }));
   return renderParts(parts, false);

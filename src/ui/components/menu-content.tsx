@@ -18,8 +18,7 @@ export function MenuContent({ button, align, byKey, onClose, children }: MenuCon
   const interactedOutside = useRef(false);
   const isNew = useRef(true);
   useCloseWatcher(onClose);
-  // Focus the first item if the menu was opened by keyboard. Radix cannot detect this itself, because the popup mounts
-  // after the key press.
+  // Radix cannot tell that the menu was opened by keyboard, because the popup mounts after the key press.
   const focusFirstItem = (event: Event) => {
     if (!byKey || !isNew.current || !(event.currentTarget instanceof Element)) return;
     isNew.current = false;

@@ -28,7 +28,7 @@ export function Menu({ trigger, align = 'end', children }: MenuProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<'by pointer' | 'by key'>();
   const isOpen = opened !== undefined;
-  /** On touch screens, holds the toggle until the click event, because a pointer-down may be the start of a scroll. */
+  /** On touch screens the menu toggles on click, because a pointer-down may start a scroll. Holds that toggle. */
   const onTap = useRef<() => void>(undefined);
   return (
     <>
@@ -41,7 +41,7 @@ export function Menu({ trigger, align = 'end', children }: MenuProps) {
           const toggle = () => setOpened(isOpen ? undefined : 'by pointer');
           onTap.current = event.pointerType === 'touch' ? toggle : undefined;
           if (event.button !== 0 || event.ctrlKey || onTap.current !== undefined) return;
-          if (!isOpen) event.preventDefault(); // the menu takes the focus
+          if (!isOpen) event.preventDefault(); // let the menu take the focus instead of the button
           toggle();
         },
         onClick: () => onTap.current?.(),

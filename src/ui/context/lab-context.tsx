@@ -17,7 +17,7 @@ const LabContext = createContext<LabContextValue | undefined>(undefined);
 
 interface LabProviderProps {
   readonly lab: ObservableLab;
-  /** In a side-by-side comparison, the lab whose displayed time this one follows. */
+  /** In a side-by-side comparison, `lab` displays the same time as this other lab. */
   readonly leader?: ObservableLab;
   readonly children: ReactNode;
 }
@@ -48,13 +48,12 @@ function useLabContext(): LabContextValue {
 
 export const useLab = (): ObservableLab => useLabContext().lab;
 
-/** Returns the view source without subscribing to it, for hooks that read the view without causing a re-render. */
+/** Returns the source of the displayed view without subscribing to it, so view changes cause no re-render. */
 export const useViewSource = (): ViewSource => useLabContext().source;
 
-/** Returns the UI actions, which report errors as toasts. */
 export const useActions = (): Actions => useLabContext().actions;
 
-/** Returns the status of the guarantees at the displayed time. */
+/** Returns the results of the guarantee checks at the displayed time. */
 export function useGuarantees(): GuaranteeSnapshot {
   const { guaranteeMonitor } = useLabContext();
   return useSyncExternalStore(guaranteeMonitor.subscribe, guaranteeMonitor.snapshot);
@@ -67,8 +66,8 @@ export function useView(): ShownView {
 }
 
 /**
- * Selects a value from the view or status and re-renders only when that value changes. Select a primitive, or an object
- * that the trace replaces on change (a request, a node). Changes made in place are not detected.
+ * Selects a value from the view or status and re-renders only when its identity changes. Select a primitive or an
+ * immutable entry, such as a request or a node. Collections change in place, which is not detected.
  */
 export function useViewSelector<T>(select: (shown: ShownView, status: LabStatus) => T): T {
   const { source } = useLabContext();

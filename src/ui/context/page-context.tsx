@@ -8,19 +8,17 @@ import { useViewSelector } from './lab-context';
 export type ConfigInput = NonNullable<Parameters<RingsideGlobal['create']>[0]>;
 
 export interface Page {
-  /** This tab shows another tab's lab and cannot act. */
+  /** True if this tab is a read-only view of another tab's lab. */
   readonly watching: boolean;
-  /** A new cluster is being created, so the old one being closed is not an error. */
+  /** True while a new cluster is being created. The old cluster closes then, which is not an error. */
   readonly replacing: boolean;
   /** Replaces the cluster. Rejects with a LabError if the config is invalid, leaving the old cluster untouched. */
   create(config: ConfigInput, options: CreateOptions): Promise<void>;
   /**
-   * Replays a run alongside the main cluster and displays it. The page shows progress and stays usable meanwhile.
-   * Resolves to false if the user cancels and rejects with a LabError on failure. Works even when the main cluster is
-   * not open.
+   * Replays a run alongside the main cluster and displays it. Works even if the main cluster is not open. Resolves to
+   * false if the user cancels. Rejects with a LabError on failure.
    */
   openRun(run: Run, options?: OpenRunOptions): Promise<boolean>;
-  /** Displays the main cluster. */
   showMainRun(): void;
   /** Takes the lab over from the tab that owns it. */
   takeOver: (() => Promise<void>) | undefined;

@@ -4,10 +4,7 @@ import { MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { useViewSelector } from './lab-context';
 
-/**
- * Whether to show the simplified first screen: the main cluster's ring is displayed, nothing is selected, and the
- * welcome card has not been dismissed, as the first request does.
- */
+/** True until the user selects something, leaves the main cluster's ring, or dismisses the welcome card. */
 export function useIsFirstScreen(): boolean {
   const isUntouched = useUiStore(
     (ui) =>

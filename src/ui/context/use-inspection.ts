@@ -1,4 +1,4 @@
-// Lets views query data that is not in the trace. The hook does no work unless it is given a query.
+// A hook that queries the nodes for data that is not in the trace, such as disk contents. It is idle without a query.
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabTime } from '../../base/ids';
 import { PastInspector } from '../../lab/inspection/past-inspector';
@@ -9,7 +9,7 @@ import { useLab, useViewSource } from './lab-context';
 
 const NO_SOURCE = { subscribe: () => () => undefined, snapshot: () => NOT_INSPECTED };
 
-/** Returns the query's result at the playhead, or at the fixed time `at`. Queries are compared by value. */
+/** Returns the query's result at the displayed time, or at the fixed time `at`. Queries are compared by value. */
 export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime): Inspection<Q> {
   const lab = useLab();
   const views = useViewSource();

@@ -1,4 +1,4 @@
-// An embed's root component. It opens its content when it first becomes visible.
+// The root component of an embed. It loads the lesson, exercise or run when the embed first becomes visible.
 
 import { ExternalLink } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
@@ -69,7 +69,7 @@ function useOpenEmbedContent(hash: string): string | undefined {
   return error;
 }
 
-/** Opens the embed's content in the full page, in a new tab. A lesson opens at its current step. */
+/** A link that opens the embedded content in the full app, in a new tab. A lesson opens at its current step. */
 function FullPageLink({ hash }: { readonly hash: string }) {
   const route = useLessonPlayer(({ active }) => (active === undefined ? hash : stepRoute(active)));
   return (
@@ -84,10 +84,7 @@ function FullPageLink({ hash }: { readonly hash: string }) {
   );
 }
 
-/**
- * Opens what an embed's URL fragment names. The fragments are those of the full page. Rejects with a LabError if the
- * fragment is invalid or names nothing that can be embedded.
- */
+/** Opens the lesson, exercise or run that `hash` links to. Rejects with a LabError if it cannot be embedded. */
 async function openContent(hash: string): Promise<unknown> {
   const builtIn = parseLessonRoute(hash);
   if (builtIn !== undefined) return startBuiltInLesson(builtIn);

@@ -1,6 +1,5 @@
-// An embed's compact layout: a caption, the diagram beside one side panel, and a control bar. The diagram and the panel
-// are shown one at a time if the frame is narrow, or if a run outside the course shows a view other than the ring.
-// Spacing overrides are in embed.css.
+// An embed's compact layout: a caption, the diagram beside one side panel, and a control bar. Where the diagram needs
+// the full width, the visitor switches between it and the panel. Spacing overrides are in embed.css.
 
 import { EllipsisVertical } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
@@ -105,7 +104,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   );
 }
 
-/** Pauses the cluster or the replay while the embed cannot be seen, and resumes only what it paused. */
+/** Pauses playback while the embed is hidden, and resumes it afterwards if it was playing. */
 function usePauseOffScreen(): void {
   const lab = useLab();
   const { togglePlay } = useActions();
@@ -134,7 +133,6 @@ function usePauseOffScreen(): void {
   }, [isVisible, lab, togglePlay]);
 }
 
-/** An embed's playback controls, clock and cluster menu. */
 function EmbedControls() {
   const { backToNow } = useActions();
   const live = useViewSelector((shown) => shown.live);

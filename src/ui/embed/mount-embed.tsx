@@ -13,7 +13,7 @@ export function mountEmbed(root: HTMLElement): void {
   trackVisibility(root);
   letHostPageScroll();
   warnOnBlockedForms();
-  // Changing only the fragment of the frame's `src` does not reload the frame, so handle that change here.
+  // The browser does not reload an iframe when only the fragment of its `src` changes.
   window.addEventListener('hashchange', () => window.location.reload());
   createRoot(root).render(
     <>
@@ -23,7 +23,7 @@ export function mountEmbed(root: HTMLElement): void {
   );
 }
 
-/** Lets the mouse wheel scroll the host page. The rules for panels and for touch are in embed.css. */
+/** Lets the mouse wheel scroll the host page. Panels scroll only while `data-active` is set (see embed.css). */
 function letHostPageScroll(): void {
   // Keep the wheel from zooming the timeline, unless Ctrl is held. A touchpad pinch also sets `ctrlKey`.
   const stopWheelUnlessCtrl = (event: WheelEvent): void => {

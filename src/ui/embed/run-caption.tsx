@@ -6,7 +6,7 @@ import { useExercise } from '../state/exercise-state';
 import { returnToLesson, useLessonPlayer } from '../state/lesson-player';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';
 
-/** Returns the id of the exercise's run (each restart creates a new one), or else the id of the first run. */
+/** Returns the id of the run that the embed was made to show. An exercise gets a new run on each restart. */
 const embeddedRunId = ({ runs }: Runs): string | undefined => useExercise.getState().open?.run ?? runs[0]?.id;
 
 /** Shows the embed's lesson, exercise or run again, and closes the runs that were opened from it. */

@@ -1,21 +1,15 @@
-// Focus management for keyboard and screen-reader users. When the focused element is removed or disabled, focus returns
-// to its last position outside overlays or to the nearest enclosing section.
+// Focus management for keyboard and screen-reader users. When the focused element is removed or disabled, the focus
+// returns to the last focused element outside dialogs and menus, or to that element's section.
 import { mayMoveFocus } from '../../browser/embedding';
 
 const OVERLAY = '[role=dialog],[role=menu]';
 const CONTAINER = 'li,form,section,aside,nav,[role=tabpanel]';
 const SPACE_ACTIVATED = 'button,a,summary,[role=button],[role=separator],[role=slider]';
 
-/**
- * Whether the focus came from a click or tap. `:focus-visible` cannot tell us: it turns true as soon as a key is
- * pressed.
- */
+/** Whether a click or tap set the focus. `:focus-visible` cannot tell, because any key press makes it match. */
 let focusedByPointer = false;
 
-/**
- * Whether Space should activate the focused control. If the control was focused by a click, Space toggles playback
- * instead.
- */
+/** Space activates a control that was focused by keyboard. After a click, Space toggles playback instead. */
 export const shouldSpaceActivate = (target: Element | undefined): boolean =>
   !focusedByPointer && target?.closest(SPACE_ACTIVATED) != null;
 
@@ -30,13 +24,13 @@ const NO_LOCATION: FocusLocation = { path: [], byPointer: false };
 /** The last focus location outside dialogs and menus. */
 let lastLocation: FocusLocation | undefined;
 
-/** Blurs a field and forgets it, so that shortcuts work and closing a dialog does not refocus it. */
+/** Blurs a field so that shortcuts work again. Also forgets the field, so that closing a dialog does not refocus it. */
 export function leaveField(field: HTMLElement): void {
   lastLocation = undefined;
   field.blur();
 }
 
-/** Starts tracking focus. Returns a cleanup function. */
+/** Restores lost focus until the returned function is called. */
 export function trackFocus(): () => void {
   const listening = new AbortController();
   const on = { capture: true, signal: listening.signal };
@@ -76,14 +70,14 @@ export function trackFocus(): () => void {
   }
 }
 
-/** Blurs a tab or radio button after a pointer click, so that the arrow keys keep stepping through time. */
+/** Blurs a clicked tab or radio button, which would otherwise capture the arrow keys that step through time. */
 function blurClickedTabOrRadio({ target }: MouseEvent): void {
   const focused = document.activeElement;
   if (!focusedByPointer || !(focused instanceof HTMLElement) || !(target instanceof Node)) return;
   if (focused.contains(target) && focused.matches('[role=tab],[role=radio]')) focused.blur();
 }
 
-/** Returns the element and its ancestors, stopping before `main` or any element that contains it. */
+/** Returns the element and its ancestors up to, but excluding, `<main>` or an ancestor of `<main>`. */
 function ancestorPath(element: Element): readonly Element[] {
   const main = document.querySelector('main');
   const path: Element[] = [];
@@ -92,10 +86,7 @@ function ancestorPath(element: Element): readonly Element[] {
   return path;
 }
 
-/**
- * Returns the previously focused element or its nearest container. Never picks another button, which the next key press
- * could activate by accident.
- */
+/** Returns the element focused last, or else its container. Never another button, which a key press could trigger. */
 function findFocusTarget(path: readonly Element[]): HTMLElement | null {
   const [own] = path;
   const isFocusable = own?.isConnected === true && !own.matches(':disabled') && own.getClientRects().length > 0;

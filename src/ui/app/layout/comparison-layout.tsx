@@ -1,4 +1,4 @@
-// Layout for runs shown side by side. The lesson or exercise card appears here only on a phone.
+// Layout for runs shown side by side, below the card of any open lesson or exercise.
 import { SideBySide } from '../../features/branching/side-by-side';
 import { CourseCard } from './course-card';
 

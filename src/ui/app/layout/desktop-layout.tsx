@@ -1,5 +1,5 @@
-// Desktop layout: client panel, stage and inspector above the timeline, with resizable, persisted sizes. In short
-// windows the client panel takes the full height.
+// Desktop layout: the client panel, the stage (main diagram) and the inspector, above the timeline. Panels are
+// resizable. In short windows the client panel takes the full height.
 
 import type { ReactNode } from 'react';
 import { useIsFirstScreen } from '../../context/use-first-screen';
@@ -11,13 +11,13 @@ import { ClientColumn } from './client-column';
 import { ResizablePanel } from './resizable-panel';
 import { StagePanel, TimelineDiagram } from './stage-panel';
 
-/** Projector mode stores its own sizes, with wider default panels. */
+/** Projector mode saves its panel sizes separately and has wider defaults. */
 export function DesktopLayout() {
   const projector = useUiStore((ui) => ui.projector);
   const isLow = !useBreakpoint('high');
   const key = `${projector ? 'projector' : 'desk'}${isLow ? '.low' : ''}`;
   const defaultSizes = projector
-    ? { client: '24%', inspector: isLow ? '40%' : '31%' } // 40% of what the client panel leaves
+    ? { client: '24%', inspector: isLow ? '40%' : '31%' } // if `isLow`, a share of the width beside the client panel
     : { client: '18.5rem', inspector: '24rem' };
   return <DesktopColumns key={key} id={`ringside.${key}`} defaultSizes={defaultSizes} isLow={isLow} />;
 }

@@ -1,5 +1,5 @@
-// Layout of a lesson step on every screen: its text, its subject on the stage, and only the panels that the step names.
-// The text is beside the stage in a wide window and above it otherwise.
+// Layout of a lesson step at any screen size: the text, the diagram and the panels that the step asks for. The text is
+// beside the diagram in a wide window and above it otherwise.
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { ClientTabs } from '../../features/client-panel/client-tabs';
@@ -38,7 +38,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
     !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
-  const isBelowText = hasColumn && scene.tab === undefined; // the inspector needs the full height
+  const isBelowText = hasColumn && scene.tab === undefined; // the inspector (`scene.tab`) gets its own column
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
   return (
     <div ref={frame} className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'}`}>

@@ -25,7 +25,7 @@ export function PhoneLayout() {
     const chosen = TABS.find((each) => each.value === value);
     if (chosen !== undefined) choose({ phoneTab: chosen.value });
   };
-  const showsHistoryBanner = useViewSelector(({ live }) => !live) && tab !== 'ring'; // the stage has its own banner
+  const showsHistoryBanner = useViewSelector(({ live }) => !live) && tab !== 'ring'; // that tab has its own banner
   return (
     <Tabs.Root value={tab} onValueChange={selectTab} className="flex h-full flex-col">
       <CourseCard className={`border-b border-line ${tab === 'ring' ? 'max-h-[45%]' : 'max-h-[35%]'}`} />

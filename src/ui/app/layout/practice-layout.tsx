@@ -1,5 +1,5 @@
-// Layout of an exercise or a finished lesson on a desktop or tablet: the task, the stage, and the panels that the task
-// needs. The student can open the others.
+// Layout of an exercise or a finished lesson on a desktop or tablet: the task, the main diagram, and the panels that
+// the task needs. The student can open the other panels.
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
 import { SideBySide } from '../../features/branching/side-by-side';

@@ -1,12 +1,11 @@
-// A panel resizable by dragging or with the arrow keys. Its size is persisted in px so that it does not depend on the
-// window size.
+// A panel resizable by dragging or by keyboard. Its size is saved in px, so it does not depend on the window size.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
 import { readStored, writeStored } from '../../browser/local-storage';
 
 const sizesSchema = z.record(z.string(), z.number().positive());
 
-/** How far each arrow key moves the handle, in twentieths of the container. */
+/** How far each key moves the resize handle, in twentieths of the container's size. */
 const KEY_STEPS = new Map([
   ['ArrowLeft', -1],
   ['ArrowUp', -1],

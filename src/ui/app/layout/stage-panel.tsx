@@ -1,4 +1,4 @@
-// The centre of the page: the chosen view, with notices above it and the guarantees below.
+// The stage is the centre of the page. It shows the chosen diagram, with notices above and guarantee checks below.
 
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
@@ -57,7 +57,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   );
 }
 
-/** The stage element. Without children it holds only the view. */
+/** The stage's `<section>`. Without `children` it shows just the diagram. */
 export function StageSection({ stage, children }: { readonly stage: Stage; readonly children?: ReactNode }) {
   return (
     <section

@@ -1,4 +1,4 @@
-// Tablet layout: two drawers that push the stage aside. On wide tablets the client panel stays open.
+// Tablet layout: the client panel and the inspector open as side drawers. On wide tablets the client panel stays open.
 
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { useUiStore } from '../../state/ui-store';

@@ -1,4 +1,4 @@
-// The top bar during a lesson's steps. It has no controls for the cluster, which the lesson drives.
+// The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';

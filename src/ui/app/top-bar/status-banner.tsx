@@ -53,7 +53,7 @@ export function StatusBanner() {
 
 const BANNER_CLASS = 'flex flex-wrap items-center gap-x-3 gap-y-1 border-b px-4 py-2';
 
-/** A banner with an error message. `children` are its buttons. */
+/** `children` are the banner's buttons. */
 const ErrorBanner = ({
   title,
   problem,

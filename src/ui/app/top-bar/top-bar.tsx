@@ -21,7 +21,7 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
   const hasClient = useBreakpoint('wide');
   const isFirstScreen = useIsFirstScreen();
   const showsExecutor = useUiStore((ui) => ui.showsExecutor);
-  const isOneLine = screen === 'desk'; // the settings chip truncates to fit
+  const isOneLine = screen === 'desk'; // the settings summary is truncated to fit
   return (
     <header
       className={`@container flex min-h-13 shrink-0 ${isOneLine ? '' : 'flex-wrap'} items-center gap-x-3 gap-y-1.5 border-b border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3`}
@@ -77,7 +77,7 @@ const OPTIONS = [
   { value: 'in-process', label: 'Simulation', title: 'All nodes in one thread, disks in memory' },
 ] as const;
 
-/** Shows the current executor. Switching asks for confirmation, because it creates a new cluster. */
+/** Chooses Web Workers or the in-process simulation. A switch creates a new cluster, so a dialog confirms it. */
 function ExecutorSwitch() {
   const lab = useLab();
   return (

@@ -355,6 +355,5 @@ export const TERMS: readonly Term[] = [
   },
 ];
 
-/** Looks an entry up by name, ignoring case. */
 export const findTerm = (name: string): Term | undefined =>
   TERMS.find((term) => term.name.toLowerCase() === name.toLowerCase());

@@ -1,4 +1,4 @@
-// The student's page: name and id, progress, and the file to hand in.
+// A student's page for an assignment: their name and id, their progress, and the submission file to hand in.
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
@@ -111,7 +111,6 @@ function itemRoute(assignment: Assignment, item: Item, { id }: Student): string 
   return `#code=${item.name}${hintParameter(assignment)}&back=${encodeURIComponent(assignmentRoute(assignment.id).slice(1))}`;
 }
 
-/** Lists an assignment's items with the student's progress, and saves the submission. */
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
   const [work, setWork] = useState<Work>();
   useEffect(syncProgressAcrossTabs, []);
