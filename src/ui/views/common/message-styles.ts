@@ -99,7 +99,9 @@ export function drawShape(
     case 'ring':
     case 'answer':
       fillDisc(context, x, y, radius * 0.9, halo);
-      strokeRing(context, x, y, radius * 0.9);
+      context.beginPath();
+      context.arc(x, y, radius * 0.9, 0, 2 * Math.PI);
+      context.stroke();
       if (shape === 'answer') fillDisc(context, x, y, radius * 0.42, colour);
       return;
     case 'check':
@@ -149,12 +151,6 @@ function fillDisc(context: CanvasRenderingContext2D, x: number, y: number, radiu
   context.fill();
 }
 
-function strokeRing(context: CanvasRenderingContext2D, x: number, y: number, radius: number): void {
-  context.beginPath();
-  context.arc(x, y, radius, 0, 2 * Math.PI);
-  context.stroke();
-}
-
 function fillDiamond(context: CanvasRenderingContext2D, x: number, y: number, radius: number): void {
   context.beginPath();
   context.moveTo(x, y - radius);
@@ -194,13 +190,11 @@ function drawGlyph(
   radius: number,
   halo: string,
 ): void {
-  const colour = context.fillStyle;
   context.font = `700 ${Math.max(12, Math.round(radius * 2.6))}px sans-serif`;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.strokeStyle = halo;
   context.lineWidth = 3;
   context.strokeText(sign, x, y + 0.5);
-  context.fillStyle = colour;
   context.fillText(sign, x, y + 0.5);
 }

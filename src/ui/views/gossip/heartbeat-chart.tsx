@@ -172,15 +172,8 @@ function heartbeatSeriesOf(
       entry === undefined || (entry.heartbeat === 0 && entry.status === 'up')
         ? []
         : [{ at: entry.roseAt, heartbeat: entry.heartbeat }];
-    const samples =
-      read.length === 0
-        ? older
-        : read.slice(
-            Math.max(
-              0,
-              read.findLastIndex(({ at }) => at <= from),
-            ),
-          );
+    const lastBeforeRange = read.findLastIndex(({ at }) => at <= from);
+    const samples = read.length === 0 ? older : read.slice(Math.max(0, lastBeforeRange));
     const isMonitoring = !isLarge || node === observer || samples.length > 1;
     return isMonitoring && samples.some(({ heartbeat }) => heartbeat !== undefined) ? [{ node, samples }] : [];
   });

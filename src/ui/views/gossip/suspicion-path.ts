@@ -42,28 +42,22 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
     ];
   }
   const { lastRoseAt, suspectedAt, verdict, ended } = suspicion;
-  const isOwn = lastRoseAt !== undefined && suspectedAt !== undefined;
   const skipped = { caption: 'skipped', state: 'skipped', tone: 'warn' } as const;
+  const done = { state: 'done', tone: 'warn' } as const;
+  const detection: readonly PathStep[] =
+    lastRoseAt !== undefined && suspectedAt !== undefined
+      ? [
+          { title: 'Silent', caption: `last heard at ${secondsText(lastRoseAt)}`, ...done, at: lastRoseAt },
+          { title: 'Suspected', caption: `after ${ageText(suspectedAt - lastRoseAt)}`, ...done, at: suspectedAt },
+          confirmationStep(state, suspicion),
+        ]
+      : [
+          { title: 'Silent', ...skipped, caption: 'no timeout yet' },
+          { title: 'Suspected', ...skipped },
+          { title: 'Confirmed', ...skipped },
+        ];
   return [
-    isOwn
-      ? {
-          title: 'Silent',
-          caption: `last heard at ${secondsText(lastRoseAt)}`,
-          state: 'done',
-          tone: 'warn',
-          at: lastRoseAt,
-        }
-      : { title: 'Silent', caption: 'no timeout yet', state: 'skipped', tone: 'warn' },
-    isOwn
-      ? {
-          title: 'Suspected',
-          caption: `after ${ageText(suspectedAt - lastRoseAt)}`,
-          state: 'done',
-          tone: 'warn',
-          at: suspectedAt,
-        }
-      : { title: 'Suspected', ...skipped },
-    isOwn ? confirmationStep(state, suspicion) : { title: 'Confirmed', ...skipped },
+    ...detection,
     verdict === undefined
       ? { ...MARKED_DOWN, ...(ended !== undefined && skipped) }
       : {

@@ -16,13 +16,8 @@ export function RoundCost({
   readonly keys?: number | undefined;
 }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
-  const hashes = hashesText(
-    Math.max(
-      round.hashes,
-      levels.reduce((sum, { nodes }) => sum + nodes.length, 0),
-    ),
-  );
-  const sent = `${hashes}, ${countText(keysDiffering, 'key')}`;
+  const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const sent = `${hashesText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
   if (sentBytes === 0) {
     const all = keys ?? Math.max(round.keysHere, keysDiffering);
     return <CostBars title={`${title} so far`} own={[keysDiffering, sent]} full={[all, countText(all, 'key')]} />;
@@ -41,10 +36,8 @@ export function RoundCost({
 /** Shows what a round would cost if it started now. Lessons hide this, because they ask the student to work it out. */
 export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
-  const [differing, all] = [
-    sumBucketsUnder(scene.counts.differing, 1, scene.depth),
-    sumBucketsUnder(scene.counts.keys, 1, scene.depth),
-  ];
+  const differing = sumBucketsUnder(scene.counts.differing, 1, scene.depth);
+  const all = sumBucketsUnder(scene.counts.keys, 1, scene.depth);
   const sent = `${hashesText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
   return (
     <div data-optional="">

@@ -16,10 +16,7 @@ export const rangeText = (range: string): string => replicasOf(range).join(' ');
 
 /** Abbreviates two hashes to four digits each: the first four, unless those would hide a difference. */
 export function shortHashes([a, b]: readonly [string, string]): readonly [string, string] {
-  const first = Math.max(
-    0,
-    [...a].findIndex((digit, i) => digit !== b[i]),
-  );
+  const first = [...a].findIndex((digit, i) => digit !== b[i]);
   const shortHash = (hash: string): string => (first < 4 ? hash.slice(0, 4) : `…${hash.slice(first - 2, first + 1)}`);
   return [shortHash(a) || 'none', shortHash(b) || 'none'];
 }

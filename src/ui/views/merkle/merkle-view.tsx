@@ -10,7 +10,7 @@ import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText } from '../../format/numbers';
-import { useUiStore } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { BucketKeys } from './bucket-keys';
 import { makeReplicasDiffer, replayRound, runUntilRepaired } from './merkle-actions';
@@ -48,10 +48,7 @@ export function MerkleView() {
     const isEmpty = survey !== undefined;
     const action =
       lab.config.n === 1
-        ? {
-            label: 'Create a cluster with replicas…',
-            run: () => useUiStore.getState().choose({ dialog: 'new-cluster' }),
-          }
+        ? { label: 'Create a cluster with replicas…', run: () => openDialog('new-cluster') }
         : { label: MAKE_DIFFERENCE, run: () => run(() => makeReplicasDiffer(lab, actions)) };
     const emptyText =
       lab.config.n === 1
@@ -227,7 +224,7 @@ const ButtonRow = ({ children }: { readonly children: ReactNode }) => (
   </div>
 );
 
-interface NextRoundProps extends Pick<RoundSummaryProps, 'onChoose'> {
+interface RepairPanelProps extends Pick<RoundSummaryProps, 'onChoose'> {
   readonly scene: TreeScene;
   readonly comparison: MerkleComparison;
   readonly isBusy: boolean;
@@ -235,7 +232,7 @@ interface NextRoundProps extends Pick<RoundSummaryProps, 'onChoose'> {
 }
 
 /** If the replicas differ, shows the predicted cost of a repair. Otherwise shows the cost of the last repair. */
-function RepairPanel({ scene, comparison, onChoose, isBusy, run }: NextRoundProps) {
+function RepairPanel({ scene, comparison, onChoose, isBusy, run }: RepairPanelProps) {
   const [lab, actions] = [useLab(), useActions()];
   const isDisabled = !useCanAct() || isBusy;
   const last = useViewSelector(({ view }) =>

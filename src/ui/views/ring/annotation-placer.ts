@@ -64,9 +64,7 @@ export class AnnotationPlacer {
   }
 
   reserveIfFree(box: Box): Box | undefined {
-    if (!this.isFree(box)) return undefined;
-    this.obstacles.boxes.push(box);
-    return box;
+    return this.isFree(box) ? this.reserve(box) : undefined;
   }
 
   placeInRegion({ labelAt, outline }: Region, size: Size): Box | undefined {
@@ -81,9 +79,7 @@ export class AnnotationPlacer {
       const box = DIRECTIONS.map((angle) => boxAround(polar(at, reach, angle), width, height)).find(
         (each) => this.isFree(each) && isAllowed(each),
       );
-      if (box === undefined) continue;
-      this.obstacles.boxes.push(box);
-      return box;
+      if (box !== undefined) return this.reserve(box);
     }
     return undefined;
   }
@@ -94,9 +90,7 @@ export class AnnotationPlacer {
     if (at === undefined || this.layout.size === 'dot') return undefined;
     const box = boxAround({ x: at.x, y: at.y + this.layout.nodeRadius + height / 2 - 4 }, width, height);
     const discs = this.obstacles.discs.filter(({ centre }) => centre !== at);
-    if (countCollisions(box, { ...this.obstacles, discs }) > 0) return undefined;
-    this.obstacles.boxes.push(box);
-    return box;
+    return countCollisions(box, { ...this.obstacles, discs }) > 0 ? undefined : this.reserve(box);
   }
 
   /** Reserves and returns a free box near the token band at `angle`, preferably outside the ring. */
@@ -108,8 +102,7 @@ export class AnnotationPlacer {
     const box = [outer + 9 + half, outer + 17 + half, outer + 26 + half, inner - 5 - half]
       .flatMap((radius) => turns.map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)))
       .find((each) => this.isFree(each));
-    if (box !== undefined) this.obstacles.boxes.push(box);
-    return box;
+    return box && this.reserve(box);
   }
 
   /** Reserves and returns the free position around the node that has the lowest cost under `style`. */
@@ -131,6 +124,11 @@ export class AnnotationPlacer {
     }
     if (best !== undefined) this.obstacles.boxes.push(best.box, ...boxesAlongLine(best));
     return best;
+  }
+
+  private reserve(box: Box): Box {
+    this.obstacles.boxes.push(box);
+    return box;
   }
 
   private calloutAt(at: Point, angle: number, gap: number, { width, height }: Size): Callout {

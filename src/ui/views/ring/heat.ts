@@ -45,19 +45,16 @@ export function computeHeatSlices(
     requests: 0,
     hottest: undefined as string | undefined,
   }));
-  const addKey = (key: string, keys: number) => {
+  const addKey = (key: string, keys: number, requests: number) => {
     const slice = slices[sliceOf(ring, key)];
     if (slice === undefined) return;
     slice.keys += keys;
+    slice.requests += requests;
     if (slice.hottest === undefined || (requestCounts.get(key) ?? 0) > (requestCounts.get(slice.hottest) ?? 0))
       slice.hottest = key;
   };
-  for (const key of versions.keys()) addKey(key, 1);
-  for (const [key, times] of requestCounts) {
-    addKey(key, 0);
-    const slice = slices[sliceOf(ring, key)];
-    if (slice !== undefined) slice.requests += times;
-  }
+  for (const key of versions.keys()) addKey(key, 1, 0);
+  for (const [key, times] of requestCounts) addKey(key, 0, times);
   return slices;
 }
 

@@ -1,6 +1,6 @@
 // Places the selected key's label near its dot, clear of the ring and of the numbered preference list badges.
-import { type Box, boxAround, choosePosition, type Obstacles } from './label-placement';
-import { clamp, type Point, type RingLayout } from './ring-geometry';
+import { type Box, boxAround, centreOf, choosePosition, diagramBounds, type Obstacles } from './label-placement';
+import { clamp, distance, type Point, type RingLayout } from './ring-geometry';
 
 export interface KeyLabel {
   readonly box: Box;
@@ -35,37 +35,31 @@ export function placeLabel(
   scale: number,
   occupied: readonly Box[],
 ): KeyLabel | undefined {
-  const { centre, outer, inner, width, height } = layout;
+  const { centre, outer, inner } = layout;
   const hasToken = outer >= MIN_RADIUS_FOR_TOKEN * scale;
   const rows = (NAME_SIZE + (hasToken ? TOKEN_SIZE : 0)) * scale * 1.25;
   const tokenWidth = hasToken ? TOKEN_CHARACTERS * TOKEN_SIZE * scale * CHARACTER_WIDTH_EM : 0;
   const widthOf = (characters: number) => Math.max(tokenWidth, characters * NAME_SIZE * scale * CHARACTER_WIDTH_EM);
   const lengths = [...new Set(LENGTHS.map((limit) => Math.min(name.length, limit)))];
-  const near = DISTANCES.flatMap((distance) =>
+  const near = DISTANCES.flatMap((gap) =>
     lengths.flatMap((characters) =>
-      candidateBoxesOutside(dot, walkStart, distance, widthOf(characters), rows).map((box) => ({ box, characters })),
+      candidateBoxesOutside(dot, walkStart, gap, widthOf(characters), rows).map((box) => ({ box, characters })),
     ),
   );
   const far = lengths.flatMap((characters) =>
     cornerBoxes(layout, dot, widthOf(characters), rows).map((box) => ({ box, characters })),
   );
-  const candidates = [...near, ...far];
   const obstacles: Obstacles = {
     boxes: [...occupied, ...badges.map((at) => boxAround(at, 2 * BADGE_RADIUS + 2, 2 * BADGE_RADIUS + 2))],
     discs: [{ centre: dot, radius: 9 }],
     band: { centre, inner: inner - 4, outer: outer + GAPS.walk + 2 },
   };
-  const chosen = choosePosition(candidates, obstacles, {
-    x: MARGIN,
-    y: MARGIN,
-    width: width - 2 * MARGIN,
-    height: height - 2 * MARGIN,
-  });
+  const chosen = choosePosition([...near, ...far], obstacles, diagramBounds(layout, MARGIN));
   if (chosen === undefined) return undefined;
   const { box, characters } = chosen;
   const anchor = box.x + box.width / 2 >= dot.x ? 'start' : 'end';
   const tip = { x: clamp(dot.x, box.x, box.x + box.width), y: clamp(dot.y, box.y, box.y + box.height) };
-  const isFar = Math.hypot(tip.x - dot.x, tip.y - dot.y) > 18;
+  const isFar = distance(tip, dot) > 18;
   return { box, anchor, characters, hasToken, leader: isFar ? { from: dot, to: tip } : undefined };
 }
 
@@ -93,17 +87,15 @@ function candidateBoxesOutside(
 function cornerBoxes(layout: RingLayout, dot: Point, width: number, height: number): readonly Box[] {
   const { centre } = layout;
   const reach = layout.outer + GAPS.badge + BADGE_RADIUS;
-  const clampToMargin = (value: number, limit: number) => Math.min(limit, Math.max(MARGIN, value));
   const boxes = [-1, 1].flatMap((sideways) =>
     [-1, 1].flatMap((upright) =>
       [reach, Number.POSITIVE_INFINITY].map((far) => ({
-        x: clampToMargin(sideways < 0 ? centre.x - reach : centre.x + reach - width, layout.width - MARGIN - width),
-        y: clampToMargin(upright < 0 ? centre.y - far - height : centre.y + far, layout.height - MARGIN - height),
+        x: clamp(sideways < 0 ? centre.x - reach : centre.x + reach - width, MARGIN, layout.width - MARGIN - width),
+        y: clamp(upright < 0 ? centre.y - far - height : centre.y + far, MARGIN, layout.height - MARGIN - height),
         width,
         height,
       })),
     ),
   );
-  const distance = (box: Box) => Math.hypot(box.x + width / 2 - dot.x, box.y + height / 2 - dot.y);
-  return boxes.sort((a, b) => distance(a) - distance(b));
+  return boxes.sort((a, b) => distance(centreOf(a), dot) - distance(centreOf(b), dot));
 }

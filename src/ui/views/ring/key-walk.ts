@@ -34,24 +34,18 @@ export function walkPreferenceList(tokens: readonly Token[], keyToken: bigint, o
 
 /** Spreads sorted angles at least `gap` apart, keeping the centre of each crowded group in place. */
 export function spreadAngles(angles: readonly number[], gap: number): readonly number[] {
-  const groups: { centre: number; count: number; first: number }[] = [];
-  angles.forEach((angle, i) => {
-    let group = { centre: angle, count: 1, first: i };
-    for (
-      let before = groups.at(-1);
-      before !== undefined && groupsOverlap(before, group, gap);
-      before = groups.at(-1)
-    ) {
-      groups.pop();
+  const groups: { centre: number; count: number }[] = [];
+  for (const angle of angles) {
+    let group = { centre: angle, count: 1 };
+    for (let before = groups.at(-1); before !== undefined; before = groups.at(-1)) {
       const count = before.count + group.count;
-      group = {
-        centre: (before.centre * before.count + group.centre * group.count) / count,
-        count,
-        first: before.first,
-      };
+      const overlaps = group.centre - before.centre < (count / 2) * gap;
+      if (!overlaps) break;
+      groups.pop();
+      group = { centre: (before.centre * before.count + group.centre * group.count) / count, count };
     }
     groups.push(group);
-  });
+  }
   return groups.flatMap(({ centre, count }) =>
     Array.from({ length: count }, (_, i) => centre + (i - (count - 1) / 2) * gap),
   );
@@ -65,12 +59,6 @@ export function spreadAnglesAfter(start: number, angles: readonly number[], gap:
     return before;
   });
 }
-
-const groupsOverlap = (
-  before: { centre: number; count: number },
-  group: { centre: number; count: number },
-  gap: number,
-): boolean => group.centre - before.centre < ((before.count + group.count) / 2) * gap;
 
 /** Abbreviates a token in hex. The sign is kept, so that the values increase clockwise from the top of the ring. */
 export function shortToken(token: bigint): string {

@@ -1,5 +1,5 @@
 // Positions labels and menus within given bounds while avoiding obstacles.
-import type { Point } from './ring-geometry';
+import type { Point, RingLayout } from './ring-geometry';
 
 export interface Box {
   readonly x: number;
@@ -8,16 +8,10 @@ export interface Box {
   readonly height: number;
 }
 
-export interface Annulus {
-  readonly centre: Point;
-  readonly inner: number;
-  readonly outer: number;
-}
-
 export interface Obstacles {
   readonly boxes: readonly Box[];
   readonly discs: readonly { readonly centre: Point; readonly radius: number }[];
-  readonly band: Annulus | undefined;
+  readonly band: Pick<RingLayout, 'centre' | 'inner' | 'outer'> | undefined;
 }
 
 export const boxAround = (centre: Point, width: number, height: number): Box => ({
@@ -25,6 +19,13 @@ export const boxAround = (centre: Point, width: number, height: number): Box => 
   y: centre.y - height / 2,
   width,
   height,
+});
+
+export const diagramBounds = ({ width, height }: RingLayout, margin = 2): Box => ({
+  x: margin,
+  y: margin,
+  width: width - 2 * margin,
+  height: height - 2 * margin,
 });
 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });

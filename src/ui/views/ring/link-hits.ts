@@ -1,6 +1,6 @@
 // Hit testing on the ring: the link under the pointer, the links a stroke crosses and the nodes a lasso encloses.
 import type { NodeId } from '../../../base/ids';
-import type { Point } from './ring-geometry';
+import { distance, type Point } from './ring-geometry';
 
 /** The line segment between two nodes, from `a` on the edge of `from` to `b` on the edge of `to`. */
 export interface LinkLine {
@@ -40,10 +40,10 @@ export function nearestItem<Item>(
   let best: Item | undefined;
   let shortest = reach;
   for (const item of items) {
-    const distance = distanceOf(item);
-    if (distance <= shortest) {
+    const away = distanceOf(item);
+    if (away <= shortest) {
       best = item;
-      shortest = distance;
+      shortest = away;
     }
   }
   return best;
@@ -59,7 +59,7 @@ export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance:
  */
 export function clickedDirection(hit: LinkHit, oneWay: boolean): 'both' | 'forth' | 'back' {
   const { a, b } = hit.line;
-  const length = Math.hypot(b.x - a.x, b.y - a.y);
+  const length = distance(a, b);
   const reach = Math.min(ARROWHEAD_REACH, length / 4);
   if ((1 - hit.along) * length <= reach) return 'forth';
   if (hit.along * length <= reach) return 'back';
@@ -99,10 +99,6 @@ export function isLoop(path: readonly Point[]): boolean {
   const first = path[0];
   const last = path.at(-1);
   if (first === undefined || last === undefined) return false;
-  let length = 0;
-  path.forEach((point, i) => {
-    const before = path[i - 1];
-    if (before !== undefined) length += Math.hypot(point.x - before.x, point.y - before.y);
-  });
-  return length > 160 && Math.hypot(last.x - first.x, last.y - first.y) < Math.max(28, length * 0.12);
+  const length = path.reduce((sum, point, i) => sum + distance(point, path[i - 1] ?? point), 0);
+  return length > 160 && distance(first, last) < Math.max(28, length * 0.12);
 }

@@ -1,7 +1,7 @@
 // Selects the links to draw on the ring and computes their geometry and state.
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView, LinksView } from '../../../trace/views/views';
-import { type Box, boxAround, centreOf, choosePosition, type Obstacles } from './label-placement';
+import { type Box, boxAround, centreOf, choosePosition, diagramBounds, type Obstacles } from './label-placement';
 import type { LinkLine } from './link-hits';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
 import {
@@ -91,17 +91,16 @@ function placeMarkersAndLabels(
     return { ...link, mark };
   });
   const labels: Box[] = [];
+  const bounds = diagramBounds(layout);
   return marked.map((link) => {
     if (link.label === undefined) return { ...link, labelAt: link.mark, labelFrom: undefined };
     const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels];
-    const spot = choosePosition(labelCandidates(link, link.label), { boxes, discs, band: undefined }, boundsOf(layout));
+    const spot = choosePosition(labelCandidates(link, link.label), { boxes, discs, band: undefined }, bounds);
     const labelAt = spot === undefined ? link.mark : centreOf(spot.box);
     if (spot !== undefined) labels.push(spot.box);
     return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
   });
 }
-
-const boundsOf = ({ width, height }: RingLayout): Box => ({ x: 2, y: 2, width: width - 4, height: height - 4 });
 
 export const linkLabelBox = (at: Point, label: string): Box =>
   boxAround(at, label.length * LABEL_CHARACTER + 6, LABEL_HEIGHT);

@@ -101,12 +101,8 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
   const messageStyle = MESSAGE_STYLES[flight.type];
   const colour = messageStyle.muted ? theme.ink2 : nodeFill(theme, props.indexOf(flight.from));
   const radius = (layout.size === 'full' ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
-  const tail = pointOnPath(
-    paths,
-    flight.from,
-    flight.to,
-    Math.max(0, sprite.along - (phase === 'arrived' ? TRAIL * strength : TRAIL)),
-  );
+  const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
+  const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
   context.globalAlpha = (messageStyle.muted ? 0.4 : 0.55) * strength;
   context.strokeStyle = phase === 'lost' ? theme.bad : colour;
   context.lineWidth = messageStyle.muted ? 1 : 2;

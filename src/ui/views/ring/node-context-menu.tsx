@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { useActions } from '../../context/lab-context';
-import { type Box, candidateBoxesAround, choosePosition } from './label-placement';
+import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from './label-placement';
 import type { NodeStatus } from './node-status';
 import type { Point, RingLayout } from './ring-geometry';
 
@@ -92,12 +92,11 @@ function placeMenu(
 ): { readonly box: Box; readonly columns: number } {
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
   const obstacles = { boxes: [], discs, band: undefined };
-  const bounds = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
   const candidates = COLUMNS.flatMap((columns) => {
     const { width, height } = sizeOf(columns);
     return candidateBoxesAround(at, layout.nodeRadius + 8, width, height).map(({ box }) => ({ box, columns }));
   });
-  const found = choosePosition(candidates, obstacles, bounds);
+  const found = choosePosition(candidates, obstacles, diagramBounds(layout));
   if (found !== undefined) return found;
   const [columns = 1] = COLUMNS;
   const { width, height } = sizeOf(columns);

@@ -351,14 +351,7 @@ function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: R
         />
       )}
       <rect {...box} rx={box.height / 2} fill={colour} />
-      <text
-        {...centreOf(box)}
-        textAnchor="middle"
-        dominantBaseline="central"
-        fontSize={LABEL_FONT_PX * scale}
-        fontWeight="600"
-        fill="var(--panel)"
-      >
+      <text {...centreOf(box)} {...CENTRED} fontSize={LABEL_FONT_PX * scale} fontWeight="600" fill="var(--panel)">
         {text}
       </text>
     </g>
@@ -392,13 +385,7 @@ function HintLabel({ frame: { layout, points, indexOf }, hint, callout, scale }:
         <>
           <path d={`M${x} ${y}L${callout.onBox.x} ${callout.onBox.y}`} stroke="var(--ink)" strokeWidth="2" />
           <rect {...callout.box} rx="5" fill="var(--ink)" />
-          <text
-            {...centreOf(callout.box)}
-            textAnchor="middle"
-            dominantBaseline="central"
-            fontSize={LABEL_FONT_PX * scale}
-            fill="var(--stage)"
-          >
+          <text {...centreOf(callout.box)} {...CENTRED} fontSize={LABEL_FONT_PX * scale} fill="var(--stage)">
             {hintText(hint)}
           </text>
         </>

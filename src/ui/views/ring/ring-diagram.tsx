@@ -1,6 +1,7 @@
 // The interactive ring diagram: token ownership, node and link status, in-flight messages and the selected key's
 // preference list.
 import { useCallback, useState } from 'react';
+import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { frameClock } from '../../browser/frame-clock';
@@ -61,7 +62,7 @@ export function RingDiagram() {
   );
 }
 
-interface RingPartsProps {
+interface RingLayersProps {
   readonly frame: RingFrame;
   readonly scene: RingScene;
   readonly view: ClusterView;
@@ -69,7 +70,7 @@ interface RingPartsProps {
   readonly onHoverNode: (node: NodeId | undefined) => void;
 }
 
-function RingLayers({ frame, scene, view, live, onHoverNode }: RingPartsProps) {
+function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) {
   const { layout, points, paths } = frame;
   const theme = useTheme();
   const actions = useActions();
@@ -183,11 +184,7 @@ function selectTarget(target: Target | undefined): void {
       return;
     case 'message': {
       const { id, key, request } = target.flight;
-      select({
-        selectedMessage: id,
-        ...(key === undefined ? {} : { selectedKey: key }),
-        ...(request === undefined ? {} : { selectedRequest: request }),
-      });
+      select({ selectedMessage: id, ...omitUndefined({ selectedKey: key, selectedRequest: request }) });
       return;
     }
     case 'slice':

@@ -10,11 +10,9 @@ import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { bandPath } from './band-path';
 import { type Box, boxesOverlap } from './label-placement';
-import type { MovingArc } from './moving-arcs';
 import { NodePatterns } from './node-patterns';
 import { nodeStatus, ringDescription } from './node-status';
 import { RingBand } from './ring-band';
-import type { RingLayout } from './ring-geometry';
 import { RingLinks } from './ring-links';
 import { outerNameBox, RingNode } from './ring-node';
 import type { Stroke, StrokeAction } from './ring-stroke';
@@ -85,9 +83,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
           hovered={target?.kind === 'slice' ? target.slice.index : undefined}
         />
       )}
-      {frame.hasBand && (
-        <MovingRanges layout={layout} moves={frame.moves} transfers={view.transfers} indexOf={frame.indexOf} />
-      )}
+      {frame.hasBand && <MovingRanges frame={frame} view={view} />}
       <TokenMarks frame={frame} />
       <KeyDots dots={scene.dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       <RingLinks
@@ -210,23 +206,16 @@ function GestureStroke({ stroke, loop }: { readonly stroke: Stroke; readonly loo
   );
 }
 
-interface MovingRangesProps {
-  readonly layout: RingLayout;
-  readonly moves: readonly MovingArc[];
-  readonly transfers: ClusterView['transfers'];
-  readonly indexOf: (node: NodeId) => number;
-}
-
 const THICK = 7;
 const GAP = 2;
 
 /** Draws the ranges that a ring change moves, in the new owner's colour. They are dashed until streaming completes. */
-function MovingRanges({ layout, moves, transfers, indexOf }: MovingRangesProps) {
+function MovingRanges({ frame: { layout, moves, indexOf }, view }: Pick<RingDrawingProps, 'frame' | 'view'>) {
   const rim = layout.inner - GAP;
   return (
     <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
       {moves.map((move) => {
-        const arrived = transfers.get(`${move.from} ${move.to}`)?.state === 'complete';
+        const arrived = view.transfers.get(`${move.from} ${move.to}`)?.state === 'complete';
         return (
           <path
             key={`${move.start}`}

@@ -60,7 +60,9 @@ interface LinkStrokeProps {
 }
 
 function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
-  const { a, b, cut } = link;
+  const { a, b, cut, mark } = link;
+  const end = cut === 'forth' ? b : a;
+  const cutHalf = `M${mark.x} ${mark.y}L${end.x} ${end.y}`;
   const whole = `M${a.x} ${a.y}L${b.x} ${b.y}`;
   const isChanged = link.label !== undefined && cut === 'no';
   const bad = cut === 'both' || threatened;
@@ -75,15 +77,10 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
         strokeOpacity={bad && !hovered && !threatened ? strength : 1}
       />
       {(cut === 'forth' || cut === 'back') && !threatened && (
-        <path d={cutHalfPath(link)} stroke="var(--bad)" strokeWidth="1.4" strokeDasharray="4 4" />
+        <path d={cutHalf} stroke="var(--bad)" strokeWidth="1.4" strokeDasharray="4 4" />
       )}
     </>
   );
-}
-
-function cutHalfPath({ a, b, mark, cut }: ShownLink): string {
-  const end = cut === 'forth' ? b : a;
-  return `M${mark.x} ${mark.y}L${end.x} ${end.y}`;
 }
 
 /** On a one-way cut, a red arrow runs up to the cut marker, and a green one beside it shows the direction that works. */
@@ -106,6 +103,7 @@ function OneWayArrows({ link: { a, b, cut, mark }, scale }: { readonly link: Sho
 
 function CutMark({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
   const { mark, a, b, cut } = link;
+  const [from, to] = cut === 'back' ? [link.to, link.from] : [link.from, link.to];
   const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + (cut === 'back' ? 180 : 0);
   return (
     <g
@@ -114,13 +112,7 @@ function CutMark({ link, scale }: { readonly link: ShownLink; readonly scale: nu
       strokeWidth="1.5"
       strokeLinecap="round"
     >
-      <title>
-        {cut === 'both'
-          ? `${link.from} ↔ ${link.to} is cut`
-          : cut === 'forth'
-            ? `${link.from} → ${link.to} is cut`
-            : `${link.to} → ${link.from} is cut`}
-      </title>
+      <title>{`${from} ${cut === 'both' ? '↔' : '→'} ${to} is cut`}</title>
       <circle r="8.5" fill="var(--stage)" />
       {cut === 'both' || lengthOf(link) > MIN_ARROW_LENGTH ? (
         <path d="M-3.4 -3.4L3.4 3.4M-3.4 3.4L3.4 -3.4" strokeWidth="2" />

@@ -149,26 +149,13 @@ function RequestProgressRing({ radius, state }: { readonly radius: number; reado
   );
 }
 
-function NodeText({
-  node,
-  size,
-  radius,
-  scale,
-  capacity,
-  state,
-  label,
-  condition,
-  rack,
-  standsInFor,
-  partState,
-  outwardX,
-  outwardY,
-}: RingNodeProps) {
+function NodeText(props: RingNodeProps) {
+  const { node, size, radius, scale, capacity, state, label, condition, rack, standsInFor, partState } = props;
   const ink = state === 'live' ? 'var(--ink)' : 'var(--ink-2)';
   if (size === 'dot') {
     return (
       <text
-        {...centreOf(outerNameBox({ node, radius, scale, outwardX, outwardY }))}
+        {...centreOf(outerNameBox(props))}
         textAnchor="middle"
         dominantBaseline="central"
         fontSize={MIN_FONT_SIZE * scale}
@@ -191,13 +178,13 @@ function NodeText({
   }
   const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
   // Write "for <owner>" under a fallback node, unless the node's label already says 'fallback'.
-  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${clipText(standsInFor, 6)}` : undefined);
+  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${truncateEnd(standsInFor, 6)}` : undefined);
   const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
   return (
     <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>
       {rack !== undefined && (
         <text y={-radius * 0.07 - name.size} fontSize={wordSize} fontWeight="600" fill="var(--ink-2)" {...OUTLINED}>
-          rack {clipText(rack, 6)}
+          rack {truncateEnd(rack, 6)}
         </text>
       )}
       <text y={-radius * 0.07} {...nameStyle}>
@@ -267,5 +254,3 @@ const labelColour = (state: NodeStatus['state'], label: string): string =>
     : /^(suspect|down|cut off|hears|paused|disk full|rebuilding)/.test(label)
       ? 'var(--warn)'
       : 'var(--ink-2)';
-
-const clipText = (text: string, characters: number): string => truncateEnd(text, Math.max(2, Math.floor(characters)));

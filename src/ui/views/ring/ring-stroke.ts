@@ -10,14 +10,10 @@ export interface Stroke {
   readonly lasso: boolean;
 }
 
-export type StrokeAction =
-  | { readonly kind: 'knife'; readonly links: readonly ShownLink[]; readonly tooltip: string }
-  | {
-      readonly kind: 'lasso';
-      readonly inside: readonly NodeId[];
-      readonly links: readonly ShownLink[];
-      readonly tooltip: string;
-    };
+export type StrokeAction = { readonly links: readonly ShownLink[]; readonly tooltip: string } & (
+  | { readonly kind: 'knife' }
+  | { readonly kind: 'lasso'; readonly inside: readonly NodeId[] }
+);
 
 export function interpretStroke(
   stroke: Stroke,

@@ -8,7 +8,7 @@ import { type LinkIntent, linkClickAction } from './link-intent';
 import type { ShownLink } from './link-lines';
 import { pointOnPath } from './message-paths';
 import type { MessageSprite } from './message-sprites';
-import { type Point, rangeAt, type Token, TURN } from './ring-geometry';
+import { distance, type Point, rangeAt, type Token, TURN } from './ring-geometry';
 import type { RingFrame, RingScene } from './use-ring-scene';
 
 export type Target =
@@ -63,16 +63,14 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   const { badges, dot } = selectedKey.marks;
   const badge = nearestToPoint(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
   if (badge !== undefined) return { kind: 'badge', node: badge.node, rank: badge.rank };
-  return Math.hypot(dot.x - point.x, dot.y - point.y) <= HIT_RADIUS
-    ? { kind: 'key', key: selectedKey.name }
-    : undefined;
+  return distance(dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }
 
 function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
   if (heat !== undefined || inner === outer) return undefined; // no token ranges are drawn
   const [dx, dy] = [point.x - centre.x, point.y - centre.y];
-  const distance = Math.hypot(dx, dy);
-  if (distance < inner || distance > outer + 2) return undefined;
+  const radius = Math.hypot(dx, dy);
+  if (radius < inner || radius > outer + 2) return undefined;
   const range = rangeAt(tokens, (Math.atan2(dx, -dy) + TURN) % TURN);
   const node = tokens[range]?.node;
   return node === undefined ? undefined : { kind: 'range', node, range };
@@ -84,7 +82,7 @@ function nearestToPoint<Item>(
   point: Point,
   reach: number,
 ) {
-  const distanceTo = (at?: Point) => (at ? Math.hypot(at.x - point.x, at.y - point.y) : Number.POSITIVE_INFINITY);
+  const distanceTo = (at?: Point) => (at ? distance(at, point) : Number.POSITIVE_INFINITY);
   return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }
 

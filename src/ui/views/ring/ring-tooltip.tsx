@@ -1,7 +1,7 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../base/ids';
-import { candidateBoxesAround, choosePosition } from './label-placement';
+import { candidateBoxesAround, choosePosition, diagramBounds } from './label-placement';
 import type { Point, RingLayout } from './ring-geometry';
 
 interface RingTooltipProps {
@@ -16,12 +16,8 @@ export function RingTooltip({ text, at, layout, points, scale }: RingTooltipProp
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius }));
-  const bounds = { x: 2, y: 2, width: layout.width - 4, height: layout.height - 4 };
-  const box = choosePosition(
-    candidateBoxesAround(at, 16, width, height),
-    { boxes: [], discs, band: undefined },
-    bounds,
-  )?.box;
+  const candidates = candidateBoxesAround(at, 16, width, height);
+  const box = choosePosition(candidates, { boxes: [], discs, band: undefined }, diagramBounds(layout))?.box;
   if (box === undefined) return null;
   return (
     <div
