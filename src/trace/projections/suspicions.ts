@@ -44,45 +44,36 @@ function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: Node
     }
     case 'SuspicionConfirmed': {
       const { by, needed } = event;
-      updateSuspicion(state, believer, event.of, (suspicion) => ({
-        ...suspicion,
+      updateSuspicion(state, believer, event.of, ({ confirmed }) => ({
         needed,
-        confirmed: suspicion.confirmed.some((one) => one.by === by)
-          ? suspicion.confirmed
-          : [...suspicion.confirmed, { by, at }],
+        confirmed: confirmed.some((one) => one.by === by) ? confirmed : [...confirmed, { by, at }],
       }));
       return;
     }
     case 'SuspicionDenied': {
       const { by } = event;
-      updateSuspicion(state, believer, event.of, (suspicion) => ({
-        ...suspicion,
-        denied: [...suspicion.denied.filter((one) => one.by !== by), { by, at }],
+      updateSuspicion(state, believer, event.of, ({ denied }) => ({
+        denied: [...denied.filter((one) => one.by !== by), { by, at }],
       }));
       return;
     }
     case 'NodeDeclaredDown': {
       const verdict = { at, incarnation: event.incarnation, from: undefined };
-      updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }));
+      updateSuspicion(state, believer, event.of, () => ({ verdict }));
       return;
     }
     case 'VerdictLearned': {
       const verdict = { at, incarnation: event.incarnation, from: event.from };
-      if (updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, verdict }))) return;
+      if (updateSuspicion(state, believer, event.of, () => ({ verdict }))) return;
       pushBounded(state.suspicions, { ...newSuspicion(believer, event.of, at), verdict }, MAX_SUSPICIONS);
       return;
     }
-    case 'NodeSeenUp': {
-      const ended = { at, incarnation: event.incarnation };
-      updateSuspicion(state, believer, event.of, (suspicion) => ({ ...suspicion, ended }));
+    case 'NodeSeenUp':
+      updateSuspicion(state, believer, event.of, () => ({ ended: { at, incarnation: event.incarnation } }));
       return;
-    }
     case 'RingAdopted':
       for (const removed of nodesRemovedBy(event.changes))
-        updateSuspicion(state, believer, removed, (suspicion) => ({
-          ...suspicion,
-          ended: { at, incarnation: undefined, gone: 'subject' },
-        }));
+        updateSuspicion(state, believer, removed, () => ({ ended: { at, incarnation: undefined, gone: 'subject' } }));
       return;
     case 'SuspicionRefuted': {
       const { incarnation, heardFrom } = event;
@@ -119,14 +110,14 @@ function updateSuspicion(
   state: SuspicionsState,
   believer: NodeId,
   subject: NodeId,
-  change: (suspicion: SuspicionView) => SuspicionView,
+  change: (suspicion: SuspicionView) => Partial<SuspicionView>,
 ): boolean {
   const index = state.suspicions.findLastIndex(
     (suspicion) => suspicion.believer === believer && suspicion.subject === subject && suspicion.ended === undefined,
   );
   const suspicion = state.suspicions[index];
   if (suspicion === undefined) return false;
-  state.suspicions[index] = change(suspicion);
+  state.suspicions[index] = { ...suspicion, ...change(suspicion) };
   return true;
 }
 

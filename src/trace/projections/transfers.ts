@@ -23,20 +23,10 @@ export const transfersProjection: Projection<TransfersState> = {
       case 'RangeStreamStarted': {
         const { source, ranges, share, keys, at } = event;
         const gainer = event.node as NodeId;
-        const startedAt = state.get(transferKey(source, gainer))?.startedAt ?? at;
-        const bytes = keys === 0 ? 0 : (state.get(transferKey(source, gainer))?.bytes ?? 0);
-        const entry: TransferView = {
-          source,
-          gainer,
-          ranges,
-          share,
-          keys,
-          bytes,
-          state: 'running',
-          startedAt,
-          changedAt: at,
-        };
-        state.set(transferKey(source, gainer), entry);
+        const name = transferKey(source, gainer);
+        const startedAt = state.get(name)?.startedAt ?? at;
+        const bytes = keys === 0 ? 0 : (state.get(name)?.bytes ?? 0);
+        state.set(name, { source, gainer, ranges, share, keys, bytes, state: 'running', startedAt, changedAt: at });
         return;
       }
       case 'RangeStreamProgressed':

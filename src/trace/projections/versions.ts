@@ -34,21 +34,16 @@ export const versionsProjection: Projection<VersionsState> = {
   apply(state: VersionsState, event: LabEvent, { requests }: ClusterView): void {
     switch (event.kind) {
       case 'VersionMinted':
-        setBounded(
-          state,
-          event.key,
-          applyVersionCreated(keyViewOf(state, event.key), event, requests, maxVersionsPerKey(state.size)),
-          MAX_KEYS,
-        );
+      case 'VersionStored': {
+        const view = keyViewOf(state, event.key);
+        const limit = maxVersionsPerKey(state.size);
+        const next =
+          event.kind === 'VersionMinted'
+            ? applyVersionCreated(view, event, requests, limit)
+            : applyVersionStored(view, event, limit);
+        setBounded(state, event.key, next, MAX_KEYS);
         return;
-      case 'VersionStored':
-        setBounded(
-          state,
-          event.key,
-          applyVersionStored(keyViewOf(state, event.key), event, maxVersionsPerKey(state.size)),
-          MAX_KEYS,
-        );
-        return;
+      }
       case 'TombstoneReaped':
         dropReplica(state, event.key, event.node as NodeId);
         addNote(state, event.key, keyNoteFromEvent(event));

@@ -7,6 +7,7 @@ import { clock, msg, node, req, sibling, TraceBuilder, value } from './trace-bui
 
 const name = fc.constantFrom('n1', 'n2', 'n3', 'n4');
 const nodeName = name.map(node);
+const maybeNode = fc.option(nodeName, { nil: undefined });
 const key = fc.constantFrom('a', 'b', 'c');
 const request = fc.integer({ min: 1, max: 9 }).map(req);
 const message = fc.integer({ min: 1, max: 12 }).map((n) => msg(`m${n}`));
@@ -50,9 +51,7 @@ const bodies: fc.Arbitrary<EventBody> = fc.oneof(
     token: fc.constant('0'),
     needed: small,
     preference: fc.uniqueArray(nodeName),
-    targets: fc.array(fc.record({ node: nodeName, standsInFor: fc.option(nodeName, { nil: undefined }) }), {
-      maxLength: 3,
-    }),
+    targets: fc.array(fc.record({ node: nodeName, standsInFor: maybeNode }), { maxLength: 3 }),
   }),
   fc.record({
     kind: fc.constant('NodeSkipped'),
@@ -78,19 +77,13 @@ const bodies: fc.Arbitrary<EventBody> = fc.oneof(
     needed: small,
     found: fc.boolean(),
   }),
-  fc.record({
-    kind: fc.constant('CoordinatorSilent'),
-    request,
-    asked: nodeName,
-    afterUs: us,
-    next: fc.option(nodeName, { nil: undefined }),
-  }),
+  fc.record({ kind: fc.constant('CoordinatorSilent'), request, asked: nodeName, afterUs: us, next: maybeNode }),
   fc.record({
     kind: fc.constant('ReplicaTimedOut'),
     request,
     replica: nodeName,
     afterUs: us,
-    replacement: fc.option(nodeName, { nil: undefined }),
+    replacement: maybeNode,
   }),
   fc.record({
     kind: fc.constant('RequestAnswered'),

@@ -74,14 +74,13 @@ export function put(
     text,
     dot: dotText,
     context = '',
-    clock: stored,
+    clock: storedClock,
     siblings,
     preference = 'n1 n2 n3',
     writtenMs = 0,
     client,
   }: Put,
 ): TraceBuilder {
-  const minted = dot(dotText);
   return trace
     .by(at, {
       kind: 'RequestReceived',
@@ -107,20 +106,14 @@ export function put(
       kind: 'VersionMinted',
       request: req(request),
       key,
-      dot: minted,
+      dot: dot(dotText),
       context: clock(context),
-      clock: clock(stored),
+      clock: clock(storedClock),
       value: value(text),
       writtenMs,
       replaced: [],
     })
-    .by(at, {
-      kind: 'VersionStored',
-      key,
-      cause: 'coordinated',
-      clock: clock(stored),
-      siblings: siblings ?? [sibling(dotText, text)],
-    });
+    .by(at, stored(key, storedClock, siblings ?? [sibling(dotText, text)], 'coordinated'));
 }
 
 export interface Put {

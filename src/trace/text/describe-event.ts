@@ -1,6 +1,5 @@
 // Describes each event in one sentence, for the event feed, reports and screen readers.
-import { assertUnreachable } from '../../base/assert';
-import type { LabEvent } from '../events/event';
+import type { EventOf, LabEvent } from '../events/event';
 import { describeConductorEvent, describeNetworkEvent } from './lab-text';
 import { describeLoadEvent } from './load-text';
 import { describeMembershipEvent } from './membership-text';
@@ -13,10 +12,8 @@ import { describeHandoffEvent, describeVersionEvent } from './version-text';
 /** The result contains user-supplied keys and values, so never render it as HTML. */
 export function describeEvent(event: LabEvent): string {
   switch (event.kind) {
-    case 'CustomFunctionCalled': {
-      const result = event.error === undefined ? `returned ${event.output}` : `failed: ${event.error}`;
-      return `${event.node} called ${event.name}(${event.input.slice(1, -1)}), which ${result}`;
-    }
+    case 'CustomFunctionCalled':
+      return describeCustomFunctionCall(event);
     case 'RequestReceived':
     case 'RequestForwarded':
     case 'CoordinationStarted':
@@ -105,16 +102,6 @@ export function describeEvent(event: LabEvent): string {
     case 'LoadStopped':
     case 'LoadEnded':
       return describeLoadEvent(event);
-    default:
-      return describeEnvironmentEvent(event);
-  }
-}
-
-/** Describes network and conductor events. */
-function describeEnvironmentEvent(
-  event: Parameters<typeof describeNetworkEvent>[0] | Parameters<typeof describeConductorEvent>[0],
-): string {
-  switch (event.kind) {
     case 'MessageSent':
     case 'MessageDelivered':
     case 'MessageLost':
@@ -122,27 +109,12 @@ function describeEnvironmentEvent(
     case 'MessageCopied':
     case 'ForeignMessageIgnored':
       return describeNetworkEvent(event);
-    case 'LabOpened':
-    case 'NodeStarted':
-    case 'NodeKilled':
-    case 'NodeCrashed':
-    case 'DiskWiped':
-    case 'BitFlipped':
-    case 'DiskKept':
-    case 'DiskPutAside':
-    case 'DiskRebuilt':
-    case 'DiskImported':
-    case 'NodeAdded':
-    case 'NodeLeft':
-    case 'NodePaused':
-    case 'NodeResumed':
-    case 'DiskChanged':
-    case 'NodeClockSet':
-    case 'LinkCut':
-    case 'LinkHealed':
-    case 'LinkChanged':
-      return describeConductorEvent(event);
     default:
-      return assertUnreachable(event);
+      return describeConductorEvent(event);
   }
+}
+
+function describeCustomFunctionCall(event: EventOf<'CustomFunctionCalled'>): string {
+  const result = event.error === undefined ? `returned ${event.output}` : `failed: ${event.error}`;
+  return `${event.node} called ${event.name}(${event.input.slice(1, -1)}), which ${result}`;
 }

@@ -4,7 +4,7 @@ import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event'
 import type { EventOf, LabEvent } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
 import { sourceText } from './shared-text';
-import { countText, sizeText, timeSpanText } from './units';
+import { countText, percentText, sizeText, timeSpanText } from './units';
 
 export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): string {
   const who = sourceText(event);
@@ -96,5 +96,3 @@ function clockSkewText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string 
   if (driftPpm === 0) return offset;
   return `${offset} and ${driftPpm > 0 ? 'gains' : 'loses'} ${Math.abs(driftPpm)} µs each second`;
 }
-
-const percentText = (probability: number): string => `${Math.round(probability * 1000) / 10} %`;

@@ -1,9 +1,8 @@
 // Describes anti-entropy and tombstone events.
 import { assertUnreachable } from '../../base/assert';
 import type { RepairEvent } from '../../protocol/repair/repair-events';
-import { versionId } from '../events/causality';
-import type { Dot, EventOf, LabEvent } from '../events/event';
-import { sourceText } from './shared-text';
+import type { EventOf, LabEvent } from '../events/event';
+import { dotsText, sourceText } from './shared-text';
 import { countText, momentText, sizeText } from './units';
 
 const MAX_NAMED = 5;
@@ -39,8 +38,6 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
 
 const bucketsText = (buckets: readonly number[]): string =>
   `${buckets.length === 1 ? 'bucket' : 'buckets'} ${buckets.join(', ')}`;
-
-const dotsText = (dots: readonly Dot[]): string => dots.map((dot) => versionId(dot)).join(', ');
 
 function differingKeysText({ differing }: EventOf<'BucketsExchanged'>): string {
   if (differing.length === 0) return 'none differs any more';

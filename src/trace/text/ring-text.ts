@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { RingEvent } from '../../protocol/membership/ring-events';
 import type { LabEvent, RingChange } from '../events/event';
 import { sourceText } from './shared-text';
-import { countText } from './units';
+import { countText, percentText } from './units';
 
 function ringChangeText(change: RingChange): string {
   switch (change.kind) {
@@ -17,8 +17,6 @@ function ringChangeText(change: RingChange): string {
       return assertUnreachable(change);
   }
 }
-
-const percentText = (share: number): string => `${Math.round(share * 1000) / 10} %`;
 
 export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
   const who = sourceText(event);

@@ -3,6 +3,7 @@
 import { versionId } from '../events/causality';
 import {
   type Clock,
+  type Dot,
   LAB,
   type LabEvent,
   type QuorumOptions,
@@ -26,6 +27,8 @@ export function valueText(value: ValueSummary | undefined): string {
 
 /** Formats a clock as `[n1:2 n4:1]`. */
 export const clockText = (clock: Clock): string => `[${clock.map((pair) => versionId(pair)).join(' ')}]`;
+
+export const dotsText = (dots: readonly Dot[]): string => dots.map((dot) => versionId(dot)).join(', ');
 
 export function siblingsText(siblings: readonly SiblingSummary[]): string {
   const ids = siblings.map((sibling) => versionId(sibling.dot)).join(', ');

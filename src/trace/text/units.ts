@@ -22,4 +22,6 @@ export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` 
 export const countText = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
+export const percentText = (fraction: number): string => `${Math.round(fraction * 1000) / 10} %`;
+
 const oneDecimal = (value: number): string => String(Math.round(value * 10) / 10);

@@ -4,7 +4,7 @@ import type { HandoffEvent } from '../../protocol/handoff/hint-events';
 import type { TimedDot, VersionEvent } from '../../protocol/versions/version-events';
 import { versionId } from '../events/causality';
 import type { EventOf, LabEvent, StoreCause } from '../events/event';
-import { clockText, siblingsText, sourceText, valueText } from './shared-text';
+import { clockText, dotsText, siblingsText, sourceText, valueText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 const CAUSE_TEXT: { readonly [Cause in StoreCause]: string } = {
@@ -24,8 +24,7 @@ export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): st
   const who = sourceText(event);
   switch (event.kind) {
     case 'VersionMinted': {
-      const replaced = event.replaced.map((dot) => versionId(dot)).join(', ');
-      const effect = replaced === '' ? 'replaces nothing' : `replaces ${replaced}`;
+      const effect = event.replaced.length === 0 ? 'replaces nothing' : `replaces ${dotsText(event.replaced)}`;
       return `${who} created ${versionId(event.dot)} of ${event.key} for ${event.request}: ${valueText(event.value)}, clock ${clockText(event.clock)}, ${effect}`;
     }
     case 'VersionStored':
@@ -77,11 +76,8 @@ const timedDotText = ({ dot, writtenMs }: TimedDot): string => `${versionId(dot)
 function describeMerge(event: EventOf<'SiblingsMerged'>): string {
   const { request, key, outcome, ancestor, merged, value, conflicts, problem } = event;
   const who = sourceText(event);
-  const what = `${merged.map((dot) => versionId(dot)).join(', ')} of ${key} for ${request}`;
-  const base =
-    ancestor.length === 0
-      ? 'with no common ancestor'
-      : `from their common ancestor ${ancestor.map((dot) => versionId(dot)).join(', ')}`;
+  const what = `${dotsText(merged)} of ${key} for ${request}`;
+  const base = ancestor.length === 0 ? 'with no common ancestor' : `from their common ancestor ${dotsText(ancestor)}`;
   switch (outcome) {
     case 'merged':
       return `${who} merged ${what} ${base}: ${valueText(value)}`;

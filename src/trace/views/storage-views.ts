@@ -1,5 +1,6 @@
 // View types for each node's storage engine.
 import type { LabTime } from '../../base/ids';
+import type { MemtableLookup, TableProbe } from '../../storage/storage-event';
 
 export type { RecordSummary, StorageContents } from '../../cluster/wire/inspection';
 export type { ListedEntry, Listing, TableSearch, Unlisted } from '../../storage/storage-contents';
@@ -77,16 +78,10 @@ export interface StorageView {
         readonly at: LabTime;
         /** True if the engine's contents have changed since this read. */
         readonly isOutdated: boolean;
-        readonly memtable: 'hit' | 'miss' | 'tombstone';
+        readonly memtable: MemtableLookup;
         /** Lookup result in the immutable memtable; `absent` if there was none or it was not checked. */
-        readonly immutable: 'hit' | 'miss' | 'tombstone' | 'absent';
-        readonly tables: readonly {
-          readonly table: number;
-          readonly bloom: 'no' | 'maybe';
-          readonly block?: number | undefined;
-          readonly cache?: 'hit' | 'miss' | undefined;
-          readonly found: boolean;
-        }[];
+        readonly immutable: MemtableLookup | 'absent';
+        readonly tables: readonly Readonly<TableProbe>[];
         readonly found: boolean;
       }
     | undefined;

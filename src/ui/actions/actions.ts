@@ -16,7 +16,7 @@ import type { LoadOptions } from '../../lab/api/load-options';
 import type { branchOf } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
-import { toast } from '../browser/toast';
+import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
@@ -67,7 +67,7 @@ const createActionRunner =
       return await act();
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
-      if (!closedMeanwhile) toast.error(thrownMessage(thrown));
+      if (!closedMeanwhile) showError(thrown);
       return undefined;
     }
   };
@@ -237,19 +237,11 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       await act();
       faultHistory.push(lab, label, () => restoreLinks(lab, before));
     });
-  const cutLink = (a: NodeId, b: NodeId, oneWay = false) =>
-    changeLinks(oneWay ? `cut ${a} → ${b}` : `cut ${a} – ${b}`, () => lab.cut(a, b, { oneWay }));
-  const healLink = (a: NodeId, b: NodeId) => changeLinks(`heal ${a} – ${b}`, () => lab.heal(a, b));
-  const isCut = (a: NodeId, b: NodeId) => {
-    const { cut } = lab.view('links');
-    return cut.has(`${a}>${b}`) || cut.has(`${b}>${a}`);
-  };
   return {
     /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
-    cutLink,
-    healLink,
-    /** Heals the link if either direction is cut; otherwise cuts both directions. */
-    toggleLink: (a: NodeId, b: NodeId) => (isCut(a, b) ? healLink(a, b) : cutLink(a, b)),
+    cutLink: (a: NodeId, b: NodeId, oneWay = false) =>
+      changeLinks(oneWay ? `cut ${a} → ${b}` : `cut ${a} – ${b}`, () => lab.cut(a, b, { oneWay })),
+    healLink: (a: NodeId, b: NodeId) => changeLinks(`heal ${a} – ${b}`, () => lab.heal(a, b)),
     /** Cuts several links as one fault, so that a single undo restores them all. */
     cutLinks: (links: readonly (readonly [NodeId, NodeId])[]) =>
       changeLinks(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
@@ -298,9 +290,6 @@ export function createSingleFlight(): <T>(key: string, start: () => Promise<T>) 
   };
 }
 
-/** The time at which a branch with different settings diverges from its parent run. */
-const BEGINNING = labTime(0);
-
 type Changes = Parameters<typeof branchOf>[2];
 
 /** Actions that branch a new run from the displayed time. */
@@ -316,7 +305,7 @@ function branchActions(lab: ObservableLab) {
       return await openRun(run, {
         ...options,
         name: name ?? `from ${clockText(at)}`,
-        fork: { run: shown, at: settingsDiffer ? BEGINNING : at },
+        fork: { run: shown, at: settingsDiffer ? labTime(0) : at }, // changed settings apply from the start
       });
     } catch (thrown) {
       showBranchError(thrown);

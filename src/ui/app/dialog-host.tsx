@@ -81,8 +81,9 @@ const NODE_DIALOGS: ReadonlySet<Dialog | undefined> = new Set<Dialog>(['replace-
 /** Clears the selection and closes any node dialog when the selected node leaves the cluster. */
 function useDeselectRemovedNode(): void {
   const selected = useUiStore((ui) => ui.selectedNode);
+  // `view.nodes` is empty before the first event, which does not mean that the node has left.
   const hasLeft = useViewSelector(
-    ({ view, live }) => live && selected !== undefined && hasLeftCluster(view.nodes, selected),
+    ({ view, live }) => live && selected !== undefined && view.nodes.size > 0 && !view.nodes.has(selected),
   );
   useEffect(() => {
     if (!hasLeft) return;
@@ -91,7 +92,3 @@ function useDeselectRemovedNode(): void {
     if (NODE_DIALOGS.has(dialog)) choose({ dialog: undefined });
   }, [hasLeft]);
 }
-
-/** The node map is empty before the first event, which does not mean that the node has left. */
-const hasLeftCluster = (nodes: ReadonlyMap<string, unknown>, node: string): boolean =>
-  nodes.size > 0 && !nodes.has(node);

@@ -14,8 +14,7 @@ export function readStored<Schema extends z.ZodType>(
   try {
     const text = globalThis[area].getItem(name);
     if (text === null) return undefined;
-    const parsed = schema.safeParse(JSON.parse(text));
-    return parsed.success ? parsed.data : undefined;
+    return schema.safeParse(JSON.parse(text)).data;
   } catch {
     return undefined; // storage is blocked or the entry is not JSON
   }

@@ -1,9 +1,9 @@
 // Section heading within a panel.
 import { GlossaryText } from './glossary-text';
 
-export function Heading({ children, id }: { readonly children: string; readonly id?: string }) {
+export function Heading({ children }: { readonly children: string }) {
   return (
-    <h2 {...(id === undefined ? {} : { id })} className="text-xs font-semibold tracking-wider text-ink-2 uppercase">
+    <h2 className="text-xs font-semibold tracking-wider text-ink-2 uppercase">
       <GlossaryText text={children} />
     </h2>
   );

@@ -12,14 +12,7 @@ interface IconButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 
   readonly ref?: Ref<HTMLButtonElement>;
 }
 
-export function IconButton({
-  icon: Icon,
-  label,
-  framed = false,
-  small = false,
-  tiny = false,
-  ...rest
-}: IconButtonProps) {
+export function IconButton({ icon: Icon, label, framed, small, tiny, ...rest }: IconButtonProps) {
   return (
     <Button
       look={framed ? 'plain' : 'quiet'}

@@ -2,6 +2,16 @@
 import { answered, clock, dot, ms, node, nodes, sibling, value } from '../trace-builder';
 import { type Example, key, request, token } from './example';
 
+const merge = {
+  kind: 'SiblingsMerged',
+  request,
+  key,
+  ancestor: [],
+  merged: [dot('n1:2'), dot('n3:1')],
+  value: undefined,
+  conflicts: [],
+} as const;
+
 export const REQUEST_EXAMPLES: readonly Example[] = [
   [
     'n2',
@@ -163,73 +173,27 @@ export const REQUEST_EXAMPLES: readonly Example[] = [
   ],
   [
     'n1',
-    {
-      kind: 'SiblingsMerged',
-      request,
-      key,
-      outcome: 'merged',
-      ancestor: [dot('n1:1')],
-      merged: [dot('n1:2'), dot('n3:1')],
-      value: value('milk'),
-      conflicts: [],
-    },
+    { ...merge, outcome: 'merged', ancestor: [dot('n1:1')], value: value('milk') },
     'n1 merged n1:2, n3:1 of cart:alice for r4 from their common ancestor n1:1: “milk”',
   ],
   [
     'n1',
-    {
-      kind: 'SiblingsMerged',
-      request,
-      key,
-      outcome: 'conflict',
-      ancestor: [],
-      merged: [dot('n1:2'), dot('n3:1')],
-      value: undefined,
-      conflicts: [{ path: 'items.pen', ours: '2', theirs: undefined }],
-    },
+    { ...merge, outcome: 'conflict', conflicts: [{ path: 'items.pen', ours: '2', theirs: undefined }] },
     'n1 cannot merge n1:2, n3:1 of cart:alice for r4 with no common ancestor: items.pen is 2 in one sibling and gone in the other; the siblings stay',
   ],
   [
     'n1',
-    {
-      kind: 'SiblingsMerged',
-      request,
-      key,
-      outcome: 'failed',
-      ancestor: [dot('n1:1')],
-      merged: [dot('n1:2'), dot('n3:1')],
-      value: undefined,
-      conflicts: [],
-      problem: 'line 2: it returns NaN, which JSON cannot hold',
-    },
+    { ...merge, outcome: 'failed', ancestor: [dot('n1:1')], problem: 'line 2: it returns NaN, which JSON cannot hold' },
     'n1 cannot merge n1:2, n3:1 of cart:alice for r4 from their common ancestor n1:1: the merge function failed (line 2: it returns NaN, which JSON cannot hold); the siblings stay',
   ],
   [
     'n1',
-    {
-      kind: 'SiblingsMerged',
-      request,
-      key,
-      outcome: 'too-many',
-      ancestor: [],
-      merged: [dot('n1:2'), dot('n3:1')],
-      value: undefined,
-      conflicts: [],
-    },
+    { ...merge, outcome: 'too-many' },
     'n1 does not merge 2 siblings of cart:alice for r4: they exceed the merge limit and are kept',
   ],
   [
     'n1',
-    {
-      kind: 'SiblingsMerged',
-      request,
-      key,
-      outcome: 'no-ancestor',
-      ancestor: [],
-      merged: [dot('n1:2'), dot('n3:1')],
-      value: undefined,
-      conflicts: [],
-    },
+    { ...merge, outcome: 'no-ancestor' },
     'n1 cannot merge n1:2, n3:1 of cart:alice for r4: their common ancestor is not available on this node; the siblings stay',
   ],
 ];

@@ -1,6 +1,12 @@
 // Example events for the storage engine.
 import type { Example } from './example';
 
+const inputs = [
+  { table: 9, level: 0 },
+  { table: 4, level: 1 },
+];
+const read = { kind: 'ReadServed', key: 'd/a', memtable: 'miss', immutable: 'absent' } as const;
+
 export const STORAGE_EXAMPLES: readonly Example[] = [
   [
     'n1',
@@ -27,17 +33,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
   ],
   [
     'n1',
-    {
-      kind: 'CompactionStarted',
-      because: 'level-0-full',
-      level: 0,
-      outputLevel: 1,
-      inputs: [
-        { table: 9, level: 0 },
-        { table: 4, level: 1 },
-      ],
-      bytes: 2048,
-    },
+    { kind: 'CompactionStarted', because: 'level-0-full', level: 0, outputLevel: 1, inputs, bytes: 2048 },
     'n1 compacts 2 tables (2 KiB) into level 1: level 0 has too many tables',
   ],
   [
@@ -58,10 +54,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
       kind: 'CompactionEnded',
       level: 0,
       outputLevel: 1,
-      inputs: [
-        { table: 9, level: 0 },
-        { table: 4, level: 1 },
-      ],
+      inputs,
       outputs: [{ table: 11, level: 1, bytes: 1024, smallest: 'd/a', largest: 'd/z', entries: 7 }],
       droppedVersions: 3,
       droppedTombstones: 1,
@@ -94,10 +87,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
   [
     'n1',
     {
-      kind: 'ReadServed',
-      key: 'd/a',
-      memtable: 'miss',
-      immutable: 'absent',
+      ...read,
       tables: [
         { table: 5, bloom: 'no', found: false },
         { table: 4, bloom: 'maybe', block: 0, found: true },
@@ -109,10 +99,7 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
   [
     'n1',
     {
-      kind: 'ReadServed',
-      key: 'd/a',
-      memtable: 'miss',
-      immutable: 'absent',
+      ...read,
       tables: [
         { table: 5, bloom: 'maybe', block: 2, cache: 'miss', found: false },
         { table: 4, bloom: 'maybe', block: 0, cache: 'hit', found: true },
@@ -121,16 +108,8 @@ export const STORAGE_EXAMPLES: readonly Example[] = [
     },
     'n1 read d/a: found; 2 tables checked, 0 bloom filters ruled the key out, 1 block read, 1 block in the cache',
   ],
-  [
-    'n1',
-    { kind: 'ReadServed', key: 'd/a', memtable: 'miss', immutable: 'absent', tables: [], found: false },
-    'n1 read d/a: not found; no table was checked',
-  ],
-  [
-    'n1',
-    { kind: 'ReadServed', key: 'd/a', memtable: 'tombstone', immutable: 'absent', tables: [], found: false },
-    'n1 read d/a: tombstone found in the memtable',
-  ],
+  ['n1', { ...read, tables: [], found: false }, 'n1 read d/a: not found; no table was checked'],
+  ['n1', { ...read, memtable: 'tombstone', tables: [], found: false }, 'n1 read d/a: tombstone found in the memtable'],
   ['n1', { kind: 'LogRecovered', log: 3, records: 12, droppedBytes: 0 }, 'n1 replayed 12 records of log 3'],
   [
     'n1',

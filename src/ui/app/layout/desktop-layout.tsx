@@ -1,7 +1,6 @@
 // Desktop layout: the client panel, the stage (main diagram) and the inspector, above the timeline. Panels are
 // resizable. In short windows the client panel takes the full height.
 
-import type { ReactNode } from 'react';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { WelcomeCard } from '../../features/help/welcome-card';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
@@ -19,18 +18,9 @@ export function DesktopLayout() {
   const defaultSizes = projector
     ? { client: '24%', inspector: isLow ? '40%' : '31%' } // if `isLow`, a share of the width beside the client panel
     : { client: '18.5rem', inspector: '24rem' };
-  return <DesktopColumns key={key} id={`ringside.${key}`} defaultSizes={defaultSizes} isLow={isLow} />;
-}
-
-interface ColumnsProps {
-  readonly id: string;
-  readonly defaultSizes: { readonly client: string; readonly inspector: string };
-  readonly isLow: boolean;
-}
-
-function DesktopColumns({ id, defaultSizes, isLow }: ColumnsProps) {
   const isFirstScreen = useIsFirstScreen();
-  const storageKey = `${id}.sizes`;
+  const hasInspector = useUiStore((ui) => ui.stage === 'ring');
+  const storageKey = `ringside.${key}.sizes`;
   const client = (
     <ResizablePanel
       storageKey={storageKey}
@@ -43,12 +33,6 @@ function DesktopColumns({ id, defaultSizes, isLow }: ColumnsProps) {
       <ClientColumn />
     </ResizablePanel>
   );
-  const stage = (
-    <div className="min-w-[360px] flex-1">
-      <StagePanel />
-    </div>
-  );
-  const hasInspector = useUiStore((ui) => ui.stage === 'ring');
   const inspector = hasInspector && (
     <ResizablePanel
       storageKey={storageKey}
@@ -61,9 +45,16 @@ function DesktopColumns({ id, defaultSizes, isLow }: ColumnsProps) {
       {isFirstScreen ? <WelcomeCard /> : <InspectorPanel />}
     </ResizablePanel>
   );
-  const withTimelineBelow = (columns: ReactNode) => (
-    <div className="flex h-full min-w-[360px] flex-1 flex-col">
-      <div className="flex min-h-[280px] flex-1">{columns}</div>
+  // A new `key` remounts the panels, so that they read the sizes saved for that layout.
+  const main = (
+    <div key={key} className="flex h-full min-w-[360px] flex-1 flex-col">
+      <div className="flex min-h-[280px] flex-1">
+        {!isLow && client}
+        <div className="min-w-[360px] flex-1">
+          <StagePanel />
+        </div>
+        {inspector}
+      </div>
       <ResizablePanel
         storageKey={storageKey}
         name="timeline"
@@ -76,24 +67,11 @@ function DesktopColumns({ id, defaultSizes, isLow }: ColumnsProps) {
       </ResizablePanel>
     </div>
   );
-  if (!isLow) {
-    return withTimelineBelow(
-      <>
-        {client}
-        {stage}
-        {inspector}
-      </>,
-    );
-  }
+  if (!isLow) return main;
   return (
-    <div className="flex h-full">
+    <div key={key} className="flex h-full">
       {client}
-      {withTimelineBelow(
-        <>
-          {stage}
-          {inspector}
-        </>,
-      )}
+      {main}
     </div>
   );
 }

@@ -29,9 +29,12 @@ export const TimelineDiagram = prefetchedComponent(
   async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
 );
 
+const OPTIONS = STAGES.map((value) => ({ value, label: STAGE_NAMES[value] }));
+
 /** If `only` is set, the stage always shows that view and the view switcher is hidden. */
 export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = useUiStore((ui) => only ?? ui.stage);
+  const choose = useUiStore((ui) => ui.choose);
   const live = useViewSelector((shown) => shown.live);
   const isFirstScreen = useIsFirstScreen();
   const hasWelcome = useScreen() !== 'desk' && isFirstScreen;
@@ -40,7 +43,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
     <StageSection stage={stage}>
       {only === undefined && (
         <div className="shrink-0 px-3.5 pt-2">
-          <StageSwitch />
+          <SegmentedControl label="View" value={stage} options={OPTIONS} onChange={(next) => choose({ stage: next })} />
         </div>
       )}
       {live ? hasWelcome && <WelcomeCard compact /> : <HistoryBanner />}
@@ -68,12 +71,4 @@ export function StageSection({ stage, children }: { readonly stage: Stage; reado
       {children ?? <StageView stage={stage} />}
     </section>
   );
-}
-
-const OPTIONS = STAGES.map((value) => ({ value, label: STAGE_NAMES[value] }));
-
-function StageSwitch() {
-  const stage = useUiStore((ui) => ui.stage);
-  const choose = useUiStore((ui) => ui.choose);
-  return <SegmentedControl label="View" value={stage} options={OPTIONS} onChange={(next) => choose({ stage: next })} />;
 }

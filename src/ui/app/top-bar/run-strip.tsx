@@ -36,14 +36,14 @@ export function RunStrip() {
   );
 }
 
-interface SuspendedLessonProps {
+interface BackgroundLessonProps {
   readonly lesson: ActiveLesson;
   /** Whether the displayed run is an experiment branched from the lesson. */
   readonly isTrial: boolean;
 }
 
 /** Shown while a lesson is open but another run is displayed. */
-function BackgroundLessonStrip({ lesson, isTrial }: SuspendedLessonProps) {
+function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
   const { title, steps } = lesson.story;
   return (
     <section aria-label="Your lesson" className={STRIP_CLASS}>
@@ -65,7 +65,7 @@ function BackgroundLessonStrip({ lesson, isTrial }: SuspendedLessonProps) {
 function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { showMainRun } = usePage();
   const { playFromStart } = useActions();
-  const { id, name, fork, isSame, skippedCommands: leftOut } = run;
+  const { id, name, fork, isSame, skippedCommands } = run;
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
       <GitBranch aria-hidden size="1rem" className="shrink-0 text-ink-2 max-sm:hidden" />
@@ -97,7 +97,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
             : 'This branch diverged from the original run, which was affected by a browser storage error.'}
         </p>
       )}
-      {leftOut.map((description) => (
+      {skippedCommands.map((description) => (
         <p key={description} className="basis-full">
           Command skipped in this run: {description}.
         </p>
