@@ -40,6 +40,10 @@ describe('in swarm seeds that once failed', () => {
     expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
   });
 
+  it('a new owner rejects a deleted value from a removed node that returns (seed 8301429; rule 28)', () => {
+    expect(runSeed(8301429, { operations: 300, scenario: 'long-absence' }).findings).toEqual([]);
+  });
+
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

@@ -50,6 +50,10 @@ describe('checkHandedOffEverywhere', () => {
         .by('n3', reaped);
     expect(violationMessages(deletedAt('n1:1 n3:1').by('n2', given), checkHandedOffEverywhere)).toEqual([]);
     expect(violationMessages(deletedAt('n3:1').by('n2', given), checkHandedOffEverywhere)).toHaveLength(1);
+    const purgedAgain = deletedAt('n1:1 n3:1')
+      .by('n3', stored('k', 'n3:2', [sibling('n3:2', undefined)]))
+      .by('n3', { ...reaped, dots: [{ actor: node('n3'), counter: 2 }] });
+    expect(violationMessages(purgedAgain.by('n2', given), checkHandedOffEverywhere)).toEqual([]);
   });
 
   it('lets a wiped owner lack a handed-off version only if it had stored and acknowledged it (rule 32)', () => {

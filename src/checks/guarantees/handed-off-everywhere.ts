@@ -1,6 +1,7 @@
 // Checks that a node deletes a handed-off key only when every owner has its versions (rule 32). An owner does not need
 // a version if it holds a newer register value (rule 18) or has purged the tombstone that deleted it (rule 28). An
 // owner that loses its disk after acknowledging still counts, because the sender cannot detect the loss.
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
@@ -49,8 +50,8 @@ class Owners {
   readonly #coverage: VersionCoverage;
   /** The most recently purged tombstone, by owner and key. */
   readonly #purged = new Map<string, TrackedReplica>();
-  /** By key: the last tombstone purged with every replica's confirmation. New owners inherit these purge records. */
-  readonly #confirmed = new Map<string, TrackedReplica>();
+  /** By key: the tombstones purged with every replica's confirmation. New owners inherit these purge records. */
+  readonly #confirmed = new Map<string, TrackedReplica[]>();
   /** The latest acknowledgement, by owner, sender and key. */
   readonly #acknowledged = new Map<string, Acknowledgement>();
 
@@ -67,7 +68,7 @@ class Owners {
     const acknowledged = this.#acknowledged.get(handoffKey(owner, sender, key));
     const lost = acknowledged?.lost === true ? acknowledged.had : undefined;
     const purged = this.#purged.get(`${owner} ${key}`);
-    return [this.#replicas.replicaOn(owner, key), lost, purged, this.#confirmed.get(key)].some(
+    return [this.#replicas.replicaOn(owner, key), lost, purged, ...(this.#confirmed.get(key) ?? [])].some(
       (copy) => copy !== undefined && this.#isInReplica(copy, key, sibling),
     );
   }
@@ -81,7 +82,8 @@ class Owners {
     if (event.kind === 'TombstoneReaped' && event.node !== 'lab') {
       const tombstone = this.#replicas.replicaOn(event.node, event.key);
       if (tombstone !== undefined) this.#purged.set(`${event.node} ${event.key}`, tombstone);
-      if (tombstone !== undefined && event.because === 'confirmed') this.#confirmed.set(event.key, tombstone);
+      if (tombstone !== undefined && event.because === 'confirmed')
+        getOrInsert(this.#confirmed, event.key, () => []).push(tombstone);
     }
     this.#replicas.apply(event);
     this.#coverage.apply(event);

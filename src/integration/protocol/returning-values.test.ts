@@ -96,4 +96,22 @@ describe('with confirmed purging, a node that was removed while down resurrects 
     expect(eventsOf(lab, 'NodeLeft')).toHaveLength(3);
     for (const key of keys) expect((await lab.get(key)).siblings).toEqual([]);
   });
+
+  it('even on a new owner that joined after the purge, while the other owner stayed (swarm seed 8301429)', async () => {
+    const config = { nodes: 3, n: 2, r: 1, w: 2, tombstoneGraceMs: 1000, antiEntropy: false, readRepair: false };
+    const lab = await create(config, { seed: 1 });
+    const keys = Array.from({ length: 10 }, (_, i) => `k${i}`);
+    for (const key of keys) await lab.put(key, 'old');
+    await lab.kill('n3');
+    await lab.removeNode('n3');
+    await lab.runFor(20_000);
+    await deleteAll(lab, keys);
+    await lab.runFor(20_000);
+    await lab.addNode();
+    await lab.runFor(20_000);
+    await lab.start('n3');
+    await lab.runFor(20_000);
+    expect(eventsOf(lab, 'NodeLeft')).toMatchObject([{ subject: 'n3' }]);
+    for (const key of keys) expect((await lab.get(key, { via: 'n4' })).siblings).toEqual([]);
+  });
 });

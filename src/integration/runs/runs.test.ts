@@ -35,7 +35,7 @@ describe('a run', () => {
     await lab.removeNode(joined);
     const run = await captureRun(lab, 'all of it');
     const again = parseRun(runText(run));
-    expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 2 });
+    expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 3 });
     expect(runText(run)).toContain('"version": 7');
     expect(again.settings).toEqual(run.settings);
     expect(runText({ ...run, protocol: undefined })).toContain('"version": 3');

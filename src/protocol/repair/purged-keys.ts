@@ -11,7 +11,6 @@ import { probe } from '../../base/probe';
 import { type Core, trace } from '../core';
 import type { WriteEntry } from '../outputs';
 import { decodePurged, encodePurged, purgedKey } from '../records';
-import { sharedRing } from '../ring/shared-ring';
 import type { Settings } from '../settings';
 import { covers, mergeClocks, sameDot } from '../versions/clock';
 import type { Sibling, VersionSet } from '../versions/version-set';
@@ -33,21 +32,18 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
     { key: purgedKey(key), value: encodePurged({ atMs: Math.floor(purge.at / 1000), tombstone }) },
   ];
   for (const [oldest, entry] of purgedKeys) {
-    if (purgedKeys.size <= core.limits.purgedKeys || firstUnexpiredRemoval(core, entry) !== -1) break;
+    if (purgedKeys.size <= core.limits.purgedKeys || guardsAgainstRemovedNode(core, entry)) break;
     purgedKeys.delete(oldest);
     writes.push({ key: purgedKey(oldest), value: undefined });
   }
   return preventsResurrection(core.settings) ? writes : [];
 }
 
-/**
- * Returns the index of the first ring change before the purge that removed a node and has not expired, or -1. That node
- * may still return with the deleted value.
- */
-function firstUnexpiredRemoval({ settings, ringState }: Core, purge: PurgedKey): number {
+/** True if a node that left the ring before the purge has not expired, and so may return with the deleted value. */
+function guardsAgainstRemovedNode({ settings, ringState }: Core, purge: PurgedKey): boolean {
   const { changes, expired = 0 } = ringState.configuration;
-  if (!preventsResurrection(settings)) return -1;
-  return changes.findIndex((change, i) => i >= expired && i < purge.changes && change.kind !== 'add');
+  if (!preventsResurrection(settings)) return false;
+  return changes.some((change, i) => i >= expired && i < purge.changes && change.kind !== 'add');
 }
 
 /**
@@ -57,25 +53,12 @@ function firstUnexpiredRemoval({ settings, ringState }: Core, purge: PurgedKey):
 export function expiryNeededToPurge(core: Core): number | undefined {
   if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
   const [oldest] = core.purgedKeys.values();
-  return oldest !== undefined && firstUnexpiredRemoval(core, oldest) !== -1 ? oldest.changes : undefined;
+  return oldest !== undefined && guardsAgainstRemovedNode(core, oldest) ? oldest.changes : undefined;
 }
 
-/** Returns the purged keys to send to new owners, because after the ring change no owner would know of the purge. */
-export function purgesToPassOn(core: Core): (readonly [key: string, purge: PurgedKey])[] {
-  const { settings, ringState, nextRing } = core;
-  const { changes } = ringState.configuration;
-  return [...core.purgedKeys].filter(([key, purge]) => {
-    const removal = firstUnexpiredRemoval(core, purge);
-    if (removal === -1 || nextRing === undefined) return false;
-    const token = nextRing.tokenOf(key);
-    const owners = nextRing.preference(token, settings.n);
-    for (let count = removal + 1; count <= purge.changes; count++) {
-      const earlier = sharedRing(settings, changes.slice(0, count)).preference(token, settings.n);
-      if (!earlier.some((node) => owners.includes(node))) return true;
-    }
-    return false;
-  });
-}
+/** Returns the purge records that each new owner needs, because a removed node hands off to every owner directly. */
+export const purgesToPassOn = (core: Core): (readonly [key: string, purge: PurgedKey])[] =>
+  [...core.purgedKeys].filter(([, purge]) => guardsAgainstRemovedNode(core, purge));
 
 /** Adds the purge records received from a previous owner. Returns the storage writes that persist them. */
 export function inheritPurges(core: Core, purges: readonly (readonly [string, PurgedKey])[]): readonly WriteEntry[] {

@@ -29,7 +29,7 @@ export interface SendRange {
   readonly unreadable: boolean;
   /** The disk error, if some of the scanned keys were unreadable. */
   readonly damage: Reason | undefined;
-  /** Last batch only: records of tombstone purges that no owner in the new ring would otherwise know about. */
+  /** Last batch only: the purge records that protect against a returning removed node (purged-keys.ts). */
   readonly purges?: readonly (readonly [key: string, purge: PurgedKey])[];
   /** The highest counter that the sender has dropped from a clock. New writes must exceed it (counter-floor.ts). */
   readonly counterFloor: number;
