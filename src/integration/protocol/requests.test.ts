@@ -78,7 +78,7 @@ describe('a write quorum made up only of fallbacks (rule 17)', () => {
 });
 
 describe('just after a partition heals, before gossip has caught up (rule 21)', () => {
-  const valuesAfterDelete = async (all: boolean): Promise<readonly unknown[]> => {
+  const valuesAfterResolving = async (all: boolean): Promise<readonly unknown[]> => {
     const lab = await create({}, { seed: 1 });
     const [first, second, , other] = extendedPreferenceList(lab, 'cart');
     await lab.partition([[first, second]]);
@@ -94,8 +94,8 @@ describe('just after a partition heals, before gossip has caught up (rule 21)', 
   };
 
   it('the context from a quorum read misses one sibling, but the context from an `all` read covers both', async () => {
-    expect([...(await valuesAfterDelete(false))].sort()).toEqual(['ink', 'pen and ink']);
-    expect(await valuesAfterDelete(true)).toEqual(['pen and ink']);
+    expect([...(await valuesAfterResolving(false))].sort()).toEqual(['ink', 'pen and ink']);
+    expect(await valuesAfterResolving(true)).toEqual(['pen and ink']);
   });
 
   it('a get with `all` queries every reachable node, and fails if fewer than R respond', async () => {

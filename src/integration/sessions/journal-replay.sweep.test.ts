@@ -29,7 +29,9 @@ function expectSame(replayed: readonly (readonly LabEvent[])[], emitted: readonl
     expect(played.length).toBeGreaterThanOrEqual(seen.filter(({ at }) => at < next).length);
     const both = Math.min(played.length, seen.length);
     const differs = played.findIndex((event, k) => k < both && JSON.stringify(event) !== JSON.stringify(seen[k]));
-    expect(differs === -1 ? 'same' : { session: i + 1, played: played[differs], replayed: seen[differs] }).toBe('same');
+    expect(differs === -1 ? 'same' : { session: i + 1, replayed: played[differs], original: seen[differs] }).toBe(
+      'same',
+    );
   }
 }
 

@@ -26,8 +26,8 @@ function DraftLoader({ onClose }: { readonly onClose: () => void }) {
   const shared = useSharedRun();
   const [error, setError] = useState<string>();
   useEffect(() => {
-    if (shared.is === 'refused') setError(shared.message);
-    if (shared.is !== 'there') return;
+    if (shared.is === 'failed') setError(shared.message);
+    if (shared.is !== 'ready') return;
     try {
       useDraft.setState({ draft: lessonFromRun(shared.run, undefined, useUiStore.getState().stage) });
     } catch (thrown) {

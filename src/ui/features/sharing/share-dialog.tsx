@@ -28,14 +28,10 @@ import { useSharedRun } from './use-shared-run';
 
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const shared = useSharedRun();
-  if (shared.is === 'there') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
+  if (shared.is === 'ready') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
   return (
     <DialogFrame title="Share this run" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
-      {shared.is === 'refused' ? (
-        <p role="alert">{shared.message}</p>
-      ) : (
-        <p className="text-ink-2">Preparing the run…</p>
-      )}
+      {shared.is === 'failed' ? <p role="alert">{shared.message}</p> : <p className="text-ink-2">Preparing the run…</p>}
     </DialogFrame>
   );
 }

@@ -7,18 +7,18 @@ import { useLab } from '../../context/lab-context';
 import { captureViewState } from './shared-view-state';
 
 export type SharedRun =
-  | { readonly is: 'on its way' }
-  | { readonly is: 'there'; readonly run: Run; readonly sketch: ThumbnailData }
-  | { readonly is: 'refused'; readonly message: string };
+  | { readonly is: 'loading' }
+  | { readonly is: 'ready'; readonly run: Run; readonly sketch: ThumbnailData }
+  | { readonly is: 'failed'; readonly message: string };
 
 export function useSharedRun(): SharedRun {
   const lab = useLab();
-  const [shared, setShared] = useState<SharedRun>({ is: 'on its way' });
+  const [shared, setShared] = useState<SharedRun>({ is: 'loading' });
   useEffect(() => {
     const shown = captureViewState();
     captureRun(lab, undefined, shown).then(
-      (run) => setShared({ is: 'there', run, sketch: buildThumbnail(lab, shown.at) }),
-      (thrown: unknown) => setShared({ is: 'refused', message: thrownMessage(thrown) }),
+      (run) => setShared({ is: 'ready', run, sketch: buildThumbnail(lab, shown.at) }),
+      (thrown: unknown) => setShared({ is: 'failed', message: thrownMessage(thrown) }),
     );
   }, [lab]);
   return shared;

@@ -251,6 +251,6 @@ function fitLabel(label: string, radius: number, scale: number): { readonly show
 const labelColour = (state: NodeStatus['state'], label: string): string =>
   state !== 'live'
     ? 'var(--bad)'
-    : /^(suspect|down|cut off|hears|paused|disk full|rebuilding)/.test(label)
+    : /^(suspect|down|cut off|isolated|paused|disk full|rebuilding)/.test(label)
       ? 'var(--warn)'
       : 'var(--ink-2)';
