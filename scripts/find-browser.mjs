@@ -78,16 +78,16 @@ export function ensureBrowser() {
 }
 
 function installWithPlaywright() {
-  if (runLogged('npx', 'playwright', 'install', 'chromium') && canUseApt())
-    runLogged('npx', 'playwright', 'install-deps', 'chromium');
+  if (runAndLogCommand('npx', 'playwright', 'install', 'chromium') && canUseApt())
+    runAndLogCommand('npx', 'playwright', 'install-deps', 'chromium');
   return findBrowser();
 }
 
 function installWithApt() {
   console.log('No Chromium found; installing one.');
   if (!isDebian() || !canUseApt()) return undefined; // Ubuntu's package is only a snap stub
-  runLogged('apt-get', 'update');
-  runLogged('apt-get', 'install', '-y', 'chromium', 'fonts-liberation');
+  runAndLogCommand('apt-get', 'update');
+  runAndLogCommand('apt-get', 'install', '-y', 'chromium', 'fonts-liberation');
   return findBrowser();
 }
 
@@ -96,8 +96,8 @@ function installHeadlessShell() {
   if (!isDebian() || !canUseApt()) return;
   const { stdout } = spawnSync('dpkg-query', ['--show', 'chromium'], { encoding: 'utf8' });
   const version = stdout?.trim().split('\t')[1];
-  const install = () => runLogged('apt-get', 'install', '-y', `chromium-headless-shell=${version}`);
-  if (version !== undefined && !install() && runLogged('apt-get', 'update')) install();
+  const install = () => runAndLogCommand('apt-get', 'install', '-y', `chromium-headless-shell=${version}`);
+  if (version !== undefined && !install() && runAndLogCommand('apt-get', 'update')) install();
 }
 
 function isDebian() {
@@ -112,7 +112,7 @@ function canUseApt() {
  * @param {string} command
  * @param {string[]} words
  */
-function runLogged(command, ...words) {
+function runAndLogCommand(command, ...words) {
   console.log(`> ${[command, ...words].join(' ')}`);
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const { failed, message } = execaSync(command, words, { env, stdin: 'ignore', reject: false });

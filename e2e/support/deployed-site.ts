@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { dist } from '../../scripts/build.mjs';
-import { staticFiles } from '../../src/cli/static-files.mjs';
+import { staticFileHandler } from '../../src/cli/static-files.mjs';
 import { ownOrigins } from './test';
 
 const BASE = 'courses/db 101';
@@ -31,7 +31,7 @@ export async function deploySite() {
   const root = mkdtempSync(join(tmpdir(), 'ringside-site-'));
   const folder = join(root, BASE);
   writeBuild(folder, 'v1');
-  const sendFile = staticFiles(root);
+  const sendFile = staticFileHandler(root);
   let listener = sendFile;
   const server = createServer((request, response) => {
     const setHeader = response.setHeader.bind(response);

@@ -38,7 +38,7 @@ if (wanted.includes('memory'))
   printSection('Memory of a long run', () => benchmarkMemoryGrowth(Number(values.operations)));
 if (wanted.includes('histories')) printSection('Checking an imported history of 25,000 events', benchmarkHistoryChecks);
 if (wanted.includes('table'))
-  printSection("User-facing performance, compared with targets and this machine's limits", showTable);
+  printSection("User-facing performance, compared with targets and this machine's limits", runBenchmarkTable);
 
 // Measure the first variant before the others run, because their retained memory and JIT effects would slow it.
 function showThroughput(rounds: number): void {
@@ -66,7 +66,7 @@ function showCpuProfile(): void {
 }
 
 // The table benchmark runs under tsx, because Playwright cannot be bundled.
-function showTable(): void {
+function runBenchmarkTable(): void {
   spawnSync(process.execPath, ['--import', 'tsx', 'scripts/bench/table/table.ts'], { stdio: 'inherit' });
 }
 

@@ -32,7 +32,7 @@ function generateHistory(staleAt: number | undefined): string {
 
 const cpuMs = (): number => Math.round(process.cpuUsage().user / 1000);
 
-function measureCheck(text: string) {
+function timeLinearizabilityCheck(text: string) {
   const start = cpuMs();
   const check = parseHistory({ format: 'jepsen', text }).check?.();
   const verdictAt = cpuMs();
@@ -48,7 +48,9 @@ function measureCheck(text: string) {
 export function benchmarkHistoryChecks(): void {
   const medians = [undefined, OPERATIONS / 2, OPERATIONS - 20].map((staleAt) => {
     const text = generateHistory(staleAt);
-    const rounds = Array.from({ length: ROUNDS }, () => measureCheck(text)).sort((a, b) => a.verdictMs - b.verdictMs);
+    const rounds = Array.from({ length: ROUNDS }, () => timeLinearizabilityCheck(text)).sort(
+      (a, b) => a.verdictMs - b.verdictMs,
+    );
     return { staleAt, ...rounds[ROUNDS >> 1] };
   });
   console.table(medians);

@@ -20,10 +20,12 @@ interface Bench {
 const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 
-const withBench = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
-  withSite(join(checkout, 'dist'), (address) => withProfile(async (page) => scene(await createBench(page, address))));
+const withBenchPage = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
+  withSite(join(checkout, 'dist'), (address) =>
+    withProfile(async (page) => scene(await createBenchPage(page, address))),
+  );
 
-async function createBench(page: Page, address: string): Promise<Bench> {
+async function createBenchPage(page: Page, address: string): Promise<Bench> {
   const context = page.context();
   const browser = context.browser();
   if (browser === null) throw new Error('The profile has no browser.');
@@ -57,7 +59,7 @@ async function showView(page: Page, view: View): Promise<void> {
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
 export const measureIdlePage = (checkout: string, view: View): Promise<Figures> =>
-  withBench(checkout, async ({ page, address, measure }) => {
+  withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
     await showView(page, view);
@@ -99,7 +101,7 @@ async function measureSlowestClick(page: Page, work: Promise<void>): Promise<num
 }
 
 export const measureClassSession = (checkout: string, hasUi: boolean): Promise<Figures> =>
-  withBench(checkout, async ({ page, address, measure }) => {
+  withBenchPage(checkout, async ({ page, address, measure }) => {
     const noUi = { contentType: 'text/javascript', body: 'await new Promise(() => {});' };
     if (!hasUi) await page.route(/\/mount-[\w-]{8}\.js$/, (route) => route.fulfill(noUi));
     await page.goto(address);
@@ -116,7 +118,7 @@ export const measureClassSession = (checkout: string, hasUi: boolean): Promise<F
   });
 
 export const measurePageUnderLoad = (checkout: string, executor: 'workers' | 'in-process'): Promise<Figures> =>
-  withBench(checkout, async ({ page, address, measure }) => {
+  withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(async (how) => void (await window.ringside?.create({}, { executor: how, seed: 1 })), executor);
     await page.waitForTimeout(SETTLE_MS);
@@ -125,12 +127,12 @@ export const measurePageUnderLoad = (checkout: string, executor: 'workers' | 'in
   });
 
 export const measurePageStartup = (checkout: string): Promise<Figures> =>
-  withBench(checkout, async ({ page, address }) => ({
+  withBenchPage(checkout, async ({ page, address }) => ({
     'ms to five live nodes': (await openPage(page, address))['five live nodes drawn'],
   }));
 
 /** Runs in the page. A `factor` of 10 gives 10,000 keys, 100 siblings and an hour of lab time. */
-async function buildScaledCluster(factor: number): Promise<void> {
+async function growClusterAndKeepWriting(factor: number): Promise<void> {
   const lab = await window.ringside?.create({}, { executor: 'in-process', seed: 1 });
   if (lab === undefined) throw new Error('The page has no lab.');
   await lab.runFor(360_000 * factor);
@@ -144,9 +146,9 @@ async function buildScaledCluster(factor: number): Promise<void> {
 }
 
 export const measureScaledCluster = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
-  withBench(checkout, async ({ page, address, measure }) => {
+  withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
-    await page.evaluate(buildScaledCluster, factor);
+    await page.evaluate(growClusterAndKeepWriting, factor);
     await selectCart(page);
     const figures: Record<string, number> = {};
     for (const view of views) {

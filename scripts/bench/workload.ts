@@ -36,7 +36,7 @@ export interface WorkloadResult {
 export function runWorkload(mix: Workload): WorkloadResult {
   let handled = 0;
   let events = 0;
-  const countingBoot: typeof prepareBoot = (spec) => {
+  const bootWithInputCounter: typeof prepareBoot = (spec) => {
     const prepared = prepareBoot(spec);
     const { node } = prepared;
     const step: typeof node.step = (input, now, clockUs) => {
@@ -48,7 +48,7 @@ export function runWorkload(mix: Workload): WorkloadResult {
   const { seed, hashing, operations } = mix;
   const run = new ClusterRun(
     newClusterOptions(settingsFrom({}), seed, hashing),
-    new InProcessExecutor({ boot: countingBoot }),
+    new InProcessExecutor({ boot: bootWithInputCounter }),
   );
   const clients = new Clients(mix);
   const forwardEvents = (begun: number): void => {

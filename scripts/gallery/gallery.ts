@@ -82,7 +82,7 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
   await page.waitForFunction(() => window.ringside !== undefined);
   for (const [id, cluster] of Object.entries(CLUSTERS)) {
     const views = VIEWS[id as keyof typeof CLUSTERS].filter((view) =>
-      matchesOnlyFilter(`${id} ${cluster.name} ${viewName(view)}`),
+      matchesOnlyOption(`${id} ${cluster.name} ${viewName(view)}`),
     );
     if (views.length === 0) continue;
     await showView(page, touch, { size: 'desk', look: 'light' });
@@ -160,7 +160,7 @@ async function findLayoutProblems(page: Page, isTouched: boolean): Promise<reado
   ];
 }
 
-function matchesOnlyFilter(name: string): boolean {
+function matchesOnlyOption(name: string): boolean {
   return only.length === 0 || only.some((word) => name.toLowerCase().includes(word));
 }
 

@@ -27,7 +27,7 @@ const PHONE_PARTS = ['Client', 'Inspect', 'Timeline', 'Ring'];
 const DRAWERS = ['Client and nodes', 'Inspector'];
 const TABS = ['Gossip', 'Merkle', 'Storage', 'Events', 'Versions'];
 
-const viewsForParts = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>
+const viewPerPanel = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>
   parts.map((part) => ({ size, look, part }));
 const viewsAtSizes = (look: Theme, ...sizes: readonly View['size'][]): readonly View[] =>
   sizes.map((size) => ({ size, look }));
@@ -47,12 +47,12 @@ export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
     ...viewsAtSizes('dark', 'desk', 'laptop', 'phone'),
     ...viewsAtSizes('projector', 'hall', 'desk', 'laptop'),
     ...viewsAtSizes('forced colours', 'desk', 'zoomed', 'phone'),
-    ...viewsForParts('desk', 'light', TABS),
-    ...viewsForParts('laptop', 'light', TABS),
-    ...viewsForParts('desk', 'forced colours', TABS),
-    ...viewsForParts('tablet', 'light', DRAWERS),
-    ...viewsForParts('phone', 'light', PHONE_PARTS),
-    ...viewsForParts('zoomed', 'light', PHONE_PARTS),
+    ...viewPerPanel('desk', 'light', TABS),
+    ...viewPerPanel('laptop', 'light', TABS),
+    ...viewPerPanel('desk', 'forced colours', TABS),
+    ...viewPerPanel('tablet', 'light', DRAWERS),
+    ...viewPerPanel('phone', 'light', PHONE_PARTS),
+    ...viewPerPanel('zoomed', 'light', PHONE_PARTS),
     ...STAGE_VIEWS,
   ],
   past: [
@@ -64,10 +64,10 @@ export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
   twelve: [...COMMON_VIEWS, ...STAGE_VIEWS],
   largest: STAGE_VIEWS,
   crowded: STAGE_VIEWS,
-  many: [...COMMON_VIEWS, ...viewsForParts('desk', 'light', TABS)],
+  many: [...COMMON_VIEWS, ...viewPerPanel('desk', 'light', TABS)],
   heat: [...COMMON_VIEWS, ...viewsAtSizes('forced colours', 'desk')],
   modulo: [...viewsAtSizes('light', 'desk', 'laptop', 'phone'), ...viewsAtSizes('dark', 'desk')],
-  wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewsForParts('phone', 'light', ['Client', 'Inspect'])],
+  wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewPerPanel('phone', 'light', ['Client', 'Inspect'])],
 };
 
 export const viewName = ({ size, look, part, stage }: View): string => {

@@ -24,7 +24,7 @@ async function createSiblings(lab: Lab): Promise<void> {
   await lab.runFor(7000);
 }
 
-async function takePictures(browser: Browser, address: string, folder: string): Promise<void> {
+async function screenshotViews(browser: Browser, address: string, folder: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 860 }, reducedMotion: 'reduce' });
   const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
@@ -101,10 +101,10 @@ const END_CARD_MS = 4000;
 const SCREENSHOT_STEP = 4;
 
 if (!ensureBuild()) process.exit(1);
-await withSite(dist, (address) => withBrowser((browser) => recordMedia(browser, address)));
+await withSite(dist, (address) => withBrowser((browser) => recordReadmeMedia(browser, address)));
 
-async function recordMedia(browser: Browser, address: string): Promise<void> {
-  await takePictures(browser, address, join(root, 'docs/pictures'));
+async function recordReadmeMedia(browser: Browser, address: string): Promise<void> {
+  await screenshotViews(browser, address, join(root, 'docs/pictures'));
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);
   await page.clock.install();

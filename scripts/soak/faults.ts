@@ -37,7 +37,7 @@ export class FaultSchedule {
   }
 
   /** Returns the API calls due at `labMs`: they end the expired episodes and start a new one for each. */
-  dueSteps(labMs: number): readonly Step[] {
+  faultCallsDueAt(labMs: number): readonly Step[] {
     const { random } = this.#scene;
     const over = this.#underWay.filter(({ until }) => until <= labMs);
     this.#underWay = this.#underWay.filter(({ until }) => until > labMs);
@@ -51,7 +51,7 @@ export class FaultSchedule {
     return steps;
   }
 
-  endAllFaults(): readonly Step[] {
+  callsToEndAllFaults(): readonly Step[] {
     const steps = this.#underWay.flatMap(({ end }) => end);
     this.#underWay = [];
     return steps;
@@ -61,42 +61,42 @@ export class FaultSchedule {
 const EPISODES = {
   kill: ({ random, mortal }: EpisodeContext) => {
     const node = pick(random, mortal);
-    return { begin: [step('kill', node)], end: [step('start', node)] };
+    return { begin: [labCall('kill', node)], end: [labCall('start', node)] };
   },
   pause: ({ random, nodes }: EpisodeContext) => {
     const node = pick(random, nodes);
-    return { begin: [step('pauseNode', node)], end: [step('resumeNode', node)] };
+    return { begin: [labCall('pauseNode', node)], end: [labCall('resumeNode', node)] };
   },
   cut: ({ random, nodes }: EpisodeContext) => {
-    const links = linksAmong(random, nodes);
+    const links = pickRandomLinks(random, nodes);
     const oneWay = random.chance(0.3);
     return {
-      begin: links.map(([a, b]) => step('cut', a, b, { oneWay })),
-      end: links.map(([a, b]) => step('heal', a, b)),
+      begin: links.map(([a, b]) => labCall('cut', a, b, { oneWay })),
+      end: links.map(([a, b]) => labCall('heal', a, b)),
     };
   },
   partition: ({ random, nodes }: EpisodeContext) => ({
-    begin: [step('partition', [random.sample(nodes, random.integer(1, Math.ceil(nodes.length / 2)))])],
-    end: [step('heal')],
+    begin: [labCall('partition', [random.sample(nodes, random.integer(1, Math.ceil(nodes.length / 2)))])],
+    end: [labCall('heal')],
   }),
   loss: ({ random, nodes }: EpisodeContext) => {
-    const links = linksAmong(random, nodes);
+    const links = pickRandomLinks(random, nodes);
     const linkFaults = { loss: random.integer(5, 60) / 100, duplicate: random.integer(0, 30) / 100 };
     return {
-      begin: links.map(([a, b]) => step('setLink', a, b, linkFaults)),
-      end: links.map(([a, b]) => step('setLink', a, b, { loss: 0, duplicate: 0 })),
+      begin: links.map(([a, b]) => labCall('setLink', a, b, linkFaults)),
+      end: links.map(([a, b]) => labCall('setLink', a, b, { loss: 0, duplicate: 0 })),
     };
   },
   'slow disk': ({ random, nodes }: EpisodeContext) => {
     const node = pick(random, nodes);
     return {
-      begin: [step('setDisk', node, { latency: { minMs: 1, maxMs: random.integer(10, 200) } })],
-      end: [step('setDisk', node, { latency: { minMs: 1, maxMs: 1 } })],
+      begin: [labCall('setDisk', node, { latency: { minMs: 1, maxMs: random.integer(10, 200) } })],
+      end: [labCall('setDisk', node, { latency: { minMs: 1, maxMs: 1 } })],
     };
   },
 } satisfies Record<string, (scene: EpisodeContext) => Episode>;
 
-const step = <Name extends Call>(call: Name, ...given: Parameters<Lab[Name]>): Step => ({ call, given }) as Step;
+const labCall = <Name extends Call>(call: Name, ...given: Parameters<Lab[Name]>): Step => ({ call, given }) as Step;
 
-const linksAmong = (random: RandomStream, nodes: readonly string[]): readonly (readonly [string, string])[] =>
+const pickRandomLinks = (random: RandomStream, nodes: readonly string[]): readonly (readonly [string, string])[] =>
   Array.from({ length: LINKS_PER_EPISODE }, () => random.sample(nodes, 2) as [string, string]);

@@ -61,7 +61,7 @@ export function drainEvents(): string {
   return JSON.stringify(events);
 }
 
-export async function applySteps(steps: readonly Step[]): Promise<void> {
+export async function applyLabCalls(steps: readonly Step[]): Promise<void> {
   const lab = window.ringside as unknown as Record<string, (...given: readonly unknown[]) => Promise<void>>;
   await Promise.all(steps.map(({ call, given }) => lab[call]?.(...given)));
 }

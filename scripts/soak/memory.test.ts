@@ -14,7 +14,7 @@ function grownWith(mibAt: (line: number) => number, lines = LINES): readonly str
       { name: 'n2', bytes: line }, // a restarted node, which is ignored
     ]);
   }
-  return memory.growthFindings(['page', 'a node']);
+  return memory.describeGrowingHeaps(['page', 'a node']);
 }
 
 describe('soak test memory check', () => {

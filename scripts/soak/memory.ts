@@ -28,7 +28,7 @@ export class MemoryMonitor {
   }
 
   /** Returns a message for each named heap that has grown. */
-  growthFindings(names: readonly string[]): readonly string[] {
+  describeGrowingHeaps(names: readonly string[]): readonly string[] {
     return names.flatMap((name) => {
       const line = fitLine((this.#measured.get(name) ?? []).map((bytes) => bytes / MIB));
       if (line === undefined || line.rise <= Math.max(SLACK_MIB, MAX_RISE * line.mean)) return [];

@@ -7,7 +7,7 @@ import { MAX_EVENTS } from '../../src/trace/log/trace-log';
 import { FaultSchedule, type Step } from './faults';
 import { createHeapSampler } from './heaps';
 import {
-  applySteps,
+  applyLabCalls,
   drainEvents,
   readStatus,
   runFor,
@@ -91,8 +91,8 @@ export class Soak {
       if (at.events < MAX_EVENTS) this.#linesToFill = line;
       this.#printProgress(at, this.#memory.addSample(await withTimeout(heaps())));
     }
-    await this.#applyStepsInPage(this.#faults.endAllFaults());
-    return [...this.#memoryFindings(), ...(await this.#guaranteeFindings())];
+    await this.#applyLabCallsInPage(this.#faults.callsToEndAllFaults());
+    return [...this.#findMemoryGrowth(), ...(await this.#findViolatedGuarantees())];
   }
 
   /** Injects faults until the wall-clock time `until`. */
@@ -100,7 +100,7 @@ export class Soak {
     for (;;) {
       const now = await this.#pollStatus();
       if (performance.now() >= until) return now;
-      await this.#applyStepsInPage(this.#faults.dueSteps(now.labMs));
+      await this.#applyLabCallsInPage(this.#faults.faultCallsDueAt(now.labMs));
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
   }
@@ -122,14 +122,14 @@ export class Soak {
     for (const event of events) if (affectsGuarantees(event) && isCheckedEvent(event)) this.#events.push(event);
   }
 
-  #memoryFindings(): readonly string[] {
-    if (this.#linesToFill <= LINES / 2) return this.#memory.growthFindings(['page', 'conductor', 'a node']);
+  #findMemoryGrowth(): readonly string[] {
+    if (this.#linesToFill <= LINES / 2) return this.#memory.describeGrowingHeaps(['page', 'conductor', 'a node']);
     console.log('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
-    return this.#memory.growthFindings(['conductor', 'a node']);
+    return this.#memory.describeGrowingHeaps(['conductor', 'a node']);
   }
 
   /** Waits for repair to finish, then returns the guarantees that do not hold. */
-  async #guaranteeFindings(): Promise<readonly string[]> {
+  async #findViolatedGuarantees(): Promise<readonly string[]> {
     await this.#runInPage(stopLoadAndSettle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
       await this.#runInPage(runFor, REPAIR_STEP_MS);
@@ -144,8 +144,8 @@ export class Soak {
     }
   }
 
-  #applyStepsInPage(steps: readonly Step[]): Promise<void> {
-    return steps.length === 0 ? Promise.resolve() : this.#runInPage(applySteps, steps);
+  #applyLabCallsInPage(steps: readonly Step[]): Promise<void> {
+    return steps.length === 0 ? Promise.resolve() : this.#runInPage(applyLabCalls, steps);
   }
 
   #printProgress({ operations, labMs, events }: SoakStatus, memory: string): void {

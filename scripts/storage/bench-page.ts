@@ -191,21 +191,25 @@ async function measureReads(
   const few = Math.min(count, 2_000);
   const cold = await openBenchEngine(name, { cacheBytes: 0 });
   const slow = await measureInterleaved(SLICES, [
-    { name: 'engine: get, no cache', count: few, run: (i) => getMany(cold, keySlice(present, few, i), true) },
-    { name: 'browser-level: get', count: few, run: (i) => getMany(level, keySlice(present, few, i), true) },
+    { name: 'engine: get, no cache', count: few, run: (i) => getEachAndVerify(cold, keySlice(present, few, i), true) },
+    { name: 'browser-level: get', count: few, run: (i) => getEachAndVerify(level, keySlice(present, few, i), true) },
     {
       name: 'browser-level: get of an absent key',
       count: few,
-      run: (i) => getMany(level, keySlice(absent, few, i), false),
+      run: (i) => getEachAndVerify(level, keySlice(absent, few, i), false),
     },
   ]);
   await cold.close();
   const warm = await openBenchEngine(name, { cacheBytes: 64 * 1024 * 1024 });
-  await getMany(warm, present, true);
-  await getMany(warm, absent, false);
+  await getEachAndVerify(warm, present, true);
+  await getEachAndVerify(warm, absent, false);
   const fast = await measureInterleaved(SLICES, [
-    { name: 'engine: get, warm cache', count, run: (i) => getMany(warm, keySlice(present, count, i), true) },
-    { name: 'engine: get of an absent key', count, run: (i) => getMany(warm, keySlice(absent, count, i), false) },
+    { name: 'engine: get, warm cache', count, run: (i) => getEachAndVerify(warm, keySlice(present, count, i), true) },
+    {
+      name: 'engine: get of an absent key',
+      count,
+      run: (i) => getEachAndVerify(warm, keySlice(absent, count, i), false),
+    },
   ]);
   const scans = await measureInterleaved(3, [
     { name: 'engine: range scan', count: 3 * count, run: () => scanAll(warm, count) },
@@ -216,7 +220,7 @@ async function measureReads(
   return [...slow, ...fast, ...scans];
 }
 
-async function getMany(from: Engine | Level, keys: readonly Uint8Array[], isThere: boolean): Promise<void> {
+async function getEachAndVerify(from: Engine | Level, keys: readonly Uint8Array[], isThere: boolean): Promise<void> {
   for (const key of keys) {
     const found = await from.get(key);
     if ((found !== undefined) !== isThere)

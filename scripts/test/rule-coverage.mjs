@@ -68,7 +68,7 @@ export function uncoveredRules(names) {
  * @param {readonly string[]} reportPaths
  * @param {(text: string) => void} say
  */
-export function everyRuleCovered(reportPaths, say) {
+export function checkRuleCoverage(reportPaths, say) {
   if (reportPaths.length === 0) {
     say('This stage needs test results from the same run: use --only unit,rules.\n');
     return false;

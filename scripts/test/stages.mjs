@@ -1,6 +1,6 @@
 // The stages of `npm test` and `npm run test:full`. They start in this order, so the slowest come first.
 import { playwrightCounts, vitestCounts } from './counts.mjs';
-import { everyRuleCovered } from './rule-coverage.mjs';
+import { checkRuleCoverage } from './rule-coverage.mjs';
 
 /**
  * @typedef {object} Stage
@@ -94,7 +94,7 @@ export const STAGES = [
     name: 'rules',
     title: 'Every rule has a passing test',
     after: [...QUICK, ...LONG].map(({ name }) => name),
-    checkReports: everyRuleCovered,
+    checkReports: checkRuleCoverage,
   },
 ];
 

@@ -31,7 +31,11 @@ interface TargetBrowser {
   readonly kind: BrowserKind;
 }
 
-export async function runTerminationChecks(harness: Harness, plan: Plan, { name, kind }: TargetBrowser): Promise<void> {
+export async function runWorkerTerminationChecks(
+  harness: Harness,
+  plan: Plan,
+  { name, kind }: TargetBrowser,
+): Promise<void> {
   const sum = { rounds: 0, killedWhileOpening: 0, acknowledged: 0, landed: 0 };
   const profile = harness.freshProfile();
   for (let left = plan.terminate, seed = plan.seed; left > 0; left -= ROUNDS_PER_DATABASE, seed++) {

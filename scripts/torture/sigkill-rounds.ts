@@ -59,7 +59,7 @@ export async function runSigkillRounds(harness: Harness, spec: SigkillSpec): Pro
     killed++;
     if (!wroteBefore) killedBeforeWriting++;
     isTorn = killed % TEAR_EVERY === 1 && detectStorageBackend(spec.profile) === 'LevelDB';
-    if (isTorn) tearLastRecord(spec.profile);
+    if (isTorn) appendTornLogRecord(spec.profile);
     spec.onRound(killed);
   }
   const { disk, engine } = checkers;
@@ -137,7 +137,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
  * and a kill can fall between them. Appends a record header without a body to the profile's newest IndexedDB log,
  * unless the current block has no room for it.
  */
-function tearLastRecord(profile: string): void {
+function appendTornLogRecord(profile: string): void {
   const databases = join(profile, 'Default', 'IndexedDB');
   for (const folder of readdirSync(databases).filter((name) => name.endsWith('.indexeddb.leveldb'))) {
     const logs = readdirSync(join(databases, folder)).filter((name) => name.endsWith('.log'));

@@ -9,7 +9,7 @@ import {
   runClusterChangeChecks,
   runRevisitChecks,
   runSigkillChecks,
-  runTerminationChecks,
+  runWorkerTerminationChecks,
 } from './durability-checks';
 import { Harness } from './harness';
 import { CHANGES, type ChangeName } from './page/lab-changes';
@@ -48,7 +48,7 @@ async function runBrowserChecks(): Promise<void> {
         console.log(`SKIPPED: ${skipReason}`);
         continue;
       }
-      for (const check of [runRevisitChecks, runTerminationChecks, runSigkillChecks, runClusterChangeChecks]) {
+      for (const check of [runRevisitChecks, runWorkerTerminationChecks, runSigkillChecks, runClusterChangeChecks]) {
         await runCheck(KINDS[name].title, () => check(harness, plan, { name, kind }));
       }
     }

@@ -2,7 +2,7 @@
 // Users never see them. Do not edit or extend this table: a reason that is not listed is hashed by its code.
 import { type Reason, type ReasonTexts, renderReason, type UnmetCondition } from './reasons';
 
-const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
+const unmetConditionsText = (unmet: readonly UnmetCondition[], verb: string): string =>
   unmet
     .map(({ option, level, dc, isHomeOnly, count, needed }) => {
       const replicas = `${isHomeOnly ? 'home ' : ''}replicas${dc === null ? '' : ` in ${dc}`}`;
@@ -15,14 +15,14 @@ const FROZEN: ReasonTexts = {
     `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-majority': (needed, among, reached) =>
     `unavailable: needs ${needed} of ${among.join(' ')}, reached ${reached.length} (${reached.join(' ')})`,
-  'unavailable-quorum': (unmet) => `unavailable: ${unmetText(unmet, 'reachable')}`,
+  'unavailable-quorum': (unmet) => `unavailable: ${unmetConditionsText(unmet, 'reachable')}`,
   'unavailable-primary': (primary) =>
     `unavailable: ${primary}, the primary that takes all writes of this key, is not reached: writes are refused until it is back`,
   conflict: (context, stored) =>
     `conflict: the context covers [${context}], but ${stored} is stored by now: read it and resolve first`,
   'quorum-not-met': (isRead, count, needed, nodes) =>
     `${isRead ? 'R' : 'W'}=${needed}: ${count} of ${needed} ${isRead ? 'answered' : 'acknowledged'}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}`,
-  'request-quorum-not-met': (isRead, unmet) => unmetText(unmet, isRead ? 'answered' : 'acknowledged'),
+  'request-quorum-not-met': (isRead, unmet) => unmetConditionsText(unmet, isRead ? 'answered' : 'acknowledged'),
   'ring-changed': (ring, mayBeStored) =>
     `the ring has changed under way, to ${ring}: ${mayBeStored ? 'it may have taken effect' : 'nothing is stored'}; send the request again`,
   'not-a-home-replica': (node, key, ring) =>

@@ -24,7 +24,7 @@ type Names = readonly string[];
 const fullDisksText = (nodes: Names): string =>
   nodes.length === 1 ? `the disk of ${nodes[0]} is full` : `the disks of ${nodes.join(', ')} are full`;
 
-const unmetText = (unmet: readonly UnmetCondition[], verb: string): string =>
+const unmetConditionsText = (unmet: readonly UnmetCondition[], verb: string): string =>
   unmet
     .map(({ option, level, dc, isHomeOnly, count, needed }) => {
       const replicas = `${isHomeOnly ? 'home ' : ''}replicas${dc === null ? '' : ` in ${dc}`}`;
@@ -41,7 +41,7 @@ const TEXTS = {
     `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
   'unavailable-majority': (needed: number, among: Names, reached: Names) =>
     `unavailable: needs ${needed} of ${among.join(' ')}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
-  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => `unavailable: ${unmetText(unmet, 'reachable')}`,
+  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => `unavailable: ${unmetConditionsText(unmet, 'reachable')}`,
   'unavailable-primary': (primary: string) =>
     `unavailable: ${primary}, the primary of this key, is unreachable: writes are rejected until it is back`,
   conflict: (context: string, stored: string) =>
@@ -49,7 +49,7 @@ const TEXTS = {
   'quorum-not-met': (isRead: boolean, count: number, needed: number, nodes: Names) =>
     `${isRead ? 'R' : 'W'}=${needed}: ${count} of ${needed} ${isRead ? 'answered' : 'acknowledged'}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}`,
   'request-quorum-not-met': (isRead: boolean, unmet: readonly UnmetCondition[]) =>
-    unmetText(unmet, isRead ? 'answered' : 'acknowledged'),
+    unmetConditionsText(unmet, isRead ? 'answered' : 'acknowledged'),
   'ring-changed': (ring: string, mayBeStored: boolean) =>
     `the ring changed during the request, to version ${ring}: ${mayBeStored ? 'the write may have taken effect' : 'nothing is stored'}; send the request again`,
   'not-a-home-replica': (node: string, key: string, ring: string) =>

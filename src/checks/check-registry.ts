@@ -22,7 +22,7 @@ import { checkNoResurrection } from './guarantees/resurrection';
 import { checkMonotonicReads, checkReadYourWrites } from './guarantees/session-guarantees';
 import { type Run, runFromTrace } from './trace-model/run';
 import { type Check, MAX_VIOLATIONS, type Verdict } from './trace-model/verdict';
-import { keepWritesThatMustSurvive } from './trace-model/write-durability';
+import { runWithGuaranteedWritesOnly } from './trace-model/write-durability';
 
 interface CheckDefinition {
   readonly name: string;
@@ -43,7 +43,7 @@ interface CheckDefinition {
 /** Returns the reason why a guarantee does not apply to a run, or undefined if it applies. */
 type Exemption = (run: Pick<Run, 'settings' | 'diskLosses' | 'clockCuts' | 'ringChanges'>) => string | undefined;
 
-const anyOf =
+const firstExemptionOf =
   (...exemptions: readonly Exemption[]): Exemption =>
   (run) => {
     for (const exemption of exemptions) {
@@ -59,7 +59,7 @@ const exemptWithoutRepair: Exemption = ({ settings: { readRepair, antiEntropy } 
     : 'nothing repairs a replica that missed a write: readRepair and antiEntropy are off';
 
 /** A `cp` read stops at a majority, so read repair alone can miss newer data on another replica. */
-const exemptWithoutAntiEntropy: Exemption = (run) => {
+const exemptWithoutFullRepair: Exemption = (run) => {
   const { consistency, antiEntropy } = run.settings;
   if (consistency !== 'cp' || antiEntropy) return exemptWithoutRepair(run);
   return 'a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off';
@@ -114,7 +114,7 @@ const CHECKS: readonly CheckDefinition[] = [
     rules: [10, 34],
     check: checkAcknowledgedWritesKept,
     perWrite: true,
-    unless: anyOf(exemptWithLastWriteWins, exemptAfterDiskLosses),
+    unless: firstExemptionOf(exemptWithLastWriteWins, exemptAfterDiskLosses),
   },
   {
     name: 'acknowledged-writes-present',
@@ -122,26 +122,26 @@ const CHECKS: readonly CheckDefinition[] = [
     check: checkAcknowledgedWritesPresent,
     perWrite: true,
     onceHealed: true,
-    unless: anyOf(exemptWithLastWriteWins, exemptWithoutRepair, exemptAfterDiskLosses),
+    unless: firstExemptionOf(exemptWithLastWriteWins, exemptWithoutRepair, exemptAfterDiskLosses),
   },
   {
     name: 'causal-maxima',
     rules: [9, 13],
     check: checkCausalMaxima,
-    unless: anyOf(exemptWithLastWriteWins, exemptWithPlainClocks, exemptIfClocksTruncated),
+    unless: firstExemptionOf(exemptWithLastWriteWins, exemptWithPlainClocks, exemptIfClocksTruncated),
   },
   {
     name: 'contexts-shown',
     rules: [8],
     check: checkContextsShown,
-    unless: anyOf(exemptWithLastWriteWins, exemptForRegisters, exemptIfClocksTruncated),
+    unless: firstExemptionOf(exemptWithLastWriteWins, exemptForRegisters, exemptIfClocksTruncated),
   },
   {
     name: 'convergence',
     rules: [11, 27, 30],
     check: checkConvergence,
     onceHealed: true,
-    unless: exemptWithoutAntiEntropy,
+    unless: exemptWithoutFullRepair,
   },
   { name: 'counters-unique', rules: [15], check: checkCountersUnique },
   { name: 'datacenter-topology', rules: [41, 42, 43, 44], check: checkDatacenterTopology, needsDatacenters: true },
@@ -165,7 +165,7 @@ const CHECKS: readonly CheckDefinition[] = [
     name: 'monotonic-reads',
     rules: [18],
     check: checkMonotonicReads,
-    unless: anyOf(exemptIfNotLinearizable, exemptIfClocksTruncated),
+    unless: firstExemptionOf(exemptIfNotLinearizable, exemptIfClocksTruncated),
   },
   { name: 'phantom-values', rules: [37], check: checkPhantomValues },
   {
@@ -186,7 +186,12 @@ const CHECKS: readonly CheckDefinition[] = [
     rules: [28],
     check: checkNoResurrection,
     onceHealed: true,
-    unless: anyOf(exemptWithLastWriteWins, exemptWithPlainClocks, exemptWithoutRepair, exemptIfClocksTruncated),
+    unless: firstExemptionOf(
+      exemptWithLastWriteWins,
+      exemptWithPlainClocks,
+      exemptWithoutRepair,
+      exemptIfClocksTruncated,
+    ),
   },
 ];
 
@@ -229,7 +234,7 @@ const exemptionReason = ({ onceHealed, unless }: CheckDefinition, run: Run): str
 
 function verdictOf(definition: CheckDefinition, run: Run): Verdict {
   const whole = runCheck(definition, run);
-  const guaranteedPart = definition.perWrite && !whole.ok ? keepWritesThatMustSurvive(run) : undefined;
+  const guaranteedPart = definition.perWrite && !whole.ok ? runWithGuaranteedWritesOnly(run) : undefined;
   if (guaranteedPart === undefined) return whole;
   const guaranteed = runCheck(definition, guaranteedPart);
   if (!guaranteed.ok) return guaranteed;

@@ -4,7 +4,7 @@
 import type { LabEvent, Settings } from '../trace/events/event';
 import { describeEvent } from '../trace/text/describe-event';
 import { isGuaranteed, verdictsOf } from './check-registry';
-import { unsettledReason } from './trace-model/quiescence';
+import { reasonReplicasMayDiffer } from './trace-model/quiescence';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 
@@ -77,8 +77,8 @@ function evaluateGuarantee(
   { name, meaning, always, settled, awaits, proof }: GuaranteeDefinition,
   run: Run,
 ): GuaranteeState | undefined {
-  const verdictsFor = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
-  const [now, eventual] = [verdictsFor(always), verdictsFor(settled)];
+  const guaranteedVerdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
+  const [now, eventual] = [guaranteedVerdicts(always), guaranteedVerdicts(settled)];
   if (now.length + eventual.length === 0) return undefined;
   const found = eventual.flatMap(({ violations }) => violations.slice(-MAX_SHOWN_VIOLATIONS));
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
@@ -109,7 +109,7 @@ const guaranteedChecks = (checks: readonly string[], settings: Settings): readon
 
 /** Returns why a violation may be temporary, such as a write in progress, or undefined if it is final. */
 const pendingReason = ({ key = '', at }: Violation, { events, settings, unsettled }: Run): string | undefined =>
-  pendingWriteReason(events, key) ?? unsettled ?? unsettledReason(events, settings, [key], at);
+  pendingWriteReason(events, key) ?? unsettled ?? reasonReplicasMayDiffer(events, settings, [key], at);
 
 function pendingWriteReason(events: readonly LabEvent[], key: string): string | undefined {
   const closed = new Set<string>();

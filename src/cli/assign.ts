@@ -12,7 +12,7 @@ import {
   sumPoints,
 } from '../course/assignments/assignment';
 import { verifyAssignment } from '../course/assignments/verify-assignment';
-import { readText, writeText } from './files';
+import { readText, writeOutputFile } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';
 import type { SubcommandMain } from './subcommand';
 
@@ -53,7 +53,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   await verifyAssignment(assignment);
   console.log(`${values.url.replace(/#.*/, '')}#${assignmentLink(assignment)}`);
   if (values.gradescope === undefined) return;
-  await writeText(values.gradescope, await autograderZip(assignment));
+  await writeOutputFile(values.gradescope, await autograderZip(assignment));
   console.error(
     `Wrote ${values.gradescope}. In Gradescope, set the autograder points to ${sumPoints(assignment.items)}.`,
   );

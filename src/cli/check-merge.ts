@@ -4,8 +4,8 @@ import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import { conflictText } from '../analysis/merging/checker/report';
 import { isObject } from '../analysis/merging/model/field';
 import { LabError } from '../base/lab-error';
-import { parseJsonInput, readText, writeText } from './files';
-import { checkModule } from './merge-module';
+import { parseJsonInput, readText, writeOutputFile } from './files';
+import { checkMergeModule } from './merge-module';
 import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
@@ -43,7 +43,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     const input = isObject(value) ? { ...value, ...(signature !== undefined && { signature }), ...changes } : value;
     return module === undefined
       ? runMergeCheck(input, { page: values.page })
-      : checkModule({ input, path: module, exportName: values.export, timeoutSeconds });
+      : checkMergeModule({ input, path: module, exportName: values.export, timeoutSeconds });
   };
   const first = await checkWith({});
   const accepted = values.accept ? first.suggestion : undefined;
@@ -58,6 +58,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
       ? JSON.stringify({ ...report, accepted }, undefined, 2)
       : [conflictText(result), ...acceptance, text].join('\n\n'),
   );
-  if (save !== undefined && report.counterexample !== undefined) await writeText(save, report.counterexample.runFile);
+  if (save !== undefined && report.counterexample !== undefined)
+    await writeOutputFile(save, report.counterexample.runFile);
   process.exitCode = EXIT_CODES[report.verdict];
 };

@@ -61,11 +61,11 @@ async function readFolder(path: string): Promise<[name: string, bytes: Uint8Arra
 
 export async function readDataFile(path: string, options: DataOptions): Promise<Data> {
   const file = await readInputFile(path, options, false);
-  if (file.is === 'data') return readData(path, file.data, options);
+  if (file.is === 'data') return parseDataFile(path, file.data, options);
   throw new LabError('bad-data', `${path} is a ${file.is}, but --data needs a file of keys and values.`);
 }
 
-export const readData = (path: string, file: DataFile, options: DataOptions): Promise<Data> =>
+export const parseDataFile = (path: string, file: DataFile, options: DataOptions): Promise<Data> =>
   withPathInErrors(path, () => ({
     name: basename(path),
     format: file.format,
@@ -104,7 +104,7 @@ export async function withPathInErrors<T>(path: string, read: () => T | Promise<
 /**
  * Writes all entries to the cluster and returns a summary. Throws LabError `bad-data` if all of a file's entries fail.
  */
-export async function putData(lab: Lab, files: readonly Data[]): Promise<readonly string[]> {
+export async function importDataIntoLab(lab: Lab, files: readonly Data[]): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const file of files) {
     const { stored, rejected } = await putEntries(lab, CLIENT, file.entries);

@@ -52,7 +52,7 @@ function fileErrorReason(thrown: unknown, missing: 'file' | 'folder'): string {
 }
 
 /** Throws LabError `not-written`. */
-export async function writeText(path: string, text: string | Uint8Array): Promise<void> {
+export async function writeOutputFile(path: string, text: string | Uint8Array): Promise<void> {
   try {
     await writeFile(path, text);
   } catch (thrown) {

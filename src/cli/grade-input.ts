@@ -7,7 +7,7 @@ import {
   type CollectedFile,
   type CollectOptions,
   collectFiles,
-  downloadTooLarge,
+  downloadTooLargeError,
   MAX_FILES,
 } from '../interop/gradebook/collect-files';
 import type { FileEntry } from '../interop/gradebook/zip-entries';
@@ -20,7 +20,7 @@ export async function readUploads(
 ): Promise<readonly CollectedFile[]> {
   const entries: FileEntry[] = [];
   const addPath = async (path: string, mayDescend: boolean): Promise<void> => {
-    if (entries.length >= MAX_FILES) throw downloadTooLarge();
+    if (entries.length >= MAX_FILES) throw downloadTooLargeError();
     // If `readdir` or `stat` fails, treat the path as a file; `readBytes` then reports the cause.
     const children = mayDescend ? await readdir(path, { withFileTypes: true }).catch(() => undefined) : undefined;
     if (children === undefined) {

@@ -14,7 +14,7 @@ import { reconcileWithSheet } from '../interop/gradebook/match-rows';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
 import { parseSheet, sheetError } from '../interop/gradebook/sheet';
-import { readBytes, readText, writeText } from './files';
+import { readBytes, readText, writeOutputFile } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { DEFAULT_DEADLINE_SECONDS, gradeForGradescope } from './gradescope';
@@ -85,7 +85,7 @@ const printError = (line: string): void => console.error(stripControlCharacters(
 
 async function writeTable(table: string, path: string | undefined): Promise<void> {
   if (path === undefined) process.stdout.write(process.stdout.isTTY ? stripControlCharacters(table) : table);
-  else await writeText(path, `\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
+  else await writeOutputFile(path, `\ufeff${table}`); // without a BOM, spreadsheets guess the wrong encoding
 }
 
 /** Grades exercise result files that belong to no assignment, one table row per file. */
@@ -131,7 +131,7 @@ async function gradeAssignment(
   for (const note of notes) printError(note);
   if (filled === 0) throw sheetError('no row gets a grade, for the reasons above');
   const path = `${values.sheet?.replace(/\.csv$/i, '')}-graded.csv`;
-  await writeText(path, text);
+  await writeOutputFile(path, text);
   printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
 }
 

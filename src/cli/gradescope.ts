@@ -9,7 +9,7 @@ import type { GradingJob, Outcome } from '../course/grading/grading-job';
 import { type Gradebook, gradeClass, type StudentGrade } from '../interop/gradebook/gradebook';
 import { sharesNoNameWord } from '../interop/gradebook/participant';
 import { buildRoster } from '../interop/gradebook/roster';
-import { readText, writeText } from './files';
+import { readText, writeOutputFile } from './files';
 import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 
@@ -40,7 +40,7 @@ export async function gradeForGradescope(assignment: Assignment, folder: string,
   const path = join(folder, 'results', 'results.json');
   const saveResults = async (results: object): Promise<void> => {
     await mkdir(join(folder, 'results'), { recursive: true });
-    await writeText(`${path}.tmp`, JSON.stringify({ ...PLAIN_TEXT, ...results }, undefined, 2));
+    await writeOutputFile(`${path}.tmp`, JSON.stringify({ ...PLAIN_TEXT, ...results }, undefined, 2));
     await rename(`${path}.tmp`, path); // a killed grader must not leave half a file
   };
   try {

@@ -19,15 +19,22 @@ import {
   matchesTraceHash,
   mismatchText,
   parseRun,
-  runText,
   type Run as SavedRun,
+  serialiseRun,
 } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, type ScriptStep } from '../lab/scripts/script';
-import { type LoadFigures, type LoadResult, loadResultOf } from '../trace/projections/load-metrics';
+import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
 import { timeSpanText } from '../trace/text/units';
-import { type Data, type DataOptions, putData, readData, readDataFile, readInputFile } from './data-import';
-import { writeText } from './files';
+import {
+  type Data,
+  type DataOptions,
+  importDataIntoLab,
+  parseDataFile,
+  readDataFile,
+  readInputFile,
+} from './data-import';
+import { writeOutputFile } from './files';
 import { printHistoryReport } from './history-report';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
@@ -82,17 +89,18 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const { lab, saved, data, lines, hasFailed } = await playInput({ path, linked, file }, givenSeed, values);
   const { seed } = lab;
   const traceHash = await lab.traceHash();
-  if (values.save !== undefined) await writeText(values.save, runText(await captureRun(lab)));
+  if (values.save !== undefined) await writeOutputFile(values.save, serialiseRun(await captureRun(lab)));
   if (values.lesson !== undefined)
-    await writeText(values.lesson, `${JSON.stringify(lessonFromRun(await captureRun(lab)), undefined, 2)}\n`);
+    await writeOutputFile(values.lesson, `${JSON.stringify(lessonFromRun(await captureRun(lab)), undefined, 2)}\n`);
   for (const kind of EXPORT_FORMATS) {
     const file = values[kind];
-    if (file !== undefined) await writeText(file, await exportTrace(kind, lab.events(), Date.now()));
+    if (file !== undefined) await writeOutputFile(file, await exportTrace(kind, lab.events(), Date.now()));
   }
   for (const form of ['csv', 'json'] as const) {
     const file = values[`keys-${form}`];
     const write = form === 'csv' ? keysAsCsv : keysAsJson;
-    if (file !== undefined) await writeText(file, write(storedKeysOnDisks(await exportAllDisks(lab), lab.config)));
+    if (file !== undefined)
+      await writeOutputFile(file, write(storedKeysOnDisks(await exportAllDisks(lab), lab.config)));
   }
   const now = lab.now();
   const loads = collectLoadResults(lab);
@@ -174,7 +182,7 @@ async function playInput(
   const data = await Promise.all(given.data.map((file) => readDataFile(file, given)));
   if (path === undefined) return playScript(parseScript(EMPTY), givenSeed, data);
   if (file?.is === 'data')
-    return playScript(parseScript(EMPTY), givenSeed, [await readData(path, file.data, given), ...data]);
+    return playScript(parseScript(EMPTY), givenSeed, [await parseDataFile(path, file.data, given), ...data]);
   if (file?.is === 'script') return playScript(parseScriptFile(path, file.text), givenSeed, data);
   if (data.length > 0)
     throw new LabError('usage', 'Data can be loaded only before a script: a run or lesson includes its own data.');
@@ -200,7 +208,7 @@ async function playScript(
   data: readonly Data[],
 ): Promise<PlayResult> {
   const lab = await create(script.config, { seed: givenSeed ?? script.seed ?? 1 });
-  const imported = await putData(lab, data);
+  const imported = await importDataIntoLab(lab, data);
   const steps = await runScript(lab, script, where);
   const lines = steps.map(
     ({ step, result }) => stepText(step) + (result === undefined ? '' : ` → ${operationText(result)}`),
@@ -234,15 +242,17 @@ const bytesAsHex = (_field: string, value: unknown): unknown =>
 /** Returns the results of the load generators, in the order in which they started. */
 function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
   const loads = lab.view('loads');
-  return [...loads.all.keys()].flatMap((load) => loadResultOf(loads, load, lab.now()) ?? []);
+  return [...loads.all.keys()].flatMap((load) => computeLoadResult(loads, load, lab.now()) ?? []);
 }
 
 const loadLines = ({ load, ms, nodes, ...all }: LoadResult): readonly string[] => [
-  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${figuresText(all)}`,
-  ...Object.entries(nodes).map(([node, figures]) => `  ${node}: ${figures.requests} requests, ${figuresText(figures)}`),
+  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}`,
+  ...Object.entries(nodes).map(
+    ([node, figures]) => `  ${node}: ${figures.requests} requests, ${loadFiguresText(figures)}`,
+  ),
 ];
 
-function figuresText(figures: LoadFigures): string {
+function loadFiguresText(figures: LoadFigures): string {
   const { perSecond, p50Ms, p95Ms, p99Ms, siblings, staleReads } = figures;
   const failures = (['refused', 'unknown', 'lost'] as const).flatMap((kind) =>
     figures[kind] === 0 ? [] : `${figures[kind]} ${kind}`,

@@ -32,9 +32,9 @@ interface ThreadData extends ModuleJob {
 
 type Reply = { readonly report: MergeReport } | { readonly error: string };
 
-if (workerData?.role === ROLE) void serveCheck(workerData);
+if (workerData?.role === ROLE) void runCheckInThread(workerData);
 
-async function serveCheck({ input, path, exportName, calls }: ThreadData): Promise<void> {
+async function runCheckInThread({ input, path, exportName, calls }: ThreadData): Promise<void> {
   const reply = (message: Reply) => parentPort?.postMessage(message);
   // Keep the thread alive, so that a promise that never settles is reported as a timeout instead of ending the thread.
   parentPort?.on('message', () => {});
@@ -95,7 +95,7 @@ async function requireTypeScript(file: string): Promise<object> {
 }
 
 /** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
-export async function checkModule(job: ModuleJob): Promise<MergeReport> {
+export async function checkMergeModule(job: ModuleJob): Promise<MergeReport> {
   const calls = new Int32Array(new SharedArrayBuffer(4));
   // Discard the merge function's console output, because the function runs thousands of times.
   const worker = spawnThread(import.meta.url, {

@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { staticFiles } from './static-files.mjs';
+import { staticFileHandler } from './static-files.mjs';
 
 /** @typedef {(request: import('node:http').IncomingMessage, socket: import('node:stream').Duplex, head: Buffer) => void} UpgradeListener */
 
@@ -42,7 +42,7 @@ export const BROWSER_BLOCKED_PORTS = [
  */
 export async function serve(folder, port, onPost, { host, isPortFixed, onUpgrade, intercept } = {}) {
   const hosts = await addressesFor(host);
-  const sendFile = staticFiles(folder);
+  const sendFile = staticFileHandler(folder);
   /** @type {import('node:http').RequestListener} */
   const onRequest = (request, response) => {
     if (intercept?.(request, response)) return;

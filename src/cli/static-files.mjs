@@ -8,7 +8,7 @@ import sirv from 'sirv';
  * @param {string} folder
  * @returns {import('node:http').RequestListener}
  */
-export function staticFiles(folder) {
+export function staticFileHandler(folder) {
   // With `dev`, sirv looks files up on every request, so the page can be rebuilt while the server runs.
   const sendFile = sirv(folder, { dev: true, etag: true, extensions: [], setHeaders });
   return (request, response) => {

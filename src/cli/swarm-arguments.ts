@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { LabError } from '../base/lab-error';
 import { type SettingsInput, settingsFrom } from '../protocol/settings';
 import type { PlanOptions } from '../swarm/generate-plan';
-import { type Plan, planFrom } from '../swarm/plan';
+import { type Plan, parsePlan } from '../swarm/plan';
 import { SCENARIO_NAMES } from '../swarm/scenarios';
 import { parseJsonInput, readText } from './files';
 import type { Invocation } from './subcommand';
@@ -82,5 +82,5 @@ async function readConfig(given: string): Promise<SettingsInput> {
 
 export async function readPlanFile(path: string): Promise<Plan> {
   const { value, where } = parseJsonInput(await readText(path), path);
-  return planFrom(value, where);
+  return parsePlan(value, where);
 }

@@ -9,7 +9,7 @@ import { generatePlan, type PlanOptions } from '../swarm/generate-plan';
 import { minimise } from '../swarm/minimise';
 import type { Plan } from '../swarm/plan';
 import { checkPlan, runAndReport, runSeed, type SeedReport } from '../swarm/run-seed';
-import { writeText } from './files';
+import { writeOutputFile } from './files';
 import type { Invocation, SubcommandMain } from './subcommand';
 import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArguments } from './swarm-arguments';
 
@@ -48,12 +48,12 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
   };
   const { operations, config, quorums = false, scenario } = given;
   const options: PlanOptions = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
-  await Promise.all(Array.from({ length: given.jobs }, () => runSeeds(options, nextSeed, recordOutcome)));
+  await Promise.all(Array.from({ length: given.jobs }, () => runSeedsOnWorker(options, nextSeed, recordOutcome)));
   clearInterval(timer);
   for (const line of report.summaryLines(elapsedSeconds())) console.log(line);
 }
 
-function runSeeds(
+function runSeedsOnWorker(
   options: PlanOptions,
   take: () => number | undefined,
   note: (report: SeedReport) => void,
@@ -105,7 +105,7 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
   });
   const file = `swarm-${plan.seed}.json`;
   console.log(planText(smallest)); // print first, so that a failed write cannot lose hours of work
-  await writeText(file, planText(smallest));
+  await writeOutputFile(file, planText(smallest));
   console.log(`Minimised from ${plan.steps.length} steps to ${smallest.steps.length} and written to ${file}.`);
   printFindings(checkPlan(smallest).findings, 'still', `${given.called.as} --plan ${file}`);
 }

@@ -150,8 +150,8 @@ export class RingsideStore {
     write: (name: string, read: OperationResult) => Promise<boolean>,
   ): Promise<boolean> {
     const name = this.#namespacedKey(key);
-    const start = async () => write(name, await this.#client.get(name, this.#how));
-    const pending = this.#writes.get(name)?.then(start, start) ?? start();
+    const readAndWrite = async () => write(name, await this.#client.get(name, this.#how));
+    const pending = this.#writes.get(name)?.then(readAndWrite, readAndWrite) ?? readAndWrite();
     this.#writes.set(name, pending);
     try {
       return await pending;

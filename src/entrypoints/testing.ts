@@ -7,7 +7,7 @@ import { LabError, tryIgnoringLabError } from '../base/lab-error';
 import type { Lab } from '../lab/api/lab-api';
 import { create } from '../lab/node-lab';
 import { commandText } from '../lab/runs/command-text';
-import { captureRun, type Run, runText } from '../lab/runs/run-file';
+import { captureRun, type Run, serialiseRun } from '../lab/runs/run-file';
 import { encodeRunLink } from '../lab/runs/run-link';
 import { warnOnSetupOptions } from '../lab/warnings/warnings';
 import type { SettingsInput } from '../protocol/settings';
@@ -29,7 +29,7 @@ export interface ClusterTestOptions {
 export type ClusterTest = (lab: Lab) => unknown;
 
 /** Serialises the run so far as a file that the page and `ringside-lab lab` can open. */
-export const runFile = async (lab: Lab, name?: string): Promise<string> => runText(await captureRun(lab, name));
+export const runFile = async (lab: Lab, name?: string): Promise<string> => serialiseRun(await captureRun(lab, name));
 
 const DEFAULT_PAGE = 'http://localhost:4173/';
 const MAX_LISTED_COMMANDS = 50;
@@ -90,10 +90,10 @@ async function reproductionText(lab: Lab, page: string): Promise<string> {
       ({ at, command }) =>
         `  ${(at / 1_000_000).toFixed(3).padStart(8)}  ${commandText(command).replace(/\s+/gu, ' ')}`,
     ),
-    `Replay this run: ${linkTo(run, page)}`,
+    `Replay this run: ${replayLinkText(run, page)}`,
   ].join('\n');
 }
 
-const linkTo = (run: Run, page: string): string =>
+const replayLinkText = (run: Run, page: string): string =>
   tryIgnoringLabError(() => `${page}#${encodeRunLink(run)}`) ??
   `the run is too long for a link. Write "await runFile(lab)" into a file, and open that on ${page}`;

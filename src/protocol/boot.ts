@@ -34,7 +34,7 @@ import {
 import { rebuildsAfterDataLoss } from './repair/amnesia';
 import { newAntiEntropyState } from './repair/anti-entropy-state';
 import { MerkleIndex } from './repair/merkle-index';
-import { recoverPurged } from './repair/purged-keys';
+import { recoverPurgedKeys } from './repair/purged-keys';
 import { DATA_LOSS_CAUSES, type DataLossCause } from './repair/rebuilding-state';
 import { isTombstone } from './repair/tombstone';
 import { TombstoneIndex } from './repair/tombstone-index';
@@ -101,7 +101,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
     ...spec,
     newestRing: dataLoss && spec.newestRing,
   });
-  const purgedKeys = recoverPurged(purged, ringState.configuration.changes.length);
+  const purgedKeys = recoverPurgedKeys(purged, ringState.configuration.changes.length);
   const core = newCore(spec, {
     incarnation,
     identity,

@@ -25,7 +25,7 @@ import {
   isRingBusy,
   onRingMessage,
   onTransferMessage,
-  proposeUserChange,
+  proposeUserRingChange,
   rejectIfExpired,
   startRing,
   tickRing,
@@ -117,13 +117,15 @@ export function createProtocolNode(
       return core.outputs;
     },
     isOver: (request) => !core.coordinated.has(request) && !core.forwarded.has(request),
-    busy: () => core.antiEntropy.round !== undefined || hasOtherWork(core),
+    busy: () => core.antiEntropy.round !== undefined || hasWorkBesidesAntiEntropy(core),
     isOnlyComparingRoots: () =>
-      core.antiEntropy.round?.step === 1 && core.antiEntropy.urgentPairs.length === 0 && !hasOtherWork(core),
+      core.antiEntropy.round?.step === 1 &&
+      core.antiEntropy.urgentPairs.length === 0 &&
+      !hasWorkBesidesAntiEntropy(core),
   };
 }
 
-const hasOtherWork = (core: Core): boolean =>
+const hasWorkBesidesAntiEntropy = (core: Core): boolean =>
   core.coordinated.size > 0 ||
   core.forwarded.size > 0 ||
   core.storageWaiters.size > 0 ||
@@ -146,7 +148,7 @@ function onInput(core: Core, input: Input): void {
       onTimer(core, input.timer);
       return;
     case 'ChangeRing':
-      proposeUserChange(core, input.change);
+      proposeUserRingChange(core, input.change);
       return;
     case 'RingRequests':
       onRingRequests(core, input.requests, input.finalMembers);

@@ -35,8 +35,8 @@ export const dataKey = (key: string): string => DATA + key;
 /** Returns the user key of a d/ record key. */
 export const keyOfDataRecord = (record: string): string => record.slice(DATA.length);
 export const hintKey = (owner: NodeId, key: string): string => `h/${owner}/${key}`;
-export const actorKey = (key: string): string => `a/${key}`;
-export const purgedKey = (key: string): string => `r/${key}`;
+export const fallbackActorRecordKey = (key: string): string => `a/${key}`;
+export const purgedRecordKey = (key: string): string => `r/${key}`;
 
 export type RecordName =
   | { readonly kind: 'data'; readonly key: string }

@@ -206,7 +206,10 @@ export function settingsFrom(
     );
     throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   }
-  const settings = withMinQuorums({ ...withDatacenterDefaults(parsed.data, given), nodes: nodesOf(parsed.data.nodes) });
+  const settings = withMinQuorums({
+    ...withDatacenterDefaults(parsed.data, given),
+    nodes: expandNodeSettings(parsed.data.nodes),
+  });
   const reasons = settingErrors(settings, executor);
   if (reasons.length > 0) throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
   return settings;
@@ -243,7 +246,7 @@ export const nodeSettingsOf = ({ id, capacity, rack, dc }: z.output<typeof nodeS
   ...dcField(dc),
 });
 
-const nodesOf = (given: z.output<typeof nodesSchema>): readonly NodeSettings[] =>
+const expandNodeSettings = (given: z.output<typeof nodesSchema>): readonly NodeSettings[] =>
   typeof given === 'number'
     ? Array.from({ length: given }, (_, i) => ({ id: nodeId(`n${i + 1}`), capacity: 1, rack: undefined }))
     : given.map(nodeSettingsOf);

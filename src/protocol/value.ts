@@ -68,7 +68,7 @@ let known = 0;
 export function summarise(value: Value, digest?: string): ValueSummary {
   let summary = knownSummaries.get(value);
   if (summary === undefined) {
-    summary = buildSummary(value, digest ?? hashOf(value));
+    summary = buildSummary(value, digest ?? computeDigest(value));
     if (known++ % MAX_KNOWN_SUMMARIES === 0) knownSummaries = new WeakMap();
     knownSummaries.set(value, summary);
   }
@@ -76,10 +76,10 @@ export function summarise(value: Value, digest?: string): ValueSummary {
 }
 
 /** First 16 hex digits of the SHA-256 of the encoded value. */
-export const digestOf = (value: Value): string => knownSummaries.get(value)?.digest ?? hashOf(value);
+export const digestOf = (value: Value): string => knownSummaries.get(value)?.digest ?? computeDigest(value);
 
 const hashed = new ByteWriter();
-const hashOf = (value: Value): string =>
+const computeDigest = (value: Value): string =>
   hexOf(sha256Of(writeTagAndPayload(hashed.restart(), toTagAndPayload(value)).view()).subarray(0, 8));
 
 function buildSummary(value: Value, digest: string): ValueSummary {

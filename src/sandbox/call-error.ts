@@ -8,7 +8,7 @@ const MIB = 1024 * 1024;
 /** The kind of user code: a merge function or a coding exercise. Saved traces rely on their separate error codes. */
 type Caller = 'merge' | 'code';
 
-function reasonOf(thrown: SandboxError, caller: Caller): Reason {
+function sandboxErrorReason(thrown: SandboxError, caller: Caller): Reason {
   const name = thrown.name?.slice(0, MAX_MESSAGE_LENGTH);
   const message = thrown.message.slice(0, MAX_MESSAGE_LENGTH);
   const isMerge = caller === 'merge';
@@ -25,7 +25,7 @@ function reasonOf(thrown: SandboxError, caller: Caller): Reason {
 }
 
 export const callError = (thrown: SandboxError, source: string, caller: Caller) => ({
-  ...messageFields(reasonOf(thrown, caller)),
+  ...messageFields(sandboxErrorReason(thrown, caller)),
   // QuickJS reports an unexpected end of input after the last line, so clamp the line number.
   line: thrown.line === undefined ? undefined : Math.min(thrown.line, source.trimEnd().split('\n').length),
 });

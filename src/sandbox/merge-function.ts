@@ -44,7 +44,9 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   };
   return (
     compiled.get(text) ??
-    (typeSyntaxLine(run, text) === undefined ? compileAndCache(text) : toJavaScript(text).then(compileAndCache))
+    (suspectedTypeScriptLine(run, text) === undefined
+      ? compileAndCache(text)
+      : toJavaScript(text).then(compileAndCache))
   );
 }
 
@@ -52,7 +54,7 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
  * Detects source that may be TypeScript. Returns the line of its first JavaScript syntax error, or undefined for plain
  * JavaScript. Returns 1 for `new Set<string>(x)`, which is TypeScript but also parses as JavaScript.
  */
-function typeSyntaxLine(run: Sandbox, text: string): number | undefined {
+function suspectedTypeScriptLine(run: Sandbox, text: string): number | undefined {
   const called = callInSandbox(run, text, TYPE_CHECK_SCRIPT, '');
   if ('message' in called && called.reasonData?.code === 'merge-syntax')
     return called.message.endsWith('stack overflow') ? undefined : (called.line ?? 1);
@@ -61,7 +63,7 @@ function typeSyntaxLine(run: Sandbox, text: string): number | undefined {
 
 /** Strips TypeScript types. JavaScript is returned unchanged. */
 export async function toJavaScript(text: string): Promise<string> {
-  const line = typeSyntaxLine(await sandbox(), text);
+  const line = suspectedTypeScriptLine(await sandbox(), text);
   if (line === undefined) return text;
   const stripped = await stripTypes(text);
   const signature = declaredSignature(text);

@@ -92,7 +92,7 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
       ({ program: { before, own, after } }) =>
         own === program.own && after === program.after && before === program.before,
     );
-    const call = known?.call ?? withLimits(() => compile(runtime.newContext(), program));
+    const call = known?.call ?? withLimits(() => compileProgram(runtime.newContext(), program));
     if (known === undefined) programs.push({ program, call });
     const result = typeof call === 'function' ? withLimits(() => call(program.given)) : call;
     if (result === '') throw new BatchAborted();
@@ -133,7 +133,7 @@ function runProgram(engine: QuickJSWASMModule, program: Program, stackBytes: num
   let left = MAX_STEPS / STEPS_PER_INTERRUPT;
   runtime.setInterruptHandler(() => left-- <= 0);
   try {
-    const text = compile(runtime.newContext(), program)(program.given);
+    const text = compileProgram(runtime.newContext(), program)(program.given);
     // getString returns '' when it runs out of memory while copying the string.
     return text === '' ? errorResult('InternalError', 'out of memory') : { ok: true, text };
   } catch (error) {
@@ -153,7 +153,7 @@ const USER_FILE_NAME = 'own';
 
 type Call = (given: string) => string;
 
-function compile(context: QuickJSContext, { before, own, after }: Program): Call {
+function compileProgram(context: QuickJSContext, { before, own, after }: Program): Call {
   const unwrapHandle = (result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle => {
     if (result.error !== undefined) throw new GuestException(toSandboxError(context.dump(result.error)));
     return result.value;

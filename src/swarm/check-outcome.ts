@@ -41,12 +41,12 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
   const { settings, events } = outcome;
   const { findings, undecided } = exceedsLossBudget(plan, settings)
     ? { findings: [], undecided: 0 }
-    : guaranteeFindings(plan, events);
+    : checkGuarantees(plan, events);
   return {
     findings: [
       ...outcome.findings,
       ...unexpectedCrashes(events),
-      ...crashLoops(plan, events),
+      ...findCrashLoops(plan, events),
       ...unfinishedRequests(plan, outcome),
       ...unreportedResurrections(outcome),
       ...findings,
@@ -65,7 +65,7 @@ const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
 
 // Reports a node that keeps crashing on a full disk. A node may crash this way once per plan step that targets it.
 // Beyond that, it must stay up in read-only mode.
-function crashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
+function findCrashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[] {
   const allowed = new Map<string, number>();
   const adjustCrashAllowance = (node: string, count: number) => allowed.set(node, (allowed.get(node) ?? 0) + count);
   for (const step of steps) {
@@ -105,7 +105,7 @@ function unfinishedRequests({ steps, healAt }: Plan, { replies, rejected }: Plan
 
 // Runs the checks that the settings guarantee to pass. Nodes with damaged disks are exempt from some checks, because
 // recovery treats a damaged log tail as a torn write and drops it.
-function guaranteeFindings(plan: Plan, events: readonly LabEvent[]): { findings: Finding[]; undecided: number } {
+function checkGuarantees(plan: Plan, events: readonly LabEvent[]): { findings: Finding[]; undecided: number } {
   const damaged = new Set(
     plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? [step.node] : [])),
   );

@@ -8,7 +8,7 @@ import type { DiskFault } from '../storage/disk/faulty-disk';
 import { LOG_END } from '../storage/format/integrity-records';
 import type { Feature, Features } from './features';
 import type { PlanStep } from './plan';
-import { restoreLinks } from './restore-links';
+import { linkResetCommands } from './restore-links';
 
 const MAX_EPISODES = 12;
 
@@ -320,7 +320,7 @@ function degradeLinks({ scene, from, to }: Episode, degradation: LinkDegradation
   };
   return [
     stepAt(from, { kind: 'SetLink', links, settings: changed }),
-    ...restoreLinks(settings, links).map((command) => stepAt(to, command)),
+    ...linkResetCommands(settings, links).map((command) => stepAt(to, command)),
   ];
 }
 

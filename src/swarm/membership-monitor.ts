@@ -19,7 +19,7 @@ export class MembershipMonitor {
   }
 
   /** Returns a message for each node in `among` that considers itself isolated or sees one of the others as not up. */
-  disagreements(among: ReadonlySet<NodeId>): string[] {
+  describeDisagreements(among: ReadonlySet<NodeId>): string[] {
     const messages = [...this.#isolated]
       .filter((node) => among.has(node))
       .map((node) => `${node} considers itself isolated`);
@@ -33,13 +33,13 @@ export class MembershipMonitor {
   #applyLabEvent(event: LabEvent): void {
     switch (event.kind) {
       case 'NodeStarted':
-        this.#forget(event.subject);
+        this.#forgetNode(event.subject);
         this.#live.add(event.subject);
         return;
       case 'NodeKilled':
       case 'NodeLeft':
       case 'NodeCrashed':
-        this.#forget(event.subject);
+        this.#forgetNode(event.subject);
         return;
       default:
     }
@@ -76,7 +76,7 @@ export class MembershipMonitor {
     return getOrInsert(this.#unhealthyPeers, node, () => new Map());
   }
 
-  #forget(node: NodeId): void {
+  #forgetNode(node: NodeId): void {
     this.#live.delete(node);
     this.#unhealthyPeers.delete(node);
     this.#isolated.delete(node);

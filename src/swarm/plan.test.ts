@@ -1,12 +1,12 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { generatePlan } from './generate-plan';
-import { planFrom } from './plan';
+import { parsePlan } from './plan';
 
-it('planFrom parses a generated plan back from its JSON', () => {
+it('parsePlan parses a generated plan back from its JSON', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const plan = generatePlan(seed, { operations: 20 });
-    expect(planFrom(JSON.parse(JSON.stringify(plan)))).toEqual(plan);
+    expect(parsePlan(JSON.parse(JSON.stringify(plan)))).toEqual(plan);
   }
 });
 
@@ -16,5 +16,7 @@ it.each([
   [{ node: 'n1', disk: { kind: 'TearCommit', share: 2 } }, 'disk.share must be at most 1'],
   [{ node: 'n1', backup: 'lose' }, 'backup must be one of'],
 ])('planFrom rejects the step %j and names the invalid field', (step, message) => {
-  expect(() => planFrom({ seed: 1, config: {}, mayLose: [], healAt: 9, steps: [{ at: 0, ...step }] })).toThrow(message);
+  expect(() => parsePlan({ seed: 1, config: {}, mayLose: [], healAt: 9, steps: [{ at: 0, ...step }] })).toThrow(
+    message,
+  );
 });

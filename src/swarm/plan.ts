@@ -77,7 +77,7 @@ const planSchema = exactObject('field', {
 });
 
 /** Validates a plan written by `--minimise`. Throws LabError `bad-plan` or `bad-config` with the error's position. */
-export function planFrom(given: unknown, where: PathLocator = pathText): Plan {
+export function parsePlan(given: unknown, where: PathLocator = pathText): Plan {
   const parse = <T>(schema: z.ZodType<T>, value: unknown, ...prefix: PropertyKey[]): T =>
     validate(schema, value, (inner, message) => {
       const path = [...prefix, ...inner];

@@ -4,7 +4,7 @@ import type { Command, Link } from '../cluster/conductor/commands/command';
 import { datacentersOf } from '../protocol/ring/datacenters';
 import type { Settings } from '../protocol/settings';
 
-export function restoreLinks(
+export function linkResetCommands(
   settings: Settings,
   links: readonly Link[],
   datacenters = datacentersOf(settings.nodes),

@@ -89,7 +89,7 @@ export class RingMonitor {
   }
 
   /** Returns a message for each accepted ring change that has not completed. */
-  unfinishedChanges(): string[] {
+  describeUnfinishedChanges(): string[] {
     const done = this.#newest?.changes ?? [];
     return this.#accepted
       .filter((one) => !done.some((other) => sameChange(one, other)))

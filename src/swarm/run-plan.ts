@@ -21,7 +21,7 @@ import { ConvergenceMonitor } from './convergence-monitor';
 import { type Finding, newFinding } from './finding';
 import { MembershipMonitor } from './membership-monitor';
 import { exceedsLossBudget, isMembershipError, isQuorumError, type Plan, type PlanStep } from './plan';
-import { restoreLinks } from './restore-links';
+import { linkResetCommands } from './restore-links';
 import { RingMonitor } from './ring-monitor';
 
 export interface PlanOutcome {
@@ -110,7 +110,7 @@ class PlanRun implements PlanOutcome {
     for (const faulty of this.#disks.values()) faulty.inject({ kind: 'Mend' });
     this.#apply([
       { kind: 'Heal', links },
-      ...restoreLinks(this.settings, links, this.#ring.datacenters),
+      ...linkResetCommands(this.settings, links, this.#ring.datacenters),
       ...ids.flatMap((node): Command[] => [
         { kind: 'SetDisk', node, latency: disk },
         { kind: 'ResumeNode', node },
@@ -174,8 +174,13 @@ class PlanRun implements PlanOutcome {
     // If only the next ring lacks a majority, the claimant must put the change back in the queue by itself. An elected
     // claimant cannot do that, so the next ring's majority matters only after an election.
     const isBlocked = (): boolean => this.#lacksMajority(this.#ring.hadElection);
-    const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
-    while (staysDown.length > 0 && this.#ring.unfinishedChanges().length > 0 && this.now < limit && !isBlocked())
+    const limit = this.now + (1 + this.#ring.describeUnfinishedChanges().length) * this.#boundUs;
+    while (
+      staysDown.length > 0 &&
+      this.#ring.describeUnfinishedChanges().length > 0 &&
+      this.now < limit &&
+      !isBlocked()
+    )
       this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
     if (!isBlocked()) return;
     for (const node of staysDown) {
@@ -192,7 +197,7 @@ class PlanRun implements PlanOutcome {
         let missing = keys.slice(i, i + READ_BATCH_SIZE);
         // Retry, because a read can fail while a healthy replica is still wrongly suspected.
         for (let turn = round + i; missing.length > 0; turn++) {
-          missing = this.#readAll(missing, turn, turn === round + i + READ_TRIES - 1);
+          missing = this.#readKeysAndListFailures(missing, turn, turn === round + i + READ_TRIES - 1);
         }
       }
     }
@@ -201,11 +206,11 @@ class PlanRun implements PlanOutcome {
   }
 
   /** Reads the keys and returns those to retry. On the last try, failures become findings instead. */
-  #readAll(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
+  #readKeysAndListFailures(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
     const reads = keys.map((key, i) => this.#finalReadCommand(key, turn + i));
     this.#apply(reads);
     this.#waitUntilSettled('every read has ended', false);
-    if (isLastTry) for (const read of reads) this.#requireOk(read);
+    if (isLastTry) for (const read of reads) this.#reportIfReadFailed(read);
     return isLastTry ? [] : keys.filter((_, i) => !this.#didReadSucceed(reads[i]));
   }
 
@@ -227,7 +232,7 @@ class PlanRun implements PlanOutcome {
     return { kind: 'Request', request: { request: requestId(`end${++this.#extra}`), key, op: 'get' }, via };
   }
 
-  #requireOk(command: Command): void {
+  #reportIfReadFailed(command: Command): void {
     if (command.kind !== 'Request') return;
     const { request, key } = command.request;
     const reply = this.replies.get(request);
@@ -327,10 +332,10 @@ class PlanRun implements PlanOutcome {
 
   #waitUntilSettled(what: string, views: boolean): void {
     const sliceUs = usFromMs(this.settings.gossipIntervalMs);
-    const limit = this.now + (1 + this.#ring.unfinishedChanges().length) * this.#boundUs;
+    const limit = this.now + (1 + this.#ring.describeUnfinishedChanges().length) * this.#boundUs;
     for (let quiet = 0; quiet < 2; ) {
       if (this.now >= limit) {
-        const why = [...this.#run.pendingWork(), ...this.#unsettledReasons()];
+        const why = [...this.#run.pendingWorkDescriptions(), ...this.#unsettledReasons()];
         if (why.length === 0 && this.#run.working) return; // only overlapping anti-entropy rounds remain
         const span = `${(limit / 1000).toFixed(0)} ms`;
         this.findings.push(
@@ -347,7 +352,11 @@ class PlanRun implements PlanOutcome {
   #unsettledReasons(): string[] {
     const hosts = this.#ring.hosts.filter((node) => !this.#mustStayDown(node));
     const down = hosts.filter((node) => !this.#membership.isLive(node)).map((node) => `${node} is not up`);
-    return [...down, ...this.#membership.disagreements(new Set(this.#ring.members)), ...this.#ring.unfinishedChanges()];
+    return [
+      ...down,
+      ...this.#membership.describeDisagreements(new Set(this.#ring.members)),
+      ...this.#ring.describeUnfinishedChanges(),
+    ];
   }
 }
 

@@ -49,12 +49,12 @@ export async function measureInBrowser(page: Page, address: string, limitsAddres
     },
     ...(await measureLoadOnPage(page, 'workers', { operations, windows })),
     ...(await measureLoadOnPage(page, 'in-process')),
-    await measureFrameWork(page),
+    await measureMainThreadPerFrame(page),
   ];
 }
 
 /** Measures main-thread time per frame during real-time playback. */
-async function measureFrameWork(page: Page): Promise<Series> {
+async function measureMainThreadPerFrame(page: Page): Promise<Series> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
   const busySeconds = async (): Promise<number> => {

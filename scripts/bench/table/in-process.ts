@@ -22,7 +22,7 @@ const WARM_UP_SECONDS = 2;
 const LAB_SECONDS = 2;
 
 /** Benchmarks a large idle cluster in process: heartbeats, failure detection and the ring, with the trace discarded. */
-function runManyNodes(nodes: number) {
+function measureIdleCluster(nodes: number) {
   const started = cpuSeconds();
   const run = new ClusterRun(
     newClusterOptions(settingsFrom({ nodes }), 1, false),
@@ -49,7 +49,7 @@ function runFor(run: ClusterRun, labSeconds: number): void {
 }
 
 function measureNodeScaling(): readonly Series[] {
-  const runs = [100, 1000, 10_000].map(runManyNodes);
+  const runs = [100, 1000, 10_000].map(measureIdleCluster);
   const common = { per: 'nodes', better: 'less' } as const;
   return [
     {
@@ -90,7 +90,7 @@ function hotPathSeries(per: string, goal: number, runs: readonly HotPath[]): Ser
   };
 }
 
-async function measureFirstView(): Promise<Series> {
+async function measureFirstProjection(): Promise<Series> {
   const points: Point[] = [];
   for (const puts of [2000, 20_000]) {
     const lab = await create({}, { seed: 1 });
@@ -119,4 +119,4 @@ printSeries(...measureNodeScaling()); // must run first, because it measures pro
 printSeries(hotPathSeries('tokens', 250, [benchRingLookup(5), benchRingLookup(100), benchRingLookup(10_000)]));
 printSeries(hotPathSeries('pairs', 150, [benchClockComparison(1), benchClockComparison(3), benchClockComparison(10)]));
 printSeries(hotPathSeries('keys', 5000, [benchMerkleUpdate(100), benchMerkleUpdate(1000), benchMerkleUpdate(5000)]));
-printSeries(await measureFirstView());
+printSeries(await measureFirstProjection());

@@ -30,8 +30,8 @@ export async function measureLoadOnPage(
   limits?: LoadLimits,
 ): Promise<readonly Series[]> {
   const where = executor === 'workers' ? 'five workers' : 'a simulation in the page';
-  const metricsOnly = await measureRuns(page, executor, 'counts', [1, 64, 512]);
-  const traced = await measureRuns(page, executor, 'all', [10, 64, 512]);
+  const metricsOnly = await measureAtClientCounts(page, executor, 'counts', [1, 64, 512]);
+  const traced = await measureAtClientCounts(page, executor, 'all', [10, 64, 512]);
   const operations = withGoal(10_000, seriesOf(`quorum operations, metrics only, ${where}`, metricsOnly, 'operations'));
   const windows = seriesOf('windows of lab time under that load', metricsOnly, 'windows');
   const frameSeries = (runs: readonly Run[], load: string): Series[] => [
@@ -71,7 +71,7 @@ const withBaseline = (limit: number, limitName: string, series: Series): Series 
   points: series.points.map((point) => ({ ...point, limit })),
 });
 
-async function measureRuns(
+async function measureAtClientCounts(
   page: Page,
   executor: ExecutorName,
   trace: Plan['trace'],
@@ -80,7 +80,7 @@ async function measureRuns(
   const runs: Run[] = [];
   for (const n of counts) {
     const plan = { executor, trace, clients: n, durationMs: loadDurationMs(n), warmUpMs: WARM_UP_MS };
-    const { requests, seconds, frames } = await page.evaluate(runInPage, plan);
+    const { requests, seconds, frames } = await page.evaluate(runLoadInPage, plan);
     runs.push({
       n,
       operations: requests / seconds,
@@ -101,7 +101,7 @@ interface Plan {
 }
 
 /** Runs one load test on a new cluster. A traced load runs during playback, as it does when started from the UI. */
-async function runInPage({ executor, warmUpMs, ...load }: Plan) {
+async function runLoadInPage({ executor, warmUpMs, ...load }: Plan) {
   const lab = await window.ringside?.create({}, { executor });
   if (lab === undefined) throw new Error('the page has no cluster');
   await (load.trace === 'all' ? lab.play() : lab.load({ clients: 512, durationMs: warmUpMs, trace: 'counts' }));

@@ -37,7 +37,7 @@ function plotHtml(series: Series): string {
     ? scaleLog([Math.min(...values) / 1.5, Math.max(...values) * 1.5], range)
     : scaleLinear([0, Math.max(...values) * 1.1], range);
   const ticks = isWide ? y.ticks(4).filter((tick) => Math.log10(tick) % 1 === 0) : y.ticks(4);
-  const pathOf = (heightOf: (point: Point) => number | undefined): string =>
+  const svgLinePath = (heightOf: (point: Point) => number | undefined): string =>
     line<Point>()
       .defined((point) => heightOf(point) !== undefined)
       .x(({ n }) => x(n))
@@ -48,18 +48,18 @@ function plotHtml(series: Series): string {
     limit === undefined ? '' : markerSvg(n, limit, '○', 'limit', `${numberText(limit)} ${limitName}`),
     markerSvg(n, value, '●', 'ours', `${numberText(value)} ${unit}`),
   ]);
-  return `<figure><figcaption><strong>${escapeXml(name)}</strong>, ${escapeXml(unit)}<small>${escapeXml(seriesNote(series))}</small></figcaption>
-<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escapeXml(`${name}: ${seriesNote(series)}`)}">
+  return `<figure><figcaption><strong>${escapeXml(name)}</strong>, ${escapeXml(unit)}<small>${escapeXml(seriesCaption(series))}</small></figcaption>
+<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="${escapeXml(`${name}: ${seriesCaption(series)}`)}">
 ${ticks.map((tick) => `<text x="${LEFT - 8}" y="${y(tick)}" dy=".35em" text-anchor="end">${numberText(tick)}</text><path d="M${LEFT} ${y(tick)}H${WIDTH}" stroke="currentColor" stroke-opacity=".12"/>`).join('')}
 ${counts.map((n) => `<text x="${x(n)}" y="${HEIGHT - 6}" text-anchor="middle">${numberText(n)}</text>`).join('')}
-<path d="${pathOf(({ limit }) => limit)}" stroke="var(--limit)" stroke-dasharray="4 3"/>
-<path d="${pathOf(({ value }) => value)}" stroke="var(--ours)"/>
+<path d="${svgLinePath(({ limit }) => limit)}" stroke="var(--limit)" stroke-dasharray="4 3"/>
+<path d="${svgLinePath(({ value }) => value)}" stroke="var(--ours)"/>
 ${marks.flat().join('')}
 ${goal === undefined ? '' : markerSvg(goal.n, goal.value, '◇', 'goal', `target: ${numberText(goal.value)} ${unit}`)}
 </svg></figure>`;
 }
 
-function seriesNote(series: Series): string {
+function seriesCaption(series: Series): string {
   const point = headlinePoint(series);
   if (point === undefined) return '';
   const { per, unit, goal, limitName, better } = series;

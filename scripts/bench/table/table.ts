@@ -17,7 +17,7 @@ const KEYS = 100_000;
 const ROUNDS = 3;
 
 /** `npm run bench:storage` gives more detail. */
-async function measureEngine(): Promise<readonly Series[]> {
+async function measureStorageEngine(): Promise<readonly Series[]> {
   const rounds = await measureStorage(KEYS, ROUNDS);
   const buildSeries = (name: string, goal: number, ours: string, theirs?: string): Series => {
     const values = rounds.map(
@@ -76,7 +76,7 @@ function measureInNode(program: string): readonly Series[] {
 const before = loadavg()[0] ?? 0;
 const series = [
   ...(await measureInChromium()),
-  ...(await measureEngine()),
+  ...(await measureStorageEngine()),
   ...measureInNode('in-process.ts'),
   ...measureInNode('load-in-node.ts'),
 ];

@@ -15,10 +15,10 @@ export async function visitLab(again: boolean): Promise<readonly string[]> {
     await visit.put('kept', 'one');
     await visit.expectValues('kept', ['one']);
     await visit.lab.kill('n3');
-    await visit.waitUntil('n3 is shown dead', () => visit.countElements('[data-node=n3][data-state=dead]') === 1);
+    await visit.waitUntil('n3 is shown dead', () => visit.countRingNodes('[data-node=n3][data-state=dead]') === 1);
     await visit.put('meanwhile', 'two');
     await visit.lab.start('n3');
-    await visit.waitUntil('n3 is shown live', () => visit.countElements('[data-state=live]') === NODES);
+    await visit.waitUntil('n3 is shown live', () => visit.countRingNodes('[data-state=live]') === NODES);
     await visit.expectValues('kept', ['one'], 'n3');
     await visit.putThroughForm('typed', 'by hand');
     await visit.load();
@@ -48,7 +48,7 @@ class Visit {
     Object.assign(frame, { src: './lab/index.html', width: 1440, height: 900 });
     document.body.append(frame);
     this.#frame = frame;
-    await this.waitUntil('the page shows its nodes live', () => this.countElements('[data-state=live]') === NODES);
+    await this.waitUntil('the page shows its nodes live', () => this.countRingNodes('[data-state=live]') === NODES);
     this.#window.addEventListener('error', ({ message }) => this.#errors.push(message));
     this.#window.addEventListener('unhandledrejection', ({ reason }) => this.#errors.push(String(reason)));
     await this.lab.speed('max');
@@ -83,7 +83,7 @@ class Visit {
     });
   }
 
-  countElements(selector: string): number {
+  countRingNodes(selector: string): number {
     return this.#document.querySelectorAll(`[data-ring] [data-node]${selector}`).length;
   }
 

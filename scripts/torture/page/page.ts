@@ -60,7 +60,7 @@ function startWriter(spec: WriterSpec): void {
   worker.postMessage('open');
 }
 
-async function changeLab(change: ChangeName): Promise<void> {
+async function applyClusterChange(change: ChangeName): Promise<void> {
   const lab = await openLab();
   await lab.speed('max');
   await overwriteAllKeys(lab, 'first');
@@ -70,7 +70,7 @@ async function changeLab(change: ChangeName): Promise<void> {
   await reportToHarness({ kind: 'LabChanged' });
 }
 
-async function inspectLab(): Promise<ClusterSnapshot> {
+async function snapshotAndVerifyWrites(): Promise<ClusterSnapshot> {
   const lab = await openLab();
   await lab.speed('max');
   const snapshot = await takeSnapshot(lab);
@@ -94,10 +94,10 @@ async function runTask(): Promise<void> {
       await reportToHarness({ kind: 'LabVisited', steps: await visitLab(task.again) });
       return;
     case 'ChangeLab':
-      await changeLab(task.change);
+      await applyClusterChange(task.change);
       return;
     case 'LookAtLab':
-      await reportToHarness({ kind: 'LabSeen', sight: await inspectLab() });
+      await reportToHarness({ kind: 'LabSeen', sight: await snapshotAndVerifyWrites() });
       return;
     case 'OfferEngine':
       Object.assign(window, { engine: new RemoteEngine(task.database, task.memtableBytes) });

@@ -137,7 +137,7 @@ function nullableMergeCode(field: Field, values: readonly OptionalJson[], indent
   return merge !== 'register' && (field.spec.nullable || values.includes(null)) ? `removeWins(${merge}, null)` : merge;
 }
 
-function rankCode({ spec, samples }: Field, value: string): string {
+function sortKeyCode({ spec, samples }: Field, value: string): string {
   if (spec.values !== undefined) return `${JSON.stringify(spec.values)}.indexOf(${value})`;
   if (samples.some(isHlc)) {
     const parts = hlcFields(samples[0])?.map((name) => `${value}[${JSON.stringify(name)}]`);
@@ -172,9 +172,9 @@ function mergeCode(field: Field, indent: string): string {
     case 'min':
     case 'version':
     case 'timestamp':
-      return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${rankCode(field, 'value')})`;
+      return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${sortKeyCode(field, 'value')})`;
     case 'lww':
-      return `greatest((item) => ${rankCode(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
+      return `greatest((item) => ${sortKeyCode(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
     case 'map':
       return `record({}, ${mergeItem})`;
     case 'set':
@@ -197,7 +197,7 @@ function mergeCode(field: Field, indent: string): string {
         const path = spec.by?.includes('*') ? clockPath(field, name) : undefined;
         if (path === undefined) return [];
         const clock = fieldAt(field, path) ?? fieldAt(field, spec.by?.slice(0, -2) ?? '')?.item ?? field;
-        return `${indent}  ${JSON.stringify(name)}: (item) => ${accessorCode(path)} && ${rankCode(clock, accessorCode(path))},\n`;
+        return `${indent}  ${JSON.stringify(name)}: (item) => ${accessorCode(path)} && ${sortKeyCode(clock, accessorCode(path))},\n`;
       });
       return ranks.length === 0 ? merge : `laterFields({\n${ranks.join('')}${indent}}, ${merge})`;
     }

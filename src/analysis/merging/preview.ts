@@ -23,15 +23,15 @@ export function buildPreview(merge: CustomMerge, orders: readonly MergeOrder[], 
   const [order] = orders;
   if (result === undefined || order === undefined) throw new Error('broken invariant: there are siblings to merge');
   if (!result.ok) return { result };
-  const differs = (other: CustomMergeResult) => !other.ok || !isEquivalent(root, other.value, result.value);
+  const differsFromResult = (other: CustomMergeResult) => !other.ok || !isEquivalent(root, other.value, result.value);
   const { winner, waive = [] } = root.rules;
   const isSymmetric = winner === undefined && !waive.some((law) => law !== 'idempotence');
-  const reordered = isSymmetric ? others.find(differs) : undefined;
+  const reordered = isSymmetric ? others.find(differsFromResult) : undefined;
   if (reordered !== undefined) return { result, violation: { law: 'order', result: reordered } };
   if (waive.includes('idempotence')) return { result };
   const repeated = [order.first, ...(isSymmetric ? order.rest : []).map(({ sibling }) => sibling)]
     .filter((sibling) => sibling !== undefined)
     .map((sibling) => merge(sibling, isSymmetric ? [result.value, sibling] : [sibling, result.value]))
-    .find(differs);
+    .find(differsFromResult);
   return repeated === undefined ? { result } : { result, violation: { law: 'idempotence', result: repeated } };
 }

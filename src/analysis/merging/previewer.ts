@@ -41,17 +41,17 @@ export class Previewer {
       .call('preview', request, () => worker === this.#worker && this.#startTimer())
       .then(
         (preview) => this.#finishPreview(preview),
-        (thrown: unknown) => worker === this.#worker && this.#fail(thrownMessage(thrown)),
+        (thrown: unknown) => worker === this.#worker && this.#failPreview(thrownMessage(thrown)),
       );
   }
 
   #startTimer(): void {
     this.#stopTimer = realClock.after(LIMIT_SECONDS * 1000, () =>
-      this.#fail(`stopped after ${LIMIT_SECONDS} seconds: a merge this slow would block its node`),
+      this.#failPreview(`stopped after ${LIMIT_SECONDS} seconds: a merge this slow would block its node`),
     );
   }
 
-  #fail(message: string): void {
+  #failPreview(message: string): void {
     this.close();
     this.#finishPreview({ result: { ok: false, error: { message, line: undefined } } });
   }

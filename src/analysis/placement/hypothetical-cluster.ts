@@ -47,7 +47,7 @@ export function buildHypotheticalCluster(start: PlacementStart, steps: readonly 
   const first = given.slice(0, MAX_HYPOTHETICAL_NODES).map(({ id, capacity }) => newMember(id, capacity));
   const everyNode = first.map(({ id }) => id);
   const cluster = { first, changes: [], members: first, everyNode, tokensPerNode, partitions };
-  return withEnoughRanges(steps.reduce(applyStep, cluster));
+  return withEnoughRanges(steps.reduce(applyClusterChange, cluster));
 }
 
 /** Doubles `partitions` until there is at least one range per unit of node capacity, as the store requires. */
@@ -60,7 +60,7 @@ function withEnoughRanges(cluster: HypotheticalCluster): HypotheticalCluster {
 
 const newMember = (id: string, capacity = 1): NodeSettings => ({ id: nodeId(id), capacity, rack: undefined });
 
-function applyStep(cluster: HypotheticalCluster, step: PlacementStep): HypotheticalCluster {
+function applyClusterChange(cluster: HypotheticalCluster, step: PlacementStep): HypotheticalCluster {
   const { changes, members, everyNode } = cluster;
   switch (step.do) {
     case 'add': {

@@ -33,10 +33,10 @@ export class ReadsAfterWrites {
 
   /** `draw` fills the trial with sampled latencies. */
   constructor(n: number, trials: number, draw: (trial: Trial) => void) {
-    const samplesPerReplica = (): Float64Array[] => Array.from({ length: n }, () => new Float64Array(trials));
-    this.#writeMs = samplesPerReplica();
-    this.#readMs = samplesPerReplica();
-    this.#freshFromMs = samplesPerReplica();
+    const newSampleArrays = (): Float64Array[] => Array.from({ length: n }, () => new Float64Array(trials));
+    this.#writeMs = newSampleArrays();
+    this.#readMs = newSampleArrays();
+    this.#freshFromMs = newSampleArrays();
     const trial = {
       shown: new Float64Array(n),
       acknowledged: new Float64Array(n),

@@ -6,9 +6,9 @@ const MIN_TYPO_LENGTH = 4;
 
 /** Returns the word in `known` that `given` probably means, or undefined if none is close. */
 export function suggestWord(given: string, known: readonly string[]): string | undefined {
-  const word = normalise(given);
+  const word = normaliseWord(given);
   if (word === '') return undefined;
-  const byFolded = new Map(known.map((one) => [normalise(one), one]));
+  const byFolded = new Map(known.map((one) => [normaliseWord(one), one]));
   const near = byFolded.get(word) ?? byFolded.get(correctTypo(word, [...byFolded.keys()]) ?? '');
   return near ?? expandAbbreviation(word, byFolded);
 }
@@ -20,7 +20,7 @@ export function didYouMean(given: string, known: readonly string[]): string {
 }
 
 /** Normalises case and separators, so that `runfor`, `run-for` and `RunFor` match. */
-const normalise = (word: string): string => word.toLowerCase().replace(/[-_\s]/g, '');
+const normaliseWord = (word: string): string => word.toLowerCase().replace(/[-_\s]/g, '');
 
 const correctTypo = (word: string, known: string[]): string | undefined =>
   word.length < MIN_TYPO_LENGTH

@@ -8,13 +8,14 @@ export function parsesLosslessly(written: string): boolean {
   const value = Math.abs(Number(written));
   if (!Number.isFinite(value)) return false;
   const { digits, exponent, precision } = parseDecimal(written);
-  const isSameNumber = (text: string): boolean => {
+  const equalsWrittenNumber = (text: string): boolean => {
     const other = parseDecimal(text);
     return other.digits === digits && (digits === '' || other.exponent === exponent);
   };
   // Accept both the shortest form of a double (0.1) and longer printed forms (0.10000000000000001).
   return (
-    isSameNumber(String(value)) || isSameNumber(value.toPrecision(Math.min(MAX_PRECISION, Math.max(1, precision))))
+    equalsWrittenNumber(String(value)) ||
+    equalsWrittenNumber(value.toPrecision(Math.min(MAX_PRECISION, Math.max(1, precision))))
   );
 }
 

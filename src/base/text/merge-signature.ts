@@ -38,7 +38,7 @@ const ROLE_WORDS: readonly (readonly [Role, RegExp])[] = [
   ['remote', /^(b|y|r)$|\b(theirs?|remote|server|cloud|master|upstream|incoming|other|right|second)\b/],
 ];
 
-const wordsOf = (name: string): string =>
+const splitIntoWords = (name: string): string =>
   name
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .replaceAll('_', ' ')
@@ -47,12 +47,12 @@ const wordsOf = (name: string): string =>
 
 /** The role that a parameter's name suggests. */
 export const roleOf = (name: string): Role | undefined =>
-  ROLE_WORDS.find(([, words]) => words.test(wordsOf(name)))?.[0];
+  ROLE_WORDS.find(([, words]) => words.test(splitIntoWords(name)))?.[0];
 
 /** True if a parameter name identifies a side of the merge, such as `local` or `server` (but not `a`). */
 export const isSideName = (name: string): boolean =>
   /\b(ours?|theirs?|local|remote|mine|client|server|device|cloud|master|upstream|incoming|existing)\b/.test(
-    wordsOf(name),
+    splitIntoWords(name),
   );
 
 export const rolesIn = (args: readonly Argument[]): readonly Role[] =>

@@ -4,7 +4,7 @@ import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, ResponseEvent, SiblingSummary } from '../../trace/events/event';
-import { coverageOf, describeReplica, type KeyHistory } from '../trace-model/key-history';
+import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
@@ -32,7 +32,7 @@ export function checkAcknowledgedWritesKept(run: Run): readonly Violation[] {
     const history = run.histories.get(key);
     const versions = history?.byRequest.get(request);
     if (history === undefined || versions === undefined) return [];
-    const isKept = getOrInsert(has, key, () => coverageOf(run.settings, history, siblingsAnywhere(key)));
+    const isKept = getOrInsert(has, key, () => versionCoverageTest(run.settings, history, siblingsAnywhere(key)));
     if (versions.some(({ dot }) => isKept(dot))) return [];
     const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
     return [{ at, key, sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more` }];
@@ -64,7 +64,9 @@ function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<Request
 }
 
 const coverageByHomeReplica = (run: Run, history: KeyHistory): ReadonlyMap<NodeId, (dot: Dot) => boolean> =>
-  new Map(history.primaries.map((node) => [node, coverageOf(run.settings, history, history.held(node)?.siblings)]));
+  new Map(
+    history.primaries.map((node) => [node, versionCoverageTest(run.settings, history, history.held(node)?.siblings)]),
+  );
 
 function missingWriteViolations(
   response: ResponseEvent,

@@ -5,7 +5,7 @@
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurgedPredicate, type KeyHistory } from '../trace-model/key-history';
+import { deletedByPurgedTombstoneTest, type KeyHistory } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -30,7 +30,7 @@ export function checkCausalMaxima({ events, histories, settings }: Run): readonl
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');
     if (observed === undefined || history === undefined) continue;
     const purgedVersionPredicate = (): ((dot: Dot) => boolean) =>
-      deletedByPurgedPredicate(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
+      deletedByPurgedTombstoneTest(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
     const wrong =
       settings.consistency === 'cp'
         ? checkRegister(history, observed)
@@ -65,7 +65,7 @@ function checkSiblings(
   { clock, siblings }: ObservedSiblings,
   forgottenByNow: () => (dot: Dot) => boolean,
 ): readonly SiblingError[] {
-  const seen = ancestry.ancestorsOfCovered(clock);
+  const seen = ancestry.ancestorsOfCoveredVersions(clock);
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
   // True if every version that supersedes `seenDot` has been deleted and purged. In `grace-only` mode replicas forget
   // purged versions, so `seenDot` may legitimately reappear.
@@ -89,7 +89,7 @@ function checkSiblings(
     }
   }
   // Report covered versions that are missing, except those deleted by a tombstone that has since been purged.
-  const seenByPurged = ancestry.ancestorsOfCovered(reaped);
+  const seenByPurged = ancestry.ancestorsOfCoveredVersions(reaped);
   for (const { actor, counter } of clock) {
     const gone = Math.max(seen.get(actor) ?? 0, seenByPurged.get(actor) ?? 0);
     for (const { dot } of ancestry.versionsBetween(actor, gone, counter)) {

@@ -4,7 +4,7 @@ import type { RequestId } from '../../base/ids';
 import { counterOf, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, ResponseEvent } from '../../trace/events/event';
 import type { Ancestry, CreatedVersion } from '../trace-model/ancestry';
-import { deletedByPurgedPredicate } from '../trace-model/key-history';
+import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -16,7 +16,7 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
     if (event.kind !== 'RequestAnswered') continue;
     const history = histories.get(event.key);
     if (history === undefined) continue;
-    const isForgotten = deletedByPurgedPredicate(settings, history);
+    const isForgotten = deletedByPurgedTombstoneTest(settings, history);
     const unseen = coveredButUnseenVersions(event, history.ancestry, given.get(event.request) ?? []);
     const violating = unseen.filter(({ dot }) => !isForgotten(dot));
     if (violating.length === 0) continue;
@@ -35,7 +35,7 @@ function coveredButUnseenVersions(
   ancestry: Ancestry,
   given: Clock,
 ): readonly CreatedVersion[] {
-  const superseded = ancestry.ancestorsOfCovered(context);
+  const superseded = ancestry.ancestorsOfCoveredVersions(context);
   const untraced = (siblings ?? []).flatMap(({ dot }) =>
     hasCreationEvent(ancestry, dot) ? [] : [{ ...dot, timeMs: 0 }],
   );

@@ -8,7 +8,7 @@ import type { Violation } from '../trace-model/verdict';
 export function checkDatacenterTopology(run: Run): readonly Violation[] {
   const changedLinks = new Set<string>();
   const localWrites = new Set<RequestId>();
-  const problemOf = (event: LabEvent): string | undefined => {
+  const topologyProblemOf = (event: LabEvent): string | undefined => {
     switch (event.kind) {
       case 'CoordinationStarted':
         return (
@@ -32,7 +32,7 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
     if (event.kind === 'RequestReceived' && event.quorum?.w === 'local_quorum') localWrites.add(event.request);
     const { at, node } = event;
     if (node === 'lab') return [];
-    const sentence = problemOf(event);
+    const sentence = topologyProblemOf(event);
     return sentence === undefined ? [] : [{ at, node, sentence }];
   });
 }

@@ -98,7 +98,7 @@ function checkHintDeletion(
   if (run.olderThanTrace) return [];
   const ever = everHeld.get(replicaKey(owner, key));
   const held = ever && asReplica(ever);
-  const hint = copies.hint(node, owner, key) ?? [];
+  const hint = copies.hintSiblings(node, owner, key) ?? [];
   const missing = hint.filter(({ dot }) => held === undefined || !accounted.isCoveredByReplica(key, held, dot));
   return missing.map(({ dot }) => ({
     at,

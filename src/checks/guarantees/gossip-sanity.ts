@@ -3,7 +3,7 @@
 // Must hold at all times.
 import type { MessageId, NodeId } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
-import { type Heartbeat, isNewer, MembershipViews } from '../trace-model/membership-views';
+import { type Heartbeat, isNewerHeartbeat, MembershipViews } from '../trace-model/membership-views';
 import type { Run } from '../trace-model/run';
 import { nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -75,7 +75,7 @@ function checkOwnHeartbeat(
   { incarnation, heartbeat }: EventOf<'HeartbeatRaised'>,
 ): readonly string[] {
   const before = views.ownHeartbeat(node);
-  if (before === undefined || isNewer({ incarnation, heartbeat }, before)) return [];
+  if (before === undefined || isNewerHeartbeat({ incarnation, heartbeat }, before)) return [];
   return [`${node} regressed from ${heartbeatText(before)} to ${heartbeatText({ incarnation, heartbeat })}`];
 }
 
@@ -84,9 +84,9 @@ function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId,
   const before = views.lastHeartbeatSeen(node, of);
   const gossip = () => `gossip about ${of} (${heartbeatText(heard)})`;
   const problems: string[] = [];
-  if (before !== undefined && !isNewer(heard, before))
+  if (before !== undefined && !isNewerHeartbeat(heard, before))
     problems.push(`${node} accepted ${gossip()} as newer, but already knew ${heartbeatText(before)}`);
-  if (raised !== undefined && isNewer(heard, raised))
+  if (raised !== undefined && isNewerHeartbeat(heard, raised))
     problems.push(`${node} received ${gossip()}, but ${of} had only reached ${heartbeatText(raised)}`);
   return problems;
 }

@@ -60,7 +60,7 @@ class Owners {
   }
 
   sentBy(sender: NodeId, { key, hintFor }: HandOff): readonly SiblingSummary[] {
-    if (hintFor !== undefined) return this.#replicas.hint(sender, hintFor, key) ?? [];
+    if (hintFor !== undefined) return this.#replicas.hintSiblings(sender, hintFor, key) ?? [];
     return this.#replicas.replicaOn(sender, key)?.siblings ?? [];
   }
 

@@ -56,7 +56,9 @@ function checkEvent(ledger: Ledger, event: LabEvent): readonly Violation[] {
   switch (event.kind) {
     case 'HintStored':
       kept.set(hintId(node, event.owner, event.key), { holder: node, owner: event.owner, key: event.key, since: at });
-      return event.owner === node ? [violation(event, node, `${node} keeps a hint of ${event.key} for itself`)] : [];
+      return event.owner === node
+        ? [hintViolation(event, node, `${node} keeps a hint of ${event.key} for itself`)]
+        : [];
     case 'MessageDelivered':
       if (event.type === 'AcknowledgeHint') onHintAcknowledged(kept, node, event.from);
       return [];
@@ -105,7 +107,13 @@ function checkExpiry({ kept, maxAgeMs }: Ledger, event: EventOf<'HintExpired'>, 
   return [
     ...(kept.delete(hintId(node, owner, key)) ? [] : [missingHintViolation(event, node, 'let expire')]),
     ...(early
-      ? [violation(event, node, `${node} let a hint of ${key} for ${owner} expire after ${ageMs} of ${maxAgeMs} ms`)]
+      ? [
+          hintViolation(
+            event,
+            node,
+            `${node} let a hint of ${key} for ${owner} expire after ${ageMs} of ${maxAgeMs} ms`,
+          ),
+        ]
       : []),
   ];
 }
@@ -114,7 +122,7 @@ function checkRejection(event: EventOf<'HintRefused'>, node: NodeId): readonly V
   const { owner, key, because, held, limit } = event;
   if (because !== 'full' || held >= limit) return [];
   const sentence = `${node} rejected a hint of ${key} for ${owner} while holding ${held} of at most ${limit} hints`;
-  return [violation(event, node, sentence)];
+  return [hintViolation(event, node, sentence)];
 }
 
 const hintId = (holder: NodeId, owner: NodeId, key: string): string => `${holder} ${owner} ${key}`;
@@ -123,9 +131,10 @@ const missingHintViolation = (
   event: LabEvent & { readonly owner: NodeId; readonly key: string },
   node: NodeId,
   did: string,
-): Violation => violation(event, node, `${node} ${did} a hint of ${event.key} for ${event.owner} that it did not hold`);
+): Violation =>
+  hintViolation(event, node, `${node} ${did} a hint of ${event.key} for ${event.owner} that it did not hold`);
 
-const violation = (event: LabEvent & { readonly key: string }, node: NodeId, sentence: string): Violation => ({
+const hintViolation = (event: LabEvent & { readonly key: string }, node: NodeId, sentence: string): Violation => ({
   at: event.at,
   node,
   key: event.key,

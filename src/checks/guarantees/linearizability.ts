@@ -34,7 +34,7 @@ export const checkLinearizability = ({ events, settings }: Run): readonly Violat
 /** Returns a verdict for every key in the history, in order of first access. */
 export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
   const olderThanTrace = events.some((event) => event.kind === 'LabOpened' && event.session > 1);
-  const history = cutAtResurrections(historyOf(events), events);
+  const history = truncateAtResurrections(historyOf(events), events);
   return linearizabilityOfHistory(history, stepLimit).map((verdict) =>
     olderThanTrace ? undecidedAfterReload(verdict) : verdict,
   );
@@ -42,7 +42,7 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
 
 // Ignores each key's operations after a deleted value first reappears, which `grace-only` permits if a node was down
 // for longer than the grace period (rule 28). Writes in progress at that time get an unknown outcome.
-function cutAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
+function truncateAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
   const backAt = new Map<string, number>();
   for (const { key, at } of findResurrections(events)) if (!backAt.has(key)) backAt.set(key, at);
   return history.flatMap((operation): Operation[] => {

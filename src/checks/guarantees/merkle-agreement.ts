@@ -23,17 +23,17 @@ export function checkMerkleAgreement(run: Run): readonly Violation[] {
   if (run.olderThanTrace) return [];
   // Ranges are derived from each key's final home replicas, which is only valid if the ring never changed.
   if (run.events.some(({ kind }) => kind === 'RingAdopted')) return [];
-  const replicas = newReplicaState(run);
+  const replicas = newMerkleCheckState(run);
   return run.events.flatMap((event) => {
     replicas.copies.apply(event);
-    trackChanges(replicas, event);
+    trackRangeModifications(replicas, event);
     if (event.kind !== 'MerkleLevelCompared' || event.level !== 0 || event.node === 'lab') return [];
     const wrong = checkRootComparison(replicas, event.node, event);
     return wrong === undefined ? [] : [{ at: event.at, node: event.node, ...wrong }];
   });
 }
 
-function newReplicaState({ histories }: Run): Replicas {
+function newMerkleCheckState({ histories }: Run): Replicas {
   const rangeOf = new Map<string, string>();
   const keysOfRange = new Map<string, string[]>();
   for (const { key, primaries } of histories.values()) {
@@ -44,7 +44,7 @@ function newReplicaState({ histories }: Run): Replicas {
   return { copies: new ReplicaTracker(), keysOfRange, began: new Map(), changed: new Map(), rangeOf };
 }
 
-function trackChanges({ began, changed, rangeOf }: Replicas, event: LabEvent): void {
+function trackRangeModifications({ began, changed, rangeOf }: Replicas, event: LabEvent): void {
   switch (event.kind) {
     case 'AntiEntropyStarted':
       began.set(event.round, event.at);

@@ -34,8 +34,8 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
       const context = given.get(created.request) ?? [];
       const wrong =
         settings.consistency === 'cp'
-          ? checkRegister(created, context, copy, event.siblings ?? [])
-          : checkSiblings(created, context, copy, event.siblings ?? [], settings.versioning === 'plain');
+          ? checkRegisterAfterPut(created, context, copy, event.siblings ?? [])
+          : checkSiblingsAfterPut(created, context, copy, event.siblings ?? [], settings.versioning === 'plain');
       violations.push(...wrong.map((what) => violationOf(created, what)));
     }
     copies.apply(event);
@@ -56,12 +56,12 @@ function stateBeforeWrite(
     return copies.replicaOn(event.node, key) ?? EMPTY_STATE;
   }
   if (event.kind !== 'HintStored' || event.key !== key) return undefined;
-  const siblings = copies.hint(event.node, event.owner, key);
+  const siblings = copies.hintSiblings(event.node, event.owner, key);
   if (siblings !== undefined) return { siblings, clock: undefined };
   return olderThanTrace ? { siblings: event.siblings, clock: undefined } : EMPTY_STATE;
 }
 
-function checkSiblings(
+function checkSiblingsAfterPut(
   { dot, context: created, replaced }: CreationEvent,
   context: Clock,
   before: LocalState,
@@ -89,7 +89,7 @@ function checkSiblings(
   ];
 }
 
-function checkRegister(
+function checkRegisterAfterPut(
   { dot }: CreationEvent,
   context: Clock,
   before: LocalState,

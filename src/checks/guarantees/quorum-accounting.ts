@@ -85,12 +85,12 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
     case 'VersionMinted':
       return onVersionCreated(state, event);
     case 'VersionStored':
-      recordStored(state, event.key, event.node as NodeId, 'replica', (dot) =>
+      recordDurableCopy(state, event.key, event.node as NodeId, 'replica', (dot) =>
         state.accounted.isCoveredByReplica(event.key, event, dot),
       );
       return [];
     case 'HintStored':
-      recordStored(state, event.key, event.owner, 'hint', (dot) =>
+      recordDurableCopy(state, event.key, event.owner, 'hint', (dot) =>
         state.accounted.isCoveredByHint(event.key, event.siblings, dot),
       );
       return [];
@@ -132,7 +132,7 @@ function onVersionCreated(
   return [];
 }
 
-function recordStored(
+function recordDurableCopy(
   { open }: CheckState,
   key: string,
   owner: NodeId,

@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurgedPredicate } from '../trace-model/key-history';
+import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
@@ -18,10 +18,10 @@ interface Clients {
   readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
 }
 
-export const checkMonotonicReads = (run: Run): readonly Violation[] => checkSessions(run, returnedDots);
+export const checkMonotonicReads = (run: Run): readonly Violation[] => checkSessionGuarantee(run, returnedDots);
 
 export function checkReadYourWrites(run: Run): readonly Violation[] {
-  return checkSessions(run, (response) => {
+  return checkSessionGuarantee(run, (response) => {
     if (response.op === 'get') return [];
     const versions = run.histories.get(response.key)?.byRequest.get(response.request) ?? [];
     // Skip a write that created two versions: a read may return either, and the client cannot tell them apart.
@@ -29,20 +29,20 @@ export function checkReadYourWrites(run: Run): readonly Violation[] {
   });
 }
 
-function checkSessions(
+function checkSessionGuarantee(
   { events, histories, settings }: Run,
   learns: (response: ResponseEvent) => readonly Dot[],
 ): readonly Violation[] {
   const clients: Clients = { known: new Map(), atCall: new Map() };
   const violations: Violation[] = [];
   for (const event of events) {
-    if (event.kind === 'RequestReceived') recordCall(clients, event);
+    if (event.kind === 'RequestReceived') recordRequestStart(clients, event);
     if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok') continue;
     const called = clients.atCall.get(event.request);
     clients.atCall.delete(event.request);
     if (called === undefined || !called.client.startsWith(`${event.node} `)) continue;
     if (event.op === 'get') {
-      const isForgotten = deletedByPurgedPredicate(settings, histories.get(event.key));
+      const isForgotten = deletedByPurgedTombstoneTest(settings, histories.get(event.key));
       violations.push(...staleReadViolations(called.known, event, settings.consistency === 'cp', isForgotten));
     }
     recordKnownDots(clients, called.client, event, learns(event));
@@ -50,7 +50,7 @@ function checkSessions(
   return violations;
 }
 
-function recordCall({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
+function recordRequestStart({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
   const client = `${event.node} ${event.key}`;
   if (!atCall.has(event.request)) atCall.set(event.request, { client, known: known.get(client) ?? new Map() });
 }

@@ -6,7 +6,7 @@
 
 import { getOrInsert } from '../../base/collections';
 import type { Operation, RegisterValue } from './history';
-import { isReturn, operationAt, Timeline } from './timeline';
+import { isReturnEntry, operationIndexOf, Timeline } from './timeline';
 import { writtenValue } from './window';
 
 export type SearchResult =
@@ -49,7 +49,7 @@ export class LinearizationSearch {
     this.#open = new OpenWrites(operations);
     this.#timeline = new Timeline(this.#closed);
     this.#placed = new OperationSet(this.#closed.length);
-    this.#pushSearchStep(undefined, undefined);
+    this.#pushFrame(undefined, undefined);
   }
 
   /** The furthest operation that the search failed to linearize. The history is linearizable until it returns. */
@@ -67,28 +67,28 @@ export class LinearizationSearch {
         return { outcome: 'not-linearizable', blocked: this.#lastBlocked as Operation };
       }
       const { done, value: choice } = frame.next.next();
-      if (done) this.#popSearchStep();
-      else if ('effect' in choice) this.#pushSearchStep(choice, choice.effect.value);
-      else this.#pushSearchStep(choice, writtenValue(this.#operationAt(choice.closed)));
+      if (done) this.#popFrame();
+      else if ('effect' in choice) this.#pushFrame(choice, choice.effect.value);
+      else this.#pushFrame(choice, writtenValue(this.#operationAt(choice.closed)));
     }
     return { outcome: 'linearizable' };
   }
 
   /** Linearizes a write, then every read that is valid after it. Treats an already explored state as a dead end. */
-  #pushSearchStep(chosen: Choice | undefined, value: RegisterValue): void {
+  #pushFrame(chosen: Choice | undefined, value: RegisterValue): void {
     const lifted: number[] = [];
     const open = chosen !== undefined && 'effect' in chosen;
     if (open) chosen.effect.used++;
-    else if (chosen !== undefined) this.#placeOperation(chosen.closed, lifted);
-    this.#placeReads(value, lifted);
+    else if (chosen !== undefined) this.#linearizeOperation(chosen.closed, lifted);
+    this.#linearizeValidReads(value, lifted);
     const unseen = open && lifted.length === 0;
     const reached = JSON.stringify([this.#placed.memoKey(), this.#open.memoKey(), unseen, value]);
-    const choices = this.#reached.has(reached) ? [] : this.#nextChoices(value, unseen);
+    const choices = this.#reached.has(reached) ? [] : this.#nextWriteCandidates(value, unseen);
     this.#reached.add(reached);
     this.#frames.push({ chosen, lifted, next: choices.values() });
   }
 
-  #popSearchStep(): void {
+  #popFrame(): void {
     const { chosen, lifted = [] } = this.#frames.pop() ?? {};
     if (chosen !== undefined && 'effect' in chosen) chosen.effect.used--;
     for (const operation of lifted.toReversed()) {
@@ -97,34 +97,34 @@ export class LinearizationSearch {
     }
   }
 
-  #placeOperation(operation: number, lifted: number[]): void {
+  #linearizeOperation(operation: number, lifted: number[]): void {
     this.#timeline.removeOperation(operation);
     this.#placed.add(operation);
     lifted.push(operation);
   }
 
   /** Linearizes every read-only operation that may come next and is consistent with the register holding `value`. */
-  #placeReads(value: RegisterValue, lifted: number[]): void {
+  #linearizeValidReads(value: RegisterValue, lifted: number[]): void {
     let entry = this.#timeline.first;
-    while (this.#timeline.size > 0 && !isReturn(entry)) {
+    while (this.#timeline.size > 0 && !isReturnEntry(entry)) {
       this.#stepsLeft--;
-      const operation = operationAt(entry);
-      if (isValidRead(this.#operationAt(operation), value)) this.#placeOperation(operation, lifted);
+      const operation = operationIndexOf(entry);
+      if (isValidRead(this.#operationAt(operation), value)) this.#linearizeOperation(operation, lifted);
       // Linearizing a read also removes its return entry, so the scan can reach calls made after that return.
       entry = this.#timeline.nextEntry(entry);
     }
   }
 
   /** Returns the writes that may be linearized next: those called before the earliest remaining return. */
-  #nextChoices(value: RegisterValue, unseen: boolean): readonly Choice[] {
+  #nextWriteCandidates(value: RegisterValue, unseen: boolean): readonly Choice[] {
     if (this.#timeline.size === 0) return [];
     const choices: Choice[] = [];
     const wanted = new Set<RegisterValue>();
     let anything = false;
     let entry = this.#timeline.first;
-    for (; !isReturn(entry); entry = this.#timeline.nextEntry(entry)) {
+    for (; !isReturnEntry(entry); entry = this.#timeline.nextEntry(entry)) {
       this.#stepsLeft--;
-      const closed = operationAt(entry);
+      const closed = operationIndexOf(entry);
       const { input, output } = this.#operationAt(closed);
       if (input.kind === 'put') {
         // `unseen`: the previous write has an unknown outcome and nothing has read it. A put would only overwrite it.
@@ -137,15 +137,15 @@ export class LinearizationSearch {
         else wanted.add(input.expected);
       }
     }
-    const first = this.#operationAt(operationAt(entry));
-    this.#noteBlocked(first);
+    const first = this.#operationAt(operationIndexOf(entry));
+    this.#recordFurthestBlocked(first);
     const effects = this.#open.candidateEffects(value, wanted, anything, first.returnedAt ?? 0);
     this.#stepsLeft -= effects.length;
     for (const effect of effects) if (!unseen || effect.compares !== undefined) choices.push({ effect });
     return choices;
   }
 
-  #noteBlocked(first: Operation): void {
+  #recordFurthestBlocked(first: Operation): void {
     if (this.#lastBlocked === undefined || (first.returnedAt ?? 0) > (this.#lastBlocked.returnedAt ?? 0)) {
       this.#lastBlocked = first;
     }

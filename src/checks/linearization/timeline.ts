@@ -5,8 +5,8 @@ import type { Operation } from './history';
 /** An entry of the list: the call of operation i is 2i, its return 2i + 1. */
 export type Entry = number;
 
-export const operationAt = (entry: Entry): number => entry >>> 1;
-export const isReturn = (entry: Entry): boolean => (entry & 1) === 1;
+export const operationIndexOf = (entry: Entry): number => entry >>> 1;
+export const isReturnEntry = (entry: Entry): boolean => (entry & 1) === 1;
 const callEntryOf = (operation: number): Entry => operation * 2;
 const returnEntryOf = (operation: number): Entry => operation * 2 + 1;
 

@@ -18,7 +18,7 @@ export function windowBefore(operations: readonly Operation[], last: Operation, 
   const from = operations[Math.max(0, operations.indexOf(last) - size)]?.calledAt ?? 0;
   const inside = operations.filter(({ calledAt }) => calledAt >= from && calledAt <= until);
   const earlier = operations.filter((operation) => operation.calledAt < from && isWrite(operation));
-  const entries = [...relevantWrites(earlier, inside, from), ...inside].flatMap((original) => {
+  const entries = [...relevantEarlierWrites(earlier, inside, from), ...inside].flatMap((original) => {
     // The window may omit the write that an earlier compare-and-set observed, so treat the compare-and-set as a put.
     const operation = original.calledAt < from ? asPut(original) : original;
     const known = (operation.returnedAt ?? until) > until ? asIndeterminate(operation) : [operation];
@@ -31,7 +31,7 @@ export function windowBefore(operations: readonly Operation[], last: Operation, 
  * Returns the writes that may still be visible at time `from`. Also returns the last overwritten write of each value
  * that the window reads, so that a counterexample shows where a stale value came from.
  */
-function relevantWrites(
+function relevantEarlierWrites(
   writes: readonly Operation[],
   inside: readonly Operation[],
   from: number,

@@ -31,7 +31,7 @@ export class Ancestry {
     if (counter <= (line.counters.at(-1) ?? 0)) return;
     line.counters.push(counter);
     line.versions.push(version);
-    line.joined.push(mergeContextInto(line.joined.at(-1), version.context));
+    line.joined.push(mergedWithContext(line.joined.at(-1), version.context));
   }
 
   has({ actor, counter }: Dot): boolean {
@@ -47,7 +47,7 @@ export class Ancestry {
   }
 
   /** Returns the merged contexts of all versions that the clock covers. */
-  ancestorsOfCovered(clock: readonly Dot[]): SeenCounters {
+  ancestorsOfCoveredVersions(clock: readonly Dot[]): SeenCounters {
     const seen = new Map<string, number>();
     for (const { actor, counter } of clock) {
       const line = this.#byActor.get(actor);
@@ -63,7 +63,7 @@ export class Ancestry {
     for (const context of contexts) for (const { actor, counter } of context) raiseCounters(seen, [[actor, counter]]);
     for (;;) {
       const further = new Map(seen);
-      raiseCounters(further, this.ancestorsOfCovered(clockOf(seen)));
+      raiseCounters(further, this.ancestorsOfCoveredVersions(clockOf(seen)));
       if ([...further].every(([actor, counter]) => counter === seen.get(actor))) return seen;
       seen = further;
     }
@@ -80,7 +80,7 @@ export const coversDot = (seen: SeenCounters, { actor, counter }: Dot): boolean 
 
 const clockOf = (seen: SeenCounters): Clock => [...seen].map(([actor, counter]) => ({ actor, counter, timeMs: 0 }));
 
-function mergeContextInto(seen: SeenCounters | undefined, context: Clock): SeenCounters {
+function mergedWithContext(seen: SeenCounters | undefined, context: Clock): SeenCounters {
   if (seen !== undefined && context.every(({ actor, counter }) => counter <= (seen.get(actor) ?? 0))) return seen;
   const joined = new Map(seen);
   for (const { actor, counter } of context) raiseCounters(joined, [[actor, counter]]);

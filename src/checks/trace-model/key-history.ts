@@ -109,7 +109,7 @@ const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredE
  * Returns a test for whether a version is among the siblings or purged tombstones, or is superseded by one of them. The
  * test ignores the replica's clock, because the clock would still cover a sibling that was wrongly dropped.
  */
-function coverageBySiblings(
+function siblingCoverageTest(
   { ancestry, reaped }: KeyHistory,
   siblings: readonly Pick<SiblingSummary, 'dot'>[],
 ): (dot: Dot) => boolean {
@@ -120,22 +120,22 @@ function coverageBySiblings(
 }
 
 /** Returns a test for whether the siblings hold or supersede a version. In `cp` mode, any newer version does. */
-export function coverageOf(
+export function versionCoverageTest(
   { consistency }: Pick<Settings, 'consistency'>,
   history: KeyHistory,
   siblings: readonly SiblingSummary[] = [],
 ): (dot: Dot) => boolean {
-  if (consistency !== 'cp') return coverageBySiblings(history, siblings);
+  if (consistency !== 'cp') return siblingCoverageTest(history, siblings);
   const newest = [...siblings.map(({ dot }) => dot), ...history.reaped];
   return (dot) => newest.some((one) => !isLater(dot, one));
 }
 
 /** Returns a test for whether a purged tombstone deleted a version, so that replicas may forget it (rule 28). */
-export const deletedByPurgedPredicate = (
+export const deletedByPurgedTombstoneTest = (
   settings: Settings,
   history: KeyHistory | undefined,
 ): ((dot: Dot) => boolean) =>
-  history === undefined || history.reaped.length === 0 ? () => false : coverageOf(settings, history);
+  history === undefined || history.reaped.length === 0 ? () => false : versionCoverageTest(settings, history);
 
 export function describeReplica(held: TrackedReplica | undefined): string {
   if (held === undefined) return 'nothing';

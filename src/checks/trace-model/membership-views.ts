@@ -9,7 +9,7 @@ export interface Heartbeat {
   readonly heartbeat: number;
 }
 
-export const isNewer = (a: Heartbeat, b: Heartbeat): boolean =>
+export const isNewerHeartbeat = (a: Heartbeat, b: Heartbeat): boolean =>
   a.incarnation > b.incarnation || (a.incarnation === b.incarnation && a.heartbeat > b.heartbeat);
 
 interface Suspicion {
@@ -120,7 +120,8 @@ export class MembershipViews {
 
   #raiseHeartbeat(node: NodeId, { incarnation, heartbeat }: Heartbeat): void {
     const own = this.#own.get(node);
-    if (own === undefined || isNewer({ incarnation, heartbeat }, own)) this.#own.set(node, { incarnation, heartbeat });
+    if (own === undefined || isNewerHeartbeat({ incarnation, heartbeat }, own))
+      this.#own.set(node, { incarnation, heartbeat });
   }
 
   #viewOf(node: NodeId): PeerView {

@@ -12,26 +12,26 @@ const CYCLES = 1.5;
  * Returns why replicas may still differ at the end of the trace, or undefined if they must agree. `changedAt` is the
  * time of the last change to any of the `keys`.
  */
-export function unsettledReason(
+export function reasonReplicasMayDiffer(
   events: readonly LabEvent[],
   settings: Settings,
   keys: readonly string[],
   changedAt = 0,
 ): string | undefined {
-  const reason = activeFaultsReason(events) ?? unknownOwnersReason(events, keys);
+  const reason = activeFaultsReason(events) ?? unknownHomeReplicasReason(events, keys);
   if (reason !== undefined) return reason;
   const since = Math.max(changedAt, lastFaultAt(events));
   if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
   const quietMs = ((events.at(-1)?.at ?? 0) - since) / 1000;
   const neededMs =
-    settings.suspectAfterMs + CYCLES * longestCycleLength(events) * slowestRoundIntervalMs(events, settings, since);
+    settings.suspectAfterMs + CYCLES * antiEntropyCycleRounds(events) * slowestRoundIntervalMs(events, settings, since);
   return quietMs >= neededMs
     ? undefined
     : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
 }
 
 /** The trace shows a key's current home replicas only if a request has used the key since the last ring change. */
-function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
+function unknownHomeReplicasReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
   const ringChange = events.findLastIndex(({ kind }) => kind === 'RingAdopted');
   if (ringChange < 0) return undefined;
   const requested = new Set(
@@ -44,7 +44,7 @@ function unknownOwnersReason(events: readonly LabEvent[], keys: readonly string[
 /**
  * Estimates the anti-entropy rounds in a full cycle: the most (range, peer) pairs of any node. Too low in short runs.
  */
-function longestCycleLength(events: readonly LabEvent[]): number {
+function antiEntropyCycleRounds(events: readonly LabEvent[]): number {
   const pairs = new Map<string, Set<string>>();
   for (const event of events) {
     if (event.kind !== 'AntiEntropyStarted') continue;
@@ -121,7 +121,7 @@ function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
         down.delete(event.subject);
         paused.delete(event.subject);
         for (const links of [cut, lossy])
-          for (const link of links) if (touchesNode(link, event.subject)) links.delete(link);
+          for (const link of links) if (linkTouchesNode(link, event.subject)) links.delete(link);
         break;
       case 'NodePaused':
         paused.add(event.subject);
@@ -151,7 +151,7 @@ function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
   return reasons.length === 0 ? undefined : reasons.join('; ');
 }
 
-const touchesNode = (link: string, node: NodeId): boolean => link.split(' → ').includes(node);
+const linkTouchesNode = (link: string, node: NodeId): boolean => link.split(' → ').includes(node);
 
 const describeFaultState = (names: ReadonlySet<string>, state: string): string =>
   names.size === 0 ? '' : `${[...names].join(', ')} ${names.size === 1 ? 'is' : 'are'} ${state}`;

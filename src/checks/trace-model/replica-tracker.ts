@@ -14,7 +14,7 @@ export interface TrackedReplica {
 }
 
 /** True if the replica's clock covers the version or, in `cp` mode, the replica holds a version at least as new. */
-export const hasSeen = (
+export const hasSeenVersion = (
   { clock, siblings }: Omit<TrackedReplica, 'since'>,
   dot: Dot,
   { consistency }: Settings,
@@ -33,7 +33,7 @@ export class ReplicaTracker {
     return this.#disks.get(node)?.own.get(key);
   }
 
-  hint(holder: NodeId, owner: NodeId, key: string): readonly SiblingSummary[] | undefined {
+  hintSiblings(holder: NodeId, owner: NodeId, key: string): readonly SiblingSummary[] | undefined {
     return this.#disks.get(holder)?.hints.get(owner)?.get(key);
   }
 
@@ -59,13 +59,13 @@ export class ReplicaTracker {
         if (event.what === 'copy') this.#diskOf(node).own.delete(event.key); // absent until a peer repairs it (rule 37)
         break;
       case 'TombstoneReaped':
-        this.#purge(node, event.key, event.dots);
+        this.#purgeTombstones(node, event.key, event.dots);
         break;
       case 'HintStored':
         this.#hintsFor(node, event.owner).set(event.key, event.siblings);
         break;
       case 'HintsRecovered':
-        this.#dropUnrecoveredKeys(node, event.at);
+        this.#dropKeysMissingAfterRestart(node, event.at);
         this.#diskOf(node).hints.clear();
         for (const { owner, key, siblings } of event.hints) {
           if (siblings !== undefined) this.#hintsFor(node, owner).set(key, siblings);
@@ -85,14 +85,14 @@ export class ReplicaTracker {
   }
 
   /** Drops the keys that a restarted node did not report finding on its disk, unless its report was truncated. */
-  #dropUnrecoveredKeys(node: NodeId, startedAt: LabTime): void {
+  #dropKeysMissingAfterRestart(node: NodeId, startedAt: LabTime): void {
     const { own } = this.#diskOf(node);
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);
     if (own.size - unrecovered.length >= MAX_TRACED_KEYS_AT_START) return;
     for (const [key] of unrecovered) own.delete(key);
   }
 
-  #purge(node: NodeId, key: string, dots: readonly Dot[]): void {
+  #purgeTombstones(node: NodeId, key: string, dots: readonly Dot[]): void {
     const { own } = this.#diskOf(node);
     const held = own.get(key);
     if (held === undefined) return;

@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
-import { deletedByPurgedPredicate, keyHistories } from './key-history';
+import { deletedByPurgedTombstoneTest, keyHistories } from './key-history';
 
 interface Resurrection {
   readonly at: LabTime;
@@ -26,7 +26,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
     } else if (event.kind === 'TombstoneReaped' && event.because === 'grace-only') {
       const history = histories.get(event.key);
       const ofThis = history && { ...history, reaped: [...event.dots] };
-      getOrInsert(purged, `${event.node} ${event.key}`, () => []).push(deletedByPurgedPredicate(settings, ofThis));
+      getOrInsert(purged, `${event.node} ${event.key}`, () => []).push(deletedByPurgedTombstoneTest(settings, ofThis));
     } else if (event.kind === 'VersionStored') {
       const tests = purged.get(`${event.node} ${event.key}`);
       if (tests === undefined) continue;

@@ -2,7 +2,7 @@
 import { LabError } from '../../base/lab-error';
 import type { LabEvent, Settings } from '../../trace/events/event';
 import { type KeyHistory, keyHistories } from './key-history';
-import { unsettledReason } from './quiescence';
+import { reasonReplicasMayDiffer } from './quiescence';
 
 export interface Run {
   readonly events: readonly LabEvent[];
@@ -48,7 +48,7 @@ export function runFromTrace(events: readonly LabEvent[]): Run {
     ringChanges: events.some((event) => event.kind === 'RingAdopted' && event.change !== undefined),
     clockCuts: events.filter(({ kind }) => kind === 'ClockTruncated').length,
     untracedReason: describeUntracedLoad(events),
-    unsettled: unsettledReason(events, settings, [...histories.keys()]),
+    unsettled: reasonReplicasMayDiffer(events, settings, [...histories.keys()]),
   };
 }
 

@@ -3,7 +3,7 @@
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { versionKey } from './key-history';
-import { hasSeen, type TrackedReplica } from './replica-tracker';
+import { hasSeenVersion, type TrackedReplica } from './replica-tracker';
 import type { Run } from './run';
 
 type Siblings = readonly Pick<SiblingSummary, 'dot'>[];
@@ -29,7 +29,7 @@ export class VersionCoverage {
 
   isCoveredByReplica(key: string, replica: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
     if (this.#isLastWriteWins) return replica.siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
-    return hasSeen(replica, dot, this.#run.settings);
+    return hasSeenVersion(replica, dot, this.#run.settings);
   }
 
   /** The trace has no clock for a hint, so this uses the hint's siblings and their write contexts. */

@@ -21,7 +21,7 @@ function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
  * copy has `diskLosses` set to 0, so the checks excuse no loss. Returns undefined if no disk was lost or no write sets
  * its own quorum.
  */
-export function keepWritesThatMustSurvive(run: Run): Run | undefined {
+export function runWithGuaranteedWritesOnly(run: Run): Run | undefined {
   if (run.diskLosses === 0) return undefined;
   const copies = countDurableCopies(run);
   if (copies.size === 0) return undefined;

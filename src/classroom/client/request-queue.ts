@@ -37,7 +37,7 @@ export class RequestQueue {
     return this.#waiting.size + this.#running;
   }
 
-  enqueueRequestOf(student: Participant): void {
+  enqueueStudentRequest(student: Participant): void {
     const { number, request } = student;
     if (student.isRemoved) return void this.#waiting.delete(number);
     if (request === undefined || request.seq <= (this.#accepted.get(number) ?? 0)) return;

@@ -44,7 +44,7 @@ export async function authenticate(given: unknown, address: string, options: Adm
   if (auth === undefined) throw new RejectedError('malformed');
   switch (auth.role) {
     case 'teacher':
-      return { role: 'teacher', room: await openRoom(auth, options) };
+      return { role: 'teacher', room: await openOrCreateRoom(auth, options) };
     case 'newcomer':
       return joinRoom(await findRoom(auth.code, address, options.backend), auth);
     case 'student': {
@@ -56,7 +56,7 @@ export async function authenticate(given: unknown, address: string, options: Adm
   }
 }
 
-async function openRoom(
+async function openOrCreateRoom(
   auth: Extract<Auth, { role: 'teacher' }>,
   { backend: { store }, key, maxRooms, lifetimeMs }: AdmissionOptions,
 ): Promise<Room> {

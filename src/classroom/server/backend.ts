@@ -44,7 +44,7 @@ type Redis = ReturnType<typeof createRedisClient>;
 export async function redisBackend(url: string, log: (message: string) => void): Promise<Backend> {
   let status: 'connecting' | 'up' | 'down' = 'connecting';
   let onOutage = (): void => undefined;
-  const redis = await connect(url, () => status === 'connecting');
+  const redis = await connectToRedis(url, () => status === 'connecting');
   status = 'up';
   const markDown = (cause: string): void => {
     if (status !== 'up') return;
@@ -92,7 +92,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
   };
 }
 
-async function connect(url: string, isStarting: () => boolean): Promise<Redis> {
+async function connectToRedis(url: string, isStarting: () => boolean): Promise<Redis> {
   let redis: Redis | undefined;
   let timer: NodeJS.Timeout | undefined;
   const deadline = new Promise<never>((_, reject) => {

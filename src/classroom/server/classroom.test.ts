@@ -201,7 +201,7 @@ describe.each([
     });
     const teacher = await teach(
       { secret: randomSecret(), key },
-      { onParticipant: (one) => queue.enqueueRequestOf(one) },
+      { onParticipant: (one) => queue.enqueueStudentRequest(one) },
     );
     await teacher.publish({ activity: OPEN_CART });
     const wifi = await separateNetwork();

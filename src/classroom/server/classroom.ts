@@ -42,7 +42,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
   const logOnce = (message: string): void => {
     if (!logged.has(message) && logged.size < MAX_LOGGED_OBSTACLES && logged.add(message)) log(message);
   };
-  const findWebSocketObstacle = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
+  const webSocketRejectionReason = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
     if (!isAllowedOrigin({ origin, host }, publicUrl())) return 'wrong-origin';
     return io.engine.clientsCount < MAX_CONNECTIONS ? undefined : 'too-many-connections';
   };
@@ -58,7 +58,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
     connectTimeout: AUTHENTICATION_TIMEOUT_MS,
     ...(backend.adapter && { adapter: backend.adapter }),
     allowRequest: ({ headers: { origin = '', host } }, decide) => {
-      const obstacle = findWebSocketObstacle(origin, host);
+      const obstacle = webSocketRejectionReason(origin, host);
       const page = URL.canParse(origin) ? new URL(origin).origin : 'an unknown address';
       if (obstacle !== undefined) logOnce(`Rejected a connection from a page at ${page}. ${OBSTACLES[obstacle]}`);
       isUpgradeStripped = false;
@@ -91,7 +91,7 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       // A client whose WebSocket has failed sends this HTTP request to learn the cause.
       const obstacle = isUpgradeStripped
         ? 'no-upgrade'
-        : findWebSocketObstacle(query.get('origin') ?? '', headers.host);
+        : webSocketRejectionReason(query.get('origin') ?? '', headers.host);
       response.writeHead(isHandshake ? 400 : 200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' });
       response.end(obstacle);
       return true;

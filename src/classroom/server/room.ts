@@ -30,7 +30,7 @@ interface Fields {
 
 type Values<Names extends readonly (keyof Fields)[]> = { [Index in keyof Names]: Fields[Names[Index]] | undefined };
 
-const requireOpenRoom = <Value>(value: Value | undefined): Value => {
+const valueOrRejectAsEnded = <Value>(value: Value | undefined): Value => {
   if (value === undefined) throw new RejectedError('ended');
   return value;
 };
@@ -48,16 +48,16 @@ export class Room {
 
   async require<Name extends keyof Fields>(field: Name): Promise<Fields[Name]> {
     const [value] = await this.store.read(this.id, [field]);
-    return requireOpenRoom(value) as Fields[Name];
+    return valueOrRejectAsEnded(value) as Fields[Name];
   }
 
   /** Returns the stored value, which differs from `value` if the field already had this version or a higher one. */
   async write<Name extends keyof Fields>(field: Name, version: number, value: Fields[Name]): Promise<Fields[Name]> {
-    return requireOpenRoom(await this.store.write(this.id, field, version, value)) as Fields[Name];
+    return valueOrRejectAsEnded(await this.store.write(this.id, field, version, value)) as Fields[Name];
   }
 
   async nextStudentNumber(): Promise<number> {
-    return requireOpenRoom(await this.store.increment(this.id, 'joined'));
+    return valueOrRejectAsEnded(await this.store.increment(this.id, 'joined'));
   }
 
   async hasSpaceForStudent(number: number): Promise<boolean> {

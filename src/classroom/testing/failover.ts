@@ -47,7 +47,7 @@ async function openRoom(url: string, key: string, size: number, isPoll: boolean)
   const teacher = new TeacherClient(
     url,
     { secret: randomSecret(), key },
-    { onParticipant: (one) => queue.enqueueRequestOf(one) },
+    { onParticipant: (one) => queue.enqueueStudentRequest(one) },
   );
   await waitUntil(() => teacher.room !== undefined);
   await teacher.publish({ activity: isPoll ? lessonWith(POLL) : OPEN_CART });

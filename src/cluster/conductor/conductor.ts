@@ -134,7 +134,7 @@ export class Conductor {
       return idle;
     };
     if (!(await this.#runUntilGoalOrWake({ limit, drivesClock, isMet }, wakeConditions))) return false;
-    return idle ? [] : run.pendingWork();
+    return idle ? [] : run.pendingWorkDescriptions();
   }
 
   /** Runs exactly the next event. Returns false if no event is scheduled. */
@@ -212,7 +212,7 @@ export class Conductor {
 
   /** Returns the saved log of every session (page load), or undefined if it is incomplete or exceeds `maxBytes`. */
   async sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined> {
-    return this.#sessions ?? this.#driver.run.sessions(maxBytes);
+    return this.#sessions ?? this.#driver.run.readLoggedSessions(maxBytes);
   }
 
   /** Stops every node. Pending calls are rejected with LabError `closed`. */

@@ -10,7 +10,7 @@ import type { ConductorListeners, ConductorState } from './conductor-api';
 import { LabHealth, toLabError } from './lab-health';
 import type { ClusterRun } from './run/cluster-run';
 import { type Goal, Goals } from './scheduling/goals';
-import { Pacer, paceOf, RepetitionSpeedup, type Speed } from './scheduling/pacer';
+import { labSecondsPerWallSecond, Pacer, RepetitionSpeedup, type Speed } from './scheduling/pacer';
 import { PendingCalls } from './scheduling/pending-calls';
 
 /** How long to simulate, in wall-clock time, before yielding to the event loop. */
@@ -141,7 +141,7 @@ export class Driver {
         await this.#calls.runAll(() => this.#notifyListeners());
         this.#goals.resolveEndedGoals(this.run.now);
         if (this.#calls.count > 0) continue;
-        const goal = this.#goals.nearestClockLimit();
+        const goal = this.#goals.earliestClockDrivingLimit();
         if (goal !== undefined) await this.#runUnpaced(goal);
         else if (this.#transport === 'playing') await this.#playOneSlice();
         else await this.#sleep(undefined);
@@ -152,8 +152,8 @@ export class Driver {
   }
 
   async #runUnpaced(limit: LabTime): Promise<void> {
-    const hasAnyGoalEnded = (): boolean => this.#goals.someEnded(this.run.now);
-    await this.#runTo(limit, hasAnyGoalEnded);
+    const hasAnyGoalEnded = (): boolean => this.#goals.hasEndedGoal(this.run.now);
+    await this.#runSlice(limit, hasAnyGoalEnded);
     await this.#notifyListeners();
     if (!hasAnyGoalEnded()) await this.#ports.clock.yieldToEventLoop();
   }
@@ -162,25 +162,26 @@ export class Driver {
     const { clock } = this.#ports;
     const { now: from, closedRequests } = this.run;
     const startedMs = clock.nowMs();
-    const speedup = this.#speedup.factor(startedMs, closedRequests - this.#seenRequests);
+    const speedup = this.#speedup.updateMultiplier(startedMs, closedRequests - this.#seenRequests);
     this.#seenRequests = closedRequests;
     const isAutoSpeed = typeof this.#speed === 'object' || this.#speed === 'auto';
-    const pace = paceOf(this.#speed, this.run.scene, speedup);
+    const pace = labSecondsPerWallSecond(this.#speed, this.run.scene, speedup);
     const unpaced = pace === Number.POSITIVE_INFINITY;
     if (!unpaced) this.#pace = pace;
     const limit = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
-    const hasPaceChanged = (): boolean => isAutoSpeed && paceOf(this.#speed, this.run.scene, speedup) !== pace;
-    const hadMore = await this.#runTo(limit, hasPaceChanged);
+    const hasPaceChanged = (): boolean =>
+      isAutoSpeed && labSecondsPerWallSecond(this.#speed, this.run.scene, speedup) !== pace;
+    const hadMore = await this.#runSlice(limit, hasPaceChanged);
     const ranUs = this.run.now - from;
     if (unpaced) this.#pace = ranUs / 1000 / Math.max(0.001, clock.nowMs() - startedMs);
     else this.#pacer.spend(ranUs);
     await this.#notifyListeners();
     if (this.#calls.count > 0) return;
     if (hadMore && (unpaced || clock.nowMs() - startedMs >= SLICE_MS)) await clock.yieldToEventLoop();
-    else await this.#sleep(this.#tickMs(pace));
+    else await this.#sleep(this.#playbackDelayMs(pace));
   }
 
-  #tickMs(pace: number): number {
+  #playbackDelayMs(pace: number): number {
     const { scene, nextAt, now } = this.run;
     if (pace === Number.POSITIVE_INFINITY) return MIN_TICK_MS;
     if (!scene.busy && scene.followedMs === undefined) return MAX_TICK_MS;
@@ -188,7 +189,7 @@ export class Driver {
   }
 
   // Simulates one time slice, up to lab time `limit` at most. Returns false if no events remain in that slice.
-  async #runTo(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
+  async #runSlice(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
     // End slices at fixed lab-time boundaries, so that the lab time at which a wait ends is independent of CPU speed.

@@ -12,7 +12,7 @@ import type { ConductorPorts, OpenedSession, OpenOptions, ResumeOptions } from '
 import type { ClusterSnapshot } from './journal/cluster-snapshot';
 import type { InitialDisk } from './journal/initial-disks';
 import { type Cluster, type ClusterPage, Journal, type JournalHead } from './journal/journal';
-import { hasCompleteLog, INITIAL_HEAD, readPages, removeLog, resetJournal } from './journal/journal-pages';
+import { hasCompleteLog, INITIAL_HEAD, readJournalRecords, removeLog, resetJournal } from './journal/journal-pages';
 import type { JournalPages } from './journal/parse-journal';
 import { defaultSnapshot, inferSettings, reconcileSnapshot } from './journal/resume';
 import { RetryingWriter } from './journal/retrying-writer';
@@ -208,7 +208,7 @@ interface JournalContents {
 
 // An unreadable journal is deleted, and the cluster resumes from the nodes' disks alone.
 async function readJournal(storage: JournalStorage): Promise<JournalContents> {
-  const stored = await runSteps(readPages(storage.session));
+  const stored = await runSteps(readJournalRecords(storage.session));
   if (stored === undefined) return { storage, pages: undefined, unreadable: undefined };
   const { parseJournal, UNREADABLE } = await import('./journal/parse-journal');
   try {

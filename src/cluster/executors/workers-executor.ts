@@ -18,7 +18,7 @@ import type { DiskSummary } from '../wire/disk-summary';
 import type { Executor } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
-import { channelsOf, isHello, nodeResourceName } from '../wire/worker-messages';
+import { channelNamesOf, isHello, nodeResourceName } from '../wire/worker-messages';
 import { NodeWorker } from './node-worker';
 import type { SpareWorkers } from './spare-workers';
 
@@ -151,7 +151,7 @@ export class WorkersExecutor implements Executor {
   async #startListening({ node, settings }: StartSpec): Promise<unknown> {
     assert(!this.#workers.has(node), `${node} must not be running already`);
     const initialNodes = settings.nodes.map(({ id }) => id);
-    const names = channelsOf(this.#options.lab, node, initialNodes);
+    const names = channelNamesOf(this.#options.lab, node, initialNodes);
     const worker = this.#options.spares?.take(node) ?? new NodeWorker(node);
     this.#workers.set(node, worker);
     const hello = this.#awaitHello(names.channel);

@@ -62,7 +62,7 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
   const { engine } = node;
   switch (query.kind) {
     case 'Records':
-      return { replica: yield* replicaOf(engine, query.key), hints: yield* hintsOf(engine, query.key) };
+      return { replica: yield* readReplica(engine, query.key), hints: yield* readHints(engine, query.key) };
     case 'Engine':
       return yield* wait(
         engine.inspect((state) => readContents(state, { key: utf8(query.key), describe: summariseRecord })),
@@ -70,17 +70,17 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
     case 'Summaries': {
       const summaries: (ReplicaSummary | undefined)[] = [];
       for (const key of query.keys) {
-        const set = yield* replicaOf(engine, key);
+        const set = yield* readReplica(engine, key);
         summaries.push(set && { clock: set.clock, siblings: summariseSiblings(set.siblings) });
       }
       return summaries;
     }
     case 'Roots':
-      return (yield* treesOf(node, query.changes))
+      return (yield* merkleTreesOf(node, query.changes))
         .filter(({ tree }) => tree.keys > 0)
         .map(({ range, tree }) => ({ range, hash: formatHash(tree.hash(0, 0)), keys: tree.keys }));
     case 'Tree': {
-      const found = (yield* treesOf(node, query.changes)).find(({ range }) => range === query.range);
+      const found = (yield* merkleTreesOf(node, query.changes)).find(({ range }) => range === query.range);
       if (found === undefined) throw new LabError('bad-arguments', `${node.node} is not a replica of ${query.range}.`);
       return describeTree(found.tree);
     }
@@ -89,40 +89,40 @@ function* runNodeQuery(node: InspectedNode, query: NodeQuery): Steps<NodeResultO
   }
 }
 
-function* recordAt(engine: Engine, name: string): Steps<Uint8Array | undefined> {
+function* readRecord(engine: Engine, name: string): Steps<Uint8Array | undefined> {
   const [entry] = yield* wait(engine.peek({ gte: utf8(name), lte: utf8(name) }, 1));
   return entry?.[1].slice(); // copy; a subarray would send its whole buffer to the page
 }
 
-function* replicaOf(engine: Engine, key: string): Steps<VersionSet | undefined> {
-  const record = yield* recordAt(engine, dataKey(key));
+function* readReplica(engine: Engine, key: string): Steps<VersionSet | undefined> {
+  const record = yield* readRecord(engine, dataKey(key));
   return record && decodeSet(record);
 }
 
 // Hint records are sorted by owner, so this does one lookup per owner instead of scanning them all.
-function* hintsOf(engine: Engine, key: string): Steps<NodeRecords['hints']> {
+function* readHints(engine: Engine, key: string): Steps<NodeRecords['hints']> {
   const hints: NodeRecords['hints'][number][] = [];
   const all = prefixBounds(utf8('h/'));
   for (let { gte } = all; ; ) {
     const [entry] = yield* wait(engine.peek({ ...all, gte }, 1));
     const name = entry && parseRecordKey(textOf(entry[0]));
     if (name?.kind !== 'hint') return hints;
-    const record = yield* recordAt(engine, hintKey(name.owner, key));
+    const record = yield* readRecord(engine, hintKey(name.owner, key));
     if (record !== undefined) hints.push({ owner: name.owner, ...decodeHint(record) });
     gte = prefixBounds(utf8(hintKey(name.owner, ''))).lt;
   }
 }
 
-function* treesOf(inspected: InspectedNode, changes: readonly RingChange[]) {
+function* merkleTreesOf(inspected: InspectedNode, changes: readonly RingChange[]) {
   const { node, settings } = inspected;
-  const index = inspected.index ?? (yield* indexFromRecords(inspected));
+  const index = inspected.index ?? (yield* buildMerkleIndex(inspected));
   const ring = sharedRing(settings, changes);
   return rangesOf(ring, settings.n)
     .ofNode(node)
     .map((range) => ({ range: range.name, ...index.treeFor(ring, range) }));
 }
 
-function* indexFromRecords({ settings, engine }: InspectedNode): Steps<MerkleIndex> {
+function* buildMerkleIndex({ settings, engine }: InspectedNode): Steps<MerkleIndex> {
   const index = new MerkleIndex(settings);
   const all = prefixBounds(utf8(dataKey('')));
   let [keys, bytes] = [0, 0];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
-import { createKeyChooser, exponentialGap } from './load-clients';
+import { createKeyChooser, sampleExponential } from './load-clients';
 
 const DRAWS = 100_000;
 
@@ -21,7 +21,7 @@ it('the Zipf distribution picks the second key half as often as the first, and c
 
 it('the gaps between generated requests have the mean and tail of an exponential distribution', () => {
   const random = randomStream(2, 'gaps');
-  const gaps = Array.from({ length: DRAWS }, () => exponentialGap(random));
+  const gaps = Array.from({ length: DRAWS }, () => sampleExponential(random));
   expect(gaps.reduce((sum, one) => sum + one, 0) / DRAWS).toBeCloseTo(1, 1);
   expect(gaps.filter((one) => one > 2).length / DRAWS).toBeCloseTo(Math.exp(-2), 2);
 });

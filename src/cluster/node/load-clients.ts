@@ -73,7 +73,7 @@ export class LoadClients {
     };
     this.#running.set(plan.load, load);
     for (let i = 0; i < clients; i++) schedule({ load, isOpenLoop: false, read: undefined }, at);
-    if (gapUs !== undefined) this.#scheduleArrival(load, gapUs, at);
+    if (gapUs !== undefined) this.#scheduleOpenLoopRequest(load, gapUs, at);
   }
 
   stop(name: RequestId): void {
@@ -88,7 +88,7 @@ export class LoadClients {
     const { load, isOpenLoop, read } = turn;
     const { plan, until, gapUs } = load.host;
     if (load.stopped || now >= until) return undefined;
-    if (isOpenLoop && read === undefined && gapUs !== undefined) this.#scheduleArrival(load, gapUs, due);
+    if (isOpenLoop && read === undefined && gapUs !== undefined) this.#scheduleOpenLoopRequest(load, gapUs, due);
     const key = read?.key ?? `${plan.prefix}${load.choose(load.random)}`;
     const writes = read !== undefined || !load.random.chance(plan.reads);
     const willWrite = read === undefined && writes && !plan.blind;
@@ -134,8 +134,8 @@ export class LoadClients {
     return tallies;
   }
 
-  #scheduleArrival(load: RunningLoad, gapUs: number, after: LabTime): void {
-    const at = addTime(after, Math.max(1, Math.round(exponentialGap(load.random) * gapUs)));
+  #scheduleOpenLoopRequest(load: RunningLoad, gapUs: number, after: LabTime): void {
+    const at = addTime(after, Math.max(1, Math.round(sampleExponential(load.random) * gapUs)));
     this.#ports.schedule({ load, isOpenLoop: true, read: undefined }, at);
   }
 
@@ -196,7 +196,7 @@ export function createKeyChooser({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>
 }
 
 /** Samples an exponential distribution with mean 1: the gap between Poisson arrivals (von Neumann 1951). */
-export function exponentialGap(random: RandomStream): number {
+export function sampleExponential(random: RandomStream): number {
   for (let whole = 0; ; whole++) {
     const first = uniformFraction(random);
     let falling = 1;

@@ -97,8 +97,8 @@ describe('the sender-side network model', () => {
   it('tracks which of its incoming links are cut', () => {
     const cutIn = { from: n3, to: n1, state: { settings: plain, cut: true } };
     const { network } = networkOf(plain, { links: [cutIn] });
-    expect([network.isCutFrom(n3), network.isCutFrom(n2)]).toEqual([true, false]);
+    expect([network.isLinkCutFrom(n3), network.isLinkCutFrom(n2)]).toEqual([true, false]);
     network.applyLinkChange({ ...cutIn, state: { settings: plain, cut: false } });
-    expect(network.isCutFrom(n3)).toBe(false);
+    expect(network.isLinkCutFrom(n3)).toBe(false);
   });
 });

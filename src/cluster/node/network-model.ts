@@ -55,11 +55,11 @@ export class NetworkModel {
     else this.#incomingCut.delete(from);
   }
 
-  isCutFrom(sender: NodeId): boolean {
+  isLinkCutFrom(sender: NodeId): boolean {
     return this.#incomingCut.has(sender);
   }
 
-  lastNumberTo(to: NodeId): number {
+  lastMessageNumberTo(to: NodeId): number {
     return this.#linkTo(to).lastNumber;
   }
 

@@ -160,7 +160,7 @@ export class NodeHost {
         this.#trace(event);
       };
       const engine = yield* wait(this.#ports.openEngine(onEvent, () => !this.#traceFilter.inUntracedRequest));
-      const storage = new NodeStorage(engine, disk, randomStreamFor('disk'), at, () => this.#watermark());
+      const storage = new NodeStorage(engine, disk, randomStreamFor('disk'), at, () => this.#encodeCurrentWatermark());
       this.#engine = engine;
       this.#storage = storage;
       const recovered = yield* storage.readStartupRecords();
@@ -230,7 +230,7 @@ export class NodeHost {
   }
 
   /** Encodes how far the node has run. Each commit stores this watermark. */
-  #watermark(): Uint8Array {
+  #encodeCurrentWatermark(): Uint8Array {
     const { session, start } = this.#spec;
     return encodeWatermark({ ...this.#window, session, start, until: this.#now, events: this.#handled });
   }
@@ -242,7 +242,7 @@ export class NodeHost {
           this.#network.applyLinkChange(command.change);
           break;
         case 'Message':
-          this.#redirectMessage(command);
+          this.#replaceQueuedMessage(command);
           break;
         case 'Disk':
           this.#storage?.setLatency(command.latency);
@@ -277,7 +277,7 @@ export class NodeHost {
 
   // Replaces a queued message after the user drops, delays or duplicates it. A duplicate gets a fractional `order`,
   // which sorts it after the original and earlier duplicates but before the link's next message.
-  #redirectMessage({ id, into, copies }: Extract<HostCommand, { kind: 'Message' }>): void {
+  #replaceQueuedMessage({ id, into, copies }: Extract<HostCommand, { kind: 'Message' }>): void {
     const taken = this.#queue.takeMessage(id);
     if (taken === undefined) return;
     for (const [i, { id: name, due }] of into.entries())
@@ -317,7 +317,7 @@ export class NodeHost {
 
   #deliver(from: NodeId, id: MessageId, message: Message): void {
     const isTraced = !this.#traceFilter.inUntracedRequest;
-    if (this.#network.isCutFrom(from)) {
+    if (this.#network.isLinkCutFrom(from)) {
       if (isTraced)
         this.#trace({ kind: 'MessageLost', id, from, to: this.#spec.node, type: message.kind, because: 'cut' });
       return;
@@ -413,7 +413,7 @@ export class NodeHost {
 
   #buildReport(window: number, foreign: ForeignTraffic | undefined, failure: HostFailure | undefined): HostReport {
     const { node: from, session, source } = this.#spec;
-    const lastNumberTo = (to: NodeId): number => this.#network.lastNumberTo(to);
+    const lastNumberTo = (to: NodeId): number => this.#network.lastMessageNumberTo(to);
     const sent = this.#outboxes.postAll({ session, window, from, source }, lastNumberTo, this.#ports.post);
     const events = this.#events;
     const replies = this.#replies;

@@ -107,11 +107,11 @@ export class NodeService {
     }
     const { host, spec } = this.#running;
     if (!isFromMemberToNode(batch, spec.node, spec.settings.nodes)) {
-      this.#channels?.countForeign(`a batch from '${batch.from}' to '${batch.to}'`);
+      this.#channels?.countForeignMessage(`a batch from '${batch.from}' to '${batch.to}'`);
       return;
     }
     if (batch.session !== spec.session) {
-      this.#channels?.countForeign(`a batch from session ${batch.session}, but this is session ${spec.session}`);
+      this.#channels?.countForeignMessage(`a batch from session ${batch.session}, but this is session ${spec.session}`);
       return;
     }
     if (host.receive(batch)) this.#onArrival();
@@ -152,10 +152,10 @@ class NodeChannels {
       const channel = open(name);
       channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
         const batch = parseBatch(data);
-        if (typeof batch === 'string') this.countForeign(batch);
+        if (typeof batch === 'string') this.countForeignMessage(batch);
         else onBatch(batch);
       });
-      channel.addEventListener('messageerror', () => this.countForeign('the message cannot be read'));
+      channel.addEventListener('messageerror', () => this.countForeignMessage('the message cannot be read'));
       return channel;
     };
     this.#open = open;
@@ -176,7 +176,7 @@ class NodeChannels {
     if (pair === undefined) channel.close();
   }
 
-  countForeign(detail: string): void {
+  countForeignMessage(detail: string): void {
     const ignored = (this.#foreign?.ignored ?? 0) + 1;
     this.#foreign = { ignored, detail: this.#foreign?.detail ?? detail.slice(0, MAX_DETAIL) };
   }

@@ -3,7 +3,7 @@
 import { textOf, utf8 } from '../../base/bytes';
 import type { NodeId } from '../../base/ids';
 import type { Steps } from '../../base/maybe-promise';
-import { storedRingOf } from '../../protocol/membership/ring-state';
+import { decodeStoredRing } from '../../protocol/membership/ring-state';
 import { decodeNumber, INCARNATION_KEY, RING_KEY } from '../../protocol/records';
 import type { Disk } from '../../storage/disk/disk';
 import { inspectDisk } from '../../storage/tools/inspect-disk';
@@ -23,7 +23,7 @@ export function* readDiskSummary(node: NodeId, disk: Disk): Steps<DiskSummary> {
   const { mark, entries = [] } = yield* inspectDisk(disk, utf8('m/'));
   const records = new Map(entries.map(([key, value]) => [textOf(key), value]));
   const incarnation = records.get(INCARNATION_KEY);
-  const { ring, proposals } = storedRingOf(records.get(RING_KEY));
+  const { ring, proposals } = decodeStoredRing(records.get(RING_KEY));
   return {
     node,
     incarnation: incarnation && decodeNumber(incarnation),

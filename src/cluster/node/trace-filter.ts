@@ -49,10 +49,10 @@ export class TraceFilter {
     const { request } = event as { readonly request?: RequestId };
     if (request !== undefined) return isMetricsOnly(request);
     if (!this.#inUntracedRequest || !REQUEST_SIDE_EFFECTS.has(event.kind)) return false;
-    return event.kind !== 'LogAppended' || !this.#crossesMemtableStep(event);
+    return event.kind !== 'LogAppended' || !this.#crossesMemtableThreshold(event);
   }
 
-  #crossesMemtableStep({
+  #crossesMemtableThreshold({
     memtableBytes,
     memtableLimitBytes,
   }: Extract<EventBody, { readonly kind: 'LogAppended' }>): boolean {

@@ -19,7 +19,10 @@ const IDLE_PACE = 0.25;
 const FAULT_PACE = 1;
 
 /** Returns the playback speed for this activity, in lab seconds per wall-clock second. */
-export function autoPace({ followedMs, busy, unsettled }: Scene, messageSeconds: number = MESSAGE_SECONDS): number {
+export function autoPlaybackSpeed(
+  { followedMs, busy, unsettled }: Scene,
+  messageSeconds: number = MESSAGE_SECONDS,
+): number {
   if (followedMs !== undefined) return Math.min(FAULT_PACE, followedMs / 1000 / messageSeconds);
   if (busy) return BUSY_PACE;
   return unsettled ? FAULT_PACE : IDLE_PACE;

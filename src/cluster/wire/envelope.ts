@@ -77,7 +77,7 @@ export const MESSAGE_CLASS: Readonly<Record<MessageKind, MessageClass>> = {
   AnswerSuspicion: 'question',
 };
 
-export const isWorkMessage = (type: MessageKind): boolean =>
+export const countsAsPendingWork = (type: MessageKind): boolean =>
   MESSAGE_CLASS[type] === 'request' || MESSAGE_CLASS[type] === 'upkeep';
 
 export const slowsPlayback = (type: MessageKind): boolean =>

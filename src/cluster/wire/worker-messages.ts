@@ -36,7 +36,7 @@ export const nodeResourceName = (lab: string, node: string): string => `ringside
 const MAX_PAIRED_NODES = 12;
 
 /** Returns the names of a node's channels: its own and, in a small cluster, one shared with each other initial node. */
-export function channelsOf(lab: string, node: string, initialNodes: readonly string[]): ChannelNames {
+export function channelNamesOf(lab: string, node: string, initialNodes: readonly string[]): ChannelNames {
   const isPaired = initialNodes.length <= MAX_PAIRED_NODES && initialNodes.includes(node);
   const others = isPaired ? initialNodes.filter((other) => other !== node) : [];
   return {

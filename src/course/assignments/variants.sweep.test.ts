@@ -5,7 +5,7 @@ import { EXERCISES } from '../content/exercises/index';
 import { checkGoalWithSeed, type StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS } from '../grading/grading';
 import { assignmentOf, exerciseItem } from './testing/simulated-students';
-import { solutionFor } from './verify-assignment';
+import { knownSolutionFor } from './verify-assignment';
 
 function isAccepted(copy: StudentWork, seed: number): boolean {
   try {
@@ -21,7 +21,7 @@ it.each(EXERCISES.filter(({ variation }) => variation !== undefined))(
   { tags: 'long' },
   ({ name }) => {
     const item = exerciseItem(name);
-    const solutionOf = (id: number) => solutionFor(assignmentOf(item), item, `s${id}`);
+    const solutionOf = (id: number) => knownSolutionFor(assignmentOf(item), item, `s${id}`);
     const seedOf = (id: number): number => 1 + (id % GRADED_SEEDS);
     const ids = sweep({ whole: 200, sample: 4 });
     expect(

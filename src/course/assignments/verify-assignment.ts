@@ -11,7 +11,7 @@ import { type Assignment, itemTitle, studentTaskLink, type TaskItem } from './as
 const SAMPLED_VARIANTS = 20;
 
 /** Returns the reference or recorded solution, translated to this student's variant. */
-export function solutionFor(assignment: Assignment, item: TaskItem, studentId: string): StudentWork {
+export function knownSolutionFor(assignment: Assignment, item: TaskItem, studentId: string): StudentWork {
   const task = requireTask(studentTaskLink(assignment, item, studentId));
   if (item.kind === 'exercise') return referenceAttempt(task);
   if (item.solution === undefined) throw new LabError('bad-assignment', 'It has no recorded solution.');
@@ -43,7 +43,7 @@ export async function verifyAssignment(assignment: Assignment): Promise<void> {
 function findItemProblem(assignment: Assignment, item: TaskItem): string | undefined {
   try {
     for (let i = 0; i < SAMPLED_VARIANTS; i++) {
-      const solution = solutionFor(assignment, item, `sample-${i}`);
+      const solution = knownSolutionFor(assignment, item, `sample-${i}`);
       const problem = solvabilityProblem(solution, i === 0 ? GRADED_SEEDS : 1);
       if (problem !== undefined || solution.task.personal === undefined) return problem;
     }

@@ -48,16 +48,16 @@ export function findWorstConsequence(actual: Trace, reference: Trace): Consequen
 const eventsOfKind = <Kind extends LabEvent['kind']>(trace: Trace, kind: Kind) =>
   trace.filter((event): event is Extract<LabEvent, { kind: Kind }> => event.kind === kind);
 
-const valuesOf = (siblings: readonly Pick<SiblingSummary, 'value'>[] = []): string[] =>
+const siblingValueLabels = (siblings: readonly Pick<SiblingSummary, 'value'>[] = []): string[] =>
   siblings
     .map(({ value }) => (value?.type === 'string' ? `"${value.preview}"` : (value?.preview ?? 'a tombstone')))
     .sort();
 
 const valuesText = (siblings?: readonly Pick<SiblingSummary, 'value'>[]): string =>
-  valuesOf(siblings).join(' and ') || 'nothing';
+  siblingValueLabels(siblings).join(' and ') || 'nothing';
 
 /** The last state of every replica and of every undelivered hint. */
-function finalRecords(trace: Trace) {
+function finalReplicasAndHints(trace: Trace) {
   const records = new Map<string, Extract<LabEvent, { kind: 'VersionStored' | 'HintStored' }>>();
   for (const event of trace) {
     if (event.kind === 'VersionStored') records.set(`${event.node} ${event.key}`, event);
@@ -70,7 +70,10 @@ function finalRecords(trace: Trace) {
 const detectLostWrite: Detector = (actual, reference) => {
   const requests = eventsOfKind(actual, 'RequestReceived');
   const responses = eventsOfKind(actual, 'RequestAnswered');
-  const [kept, expected] = [[...finalRecords(actual).values()], [...finalRecords(reference).values()]];
+  const [kept, expected] = [
+    [...finalReplicasAndHints(actual).values()],
+    [...finalReplicasAndHints(reference).values()],
+  ];
   for (const { request, key, value, client } of requests) {
     const hasValue = (record: { key: string; siblings: readonly SiblingSummary[] | undefined }) =>
       record.key === key && record.siblings?.some((sibling) => sibling.value?.digest === value?.digest);
@@ -122,8 +125,8 @@ const detectWrongResponse: Detector = (actual, reference) => {
 };
 
 const detectStaleReplica: Detector = (actual, reference) => {
-  const records = finalRecords(actual);
-  for (const [id, { kind, node, key, siblings }] of finalRecords(reference)) {
+  const records = finalReplicasAndHints(actual);
+  for (const [id, { kind, node, key, siblings }] of finalReplicasAndHints(reference)) {
     const [got, wanted] = [valuesText(records.get(id)?.siblings), valuesText(siblings)];
     if (kind !== 'VersionStored' || got === wanted) continue;
     const text = `At the end of the run ${node} has ${got} for ${key}. With a correct function it has ${wanted}.`;

@@ -3,7 +3,7 @@ import type { LabEvent } from '../../trace/events/event';
 import type { RequestView } from '../../trace/views/views';
 import type { Attempt, Target } from './exercise';
 
-const filterMap = <K, V>(map: ReadonlyMap<K, V>, keep: (value: V, key: K) => boolean): ReadonlyMap<K, V> =>
+const filterMapEntries = <K, V>(map: ReadonlyMap<K, V>, keep: (value: V, key: K) => boolean): ReadonlyMap<K, V> =>
   new Map([...map].filter(([key, value]) => keep(value, key)));
 
 const keepEvents = (attempt: Attempt, keep: (event: LabEvent) => boolean): Attempt => ({
@@ -13,14 +13,14 @@ const keepEvents = (attempt: Attempt, keep: (event: LabEvent) => boolean): Attem
 
 const keepRequests = ({ view, ...attempt }: Attempt, keep: (request: RequestView) => boolean): Attempt => ({
   ...attempt,
-  view: { ...view, requests: { ...view.requests, recent: filterMap(view.requests.recent, keep) } },
+  view: { ...view, requests: { ...view.requests, recent: filterMapEntries(view.requests.recent, keep) } },
 });
 
 export function restrictToKey(attempt: Attempt, key: string): Attempt {
   const { view } = keepRequests(attempt, (request) => request.key === key);
   return {
     ...keepEvents(attempt, (event) => !('key' in event) || event.key === key),
-    view: { ...view, versions: filterMap(view.versions, (_, each) => each === key) },
+    view: { ...view, versions: filterMapEntries(view.versions, (_, each) => each === key) },
   };
 }
 
@@ -59,7 +59,7 @@ export const markedDownTarget = (node: string): Target => ({
   text: `The node that is marked down must be ${node}.`,
   restrict: ({ view, ...attempt }, own) => {
     const membership = new Map(
-      [...view.membership].map(([observer, peers]) => [observer, filterMap(peers, (_, peer) => peer === own)]),
+      [...view.membership].map(([observer, peers]) => [observer, filterMapEntries(peers, (_, peer) => peer === own)]),
     );
     return { ...attempt, view: { ...view, membership } };
   },

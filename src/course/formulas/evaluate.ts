@@ -206,7 +206,7 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
   const [first] = args;
   switch (name) {
     case 'owners':
-      return preferenceListOf(settingsOf(view), String(first), view.ring.changes);
+      return preferenceListOf(requireSettings(view), String(first), view.ring.changes);
     case 'walk':
       return ringWalkForKey(currentRing(view), String(first));
     case 'tokens':
@@ -228,24 +228,24 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
     case 'seconds':
       return requireNumber(first) / 1_000_000;
     case 'sum':
-      return numbersOf([first]).reduce((sum, one) => sum + one, 0);
+      return requireNumbers([first]).reduce((sum, one) => sum + one, 0);
     case 'min':
-      return Math.min(...numbersOf(args));
+      return Math.min(...requireNumbers(args));
     case 'max':
-      return Math.max(...numbersOf(args));
+      return Math.max(...requireNumbers(args));
     default:
       throw new LabError('bad-claim', `there is no function '${name}'`);
   }
 }
 
-const numbersOf = (args: readonly unknown[]): readonly number[] => args.flat().map(requireNumber);
+const requireNumbers = (args: readonly unknown[]): readonly number[] => args.flat().map(requireNumber);
 
-function settingsOf({ cluster }: ClusterView) {
+function requireSettings({ cluster }: ClusterView) {
   if (cluster.settings === undefined) throw new LabError('bad-claim', 'the cluster has not started');
   return cluster.settings;
 }
 
-const currentRing = (view: ClusterView): Ring => ringOf(settingsOf(view), view.ring.changes);
+const currentRing = (view: ClusterView): Ring => ringOf(requireSettings(view), view.ring.changes);
 
 /** Returns the owner of each token, clockwise from the key and once around the ring. */
 function tokenOwnersFrom({ tokens, tokenOf, arcOf }: Ring, key: string): readonly NodeId[] {

@@ -8,7 +8,7 @@ import type { StudentWork } from './attempt';
 const ROUND_US = 10_000;
 const MAX_LISTED = 5;
 
-const digest = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
+const hashJson = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
 
 /**
  * Hashes the time gaps between commands, so renaming keys or nodes, changing values or shifting times has no effect.
@@ -24,12 +24,12 @@ export function timingFingerprint({ task, commands, until }: StudentWork): strin
         .filter((gap) => gap % ROUND_US !== 0),
     )
     .find((irregular) => irregular.length >= 2);
-  return gaps && digest([task.exercise.name, gaps]);
+  return gaps && hashJson([task.exercise.name, gaps]);
 }
 
 /** Undefined for an attempt without commands, such as the answer to a multiple-choice exercise. */
 export const commandsFingerprint = ({ task, commands }: StudentWork): string | undefined =>
-  commands.length === 0 ? undefined : digest([task.exercise.name, commands]);
+  commands.length === 0 ? undefined : hashJson([task.exercise.name, commands]);
 
 export const truncatedNameList = (names: readonly string[]): string =>
   names.slice(0, MAX_LISTED).join(', ') + (names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '');

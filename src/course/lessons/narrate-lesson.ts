@@ -14,7 +14,7 @@ import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
 import { formatForError } from '../formulas/values';
 import { type Lesson, type LessonStep, mergedConfig } from './lesson';
-import { Player, withLocation } from './play-actions';
+import { Player, toLessonStopError } from './play-actions';
 import { splitTermLinks, type TextSpan } from './term-links';
 
 export interface NarratedLesson {
@@ -103,7 +103,7 @@ async function playSteps(
     try {
       ends.push(await player.play(step.do, ends[i] ?? labTime(0)));
     } catch (thrown) {
-      throw withLocation(where(['steps', i, 'do']), thrown);
+      throw toLessonStopError(where(['steps', i, 'do']), thrown);
     }
   }
   return ends;

@@ -121,7 +121,7 @@ export class Player {
 }
 
 /** Wraps a LabError in a `lesson-stops` error that names the place in the lesson. Other errors pass through. */
-export function withLocation(place: string, thrown: unknown): unknown {
+export function toLessonStopError(place: string, thrown: unknown): unknown {
   if (!(thrown instanceof LabError)) return thrown;
   return new LabError('lesson-stops', `The lesson stops at ${place}: ${thrownMessage(thrown)}`, { cause: thrown });
 }

@@ -6,7 +6,7 @@ import { affectsGuarantees } from '../../checks/relevant-events';
 import type { Lab } from '../../lab/api/lab-api';
 import type { LoadOptions } from '../../lab/api/load-options';
 import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 
 const LOAD: LoadOptions = { clients: 5, durationMs: 600, keys: 10, skew: 'zipf', valueBytes: 30 };
 
@@ -51,8 +51,8 @@ describe('generated load', () => {
     const lab = await create({}, { seed: 5 });
     await underFault(lab, { ...LOAD, perSecond: 300, clients: undefined, via: ['n2', 'n4'] } as LoadOptions);
     const run = await captureRun(lab);
-    const text = runText(run);
-    expect(runText({ ...run, protocol: undefined })).toContain('"version": 4');
+    const text = serialiseRun(run);
+    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 4');
     expect(lab.commandLog().map(({ command }) => command.kind)).toEqual(['Load', 'Kill', 'Start']);
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(await lab.traceHash());

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Lab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import { injectMessageFaults, nextMessage } from '../testing/message-faults';
 
@@ -75,7 +75,7 @@ describe('an in-flight message', () => {
   it('is dropped, delayed or duplicated in the same way on replay', async () => {
     const lab = await create({}, { seed: 5 });
     await injectMessageFaults(lab);
-    const again = await replay(parseRun(runText(await captureRun(lab))));
+    const again = await replay(parseRun(serialiseRun(await captureRun(lab))));
     expect(await again.traceHash()).toBe(await lab.traceHash());
     await Promise.all([lab.close(), again.close()]);
   });

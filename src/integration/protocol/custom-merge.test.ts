@@ -1,7 +1,7 @@
 // Tests custom merge functions: how they are passed and saved in a run, and what happens when they fail.
 import { expect, it } from 'vitest';
 import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import type { SettingsInput } from '../../protocol/settings';
 
 const keepLongest = (_base: unknown, siblings: readonly string[][]) => {
@@ -26,7 +26,7 @@ it('a custom merge function replaces the built-in three-way merge and is saved w
   expect(read.siblings).toEqual([['pen', 'ink', 'cup']]);
   const run = await captureRun(lab);
   await lab.close();
-  const again = await replay(parseRun(runText(run)));
+  const again = await replay(parseRun(serialiseRun(run)));
   expect(await again.traceHash()).toBe(run.trace);
   await again.close();
 });

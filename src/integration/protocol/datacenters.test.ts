@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, type Run, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, type Run, serialiseRun } from '../../lab/runs/run-file';
 import { decodeRunLink, encodeRunLink } from '../../lab/runs/run-link';
 import { runScript, validateScript } from '../../lab/scripts/script';
 import { THREE_REGIONS, TWO_REGIONS } from '../../lab/settings/region-presets';
@@ -150,7 +150,7 @@ it('links between datacenters keep their latency after setLink, a node join and 
   }
   expect([...second.view('links').changed.keys()]).toEqual(['n1>n3', 'n3>n1']);
   const run = await captureRun(second);
-  expect(await (await replay(parseRun(runText(run)))).traceHash()).toBe(run.trace);
+  expect(await (await replay(parseRun(serialiseRun(run)))).traceHash()).toBe(run.trace);
 });
 
 it('a run with per-request quorums and datacenter faults replays from a file and from a share link', async () => {
@@ -169,8 +169,8 @@ it('a run with per-request quorums and datacenter faults replays from a file and
   const outcomes = await runScript(lab, validateScript({ steps }));
   expect(outcomes.flatMap(({ result }) => result?.outcome ?? [])).toEqual(['ok', 'ok', 'failed']);
   const run = await captureRun(lab);
-  expect(runText({ ...run, protocol: undefined })).toContain('"version": 6');
-  for (const copy of [parseRun(runText(run)), decodeRunLink(encodeRunLink(run)) as Run])
+  expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 6');
+  for (const copy of [parseRun(serialiseRun(run)), decodeRunLink(encodeRunLink(run)) as Run])
     expect(await (await replay(copy)).traceHash()).toBe(run.trace);
   await expect(replay({ ...run, settings: settingsFrom({ ...SMALL, consistency: 'cp' }) })).rejects.toMatchObject({
     code: 'bad-quorum',

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Lab } from '../../lab/api/lab-api';
 import { replay } from '../../lab/node-lab';
 import { branchOf } from '../../lab/runs/branch';
-import { captureRun, parseRun, type Run, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, type Run, serialiseRun } from '../../lab/runs/run-file';
 import { encodeRunLink } from '../../lab/runs/run-link';
 import type { DiskSession } from '../../storage/disk/disk';
 import { Sessions } from '../testing/sessions';
@@ -22,8 +22,8 @@ async function closedCluster(): Promise<Sessions> {
 const linesOf = (lab: Lab): readonly string[] => lab.events().map((event) => JSON.stringify(event));
 
 async function expectSameFromFile(run: Run): Promise<void> {
-  const text = runText(run);
-  expect(runText({ ...run, protocol: undefined })).toContain('"version": 5');
+  const text = serialiseRun(run);
+  expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 5');
   const again = await replay(parseRun(text));
   expect(await again.traceHash()).toBe(run.trace);
   await again.close();
@@ -89,7 +89,7 @@ describe('a recorded run that starts from a snapshot of the disks', () => {
     const sessions = await closedCluster();
     await sessions.journal.destroy();
     const lab = await sessions.resume();
-    const text = runText(await captureRun(lab));
+    const text = serialiseRun(await captureRun(lab));
     await lab.close();
     expect(() => parseRun(text.replace(/"copy":"..../, '"copy":"?'))).toThrow(/must be base64/);
     const changed = parseRun(text.replace(/"copy":".{40}/, `"copy":"${'A'.repeat(40)}`));

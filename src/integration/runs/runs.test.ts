@@ -6,7 +6,7 @@ import { runLog } from '../../cluster/conductor/replay/run-log';
 import { newClusterOptions } from '../../cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
 import { create, replay } from '../../lab/node-lab';
-import { captureRun, parseRun, type Run, runText, validateRun } from '../../lab/runs/run-file';
+import { captureRun, parseRun, type Run, serialiseRun, validateRun } from '../../lab/runs/run-file';
 import { decodeRunLink, encodeRunLink } from '../../lab/runs/run-link';
 import { prepareBoot } from '../../protocol/boot';
 import { lecture } from '../testing/lecture';
@@ -34,11 +34,11 @@ describe('a run', () => {
     await lab.runFor(8000);
     await lab.removeNode(joined);
     const run = await captureRun(lab, 'all of it');
-    const again = parseRun(runText(run));
+    const again = parseRun(serialiseRun(run));
     expect(again).toMatchObject({ name: 'all of it', seed: 9, until: run.until, trace: run.trace, protocol: 3 });
-    expect(runText(run)).toContain('"version": 7');
+    expect(serialiseRun(run)).toContain('"version": 7');
     expect(again.settings).toEqual(run.settings);
-    expect(runText({ ...run, protocol: undefined })).toContain('"version": 3');
+    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 3');
     expect(replayed(again)).toBe(run.trace);
     await lab.close();
   });
@@ -59,7 +59,7 @@ describe('a run', () => {
   it('can be continued after a replay', async () => {
     const lab = await create({}, { seed: 4 });
     await lecture(lab);
-    const again = await replay(parseRun(runText(await captureRun(lab))));
+    const again = await replay(parseRun(serialiseRun(await captureRun(lab))));
     expect(await again.traceHash()).toBe(await lab.traceHash());
     expect(again.commandLog()).toEqual(lab.commandLog());
     expect([await again.put('k', 1), await again.traceHash()]).toEqual([await lab.put('k', 1), await lab.traceHash()]);
@@ -83,8 +83,8 @@ describe('a run', () => {
     lab = await sessions.resume();
     await lecture(lab);
     const run = await captureRun(lab);
-    const text = runText(run);
-    expect(runText({ ...run, protocol: undefined })).toContain('"version": 2');
+    const text = serialiseRun(run);
+    expect(serialiseRun({ ...run, protocol: undefined })).toContain('"version": 2');
     const again = await replay(parseRun(text));
     expect(await again.traceHash()).toBe(run.trace);
     expect((await captureRun(again)).sessions).toEqual(parseRun(text).sessions);

@@ -7,7 +7,7 @@ import { sweep } from '../../base/testing/sweep';
 import { evaluateGuarantees } from '../../checks/guarantee-status';
 import type { RingLab } from '../../lab/facade/ring-lab';
 import { replay } from '../../lab/node-lab';
-import { captureRun, parseRun, runText } from '../../lab/runs/run-file';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 import { replayJournal } from '../testing/replay-journal';
@@ -59,7 +59,7 @@ it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random
   sessions.crash();
   expectSame(replayJournal(sessions.journal), emitted);
   expect(emitted.flatMap(violatedGuarantees)).toEqual([]);
-  const again = await replay(parseRun(runText(run)));
+  const again = await replay(parseRun(serialiseRun(run)));
   expect(await again.traceHash()).toBe(run.trace);
   await again.close();
 });

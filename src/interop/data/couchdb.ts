@@ -53,7 +53,7 @@ export function parseCouchDbExport({ documents, notes }: Omit<JsonDocuments, 'is
     format: 'CouchDB or PouchDB documents',
     conflicts: () =>
       [...revisionsById(revisions)].flatMap(([key, byRev]) =>
-        conflictOf(
+        findLeafConflict(
           key,
           [...byRev.values()].map(({ value }) => value),
         ),
@@ -79,7 +79,7 @@ function revisionsById(revisions: readonly Located<Revision>[]) {
 const revisionGeneration = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
 
 /** Returns the conflict among a document's leaf revisions, or an empty list if it has only one leaf. */
-function conflictOf(key: string, all: readonly Revision[]): readonly StoredConflict[] {
+function findLeafConflict(key: string, all: readonly Revision[]): readonly StoredConflict[] {
   const ancestors = new Set(all.flatMap(ancestorsOf));
   const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
   if (oldest === undefined || next === undefined) return [];

@@ -74,7 +74,7 @@ export const rejectData = (reason: string): never => {
 export const rejectTooManyEntries = (what: string): never =>
   rejectData(`it has more than ${MAX_ENTRIES.toLocaleString('en')} ${what}: split it`);
 
-export function checkSize(size: number): void {
+export function checkFileSize(size: number): void {
   if (size > MAX_DATA_MIB * 1024 * 1024) rejectData(`it is larger than ${MAX_DATA_MIB} MiB: split it`);
 }
 

@@ -25,7 +25,7 @@ interface ValidatedEntries {
   readonly skipped: readonly SkippedEntry[];
 }
 
-export const entriesOf = (rows: readonly Row[]): ValidatedEntries =>
+export const rowsToEntries = (rows: readonly Row[]): ValidatedEntries =>
   validateEntries(rows.map(({ location, key, fields }) => ({ location, key, values: [rowValue(fields)] })));
 
 function rowValue(fields: Row['fields']): PlainValue {

@@ -9,7 +9,7 @@ import { isObject, type Located, readRecords } from './records';
 export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): DataFile {
   if (isLines) return listToDataFile('JSON Lines', documents, notes);
   const root = documents[0]?.value;
-  const items = findList(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
+  const items = findItemArray(root)?.map((value, i) => ({ location: `item ${i + 1}`, value }));
   if (items !== undefined) return listToDataFile('JSON', items, notes);
   if (!isObject(root)) return rejectData('it contains a single value, but an import needs an object or an array');
   const entries = Object.entries(root).map(([key, value], i) => ({
@@ -22,7 +22,7 @@ export function jsonToDataFile({ isLines, documents, notes }: JsonDocuments): Da
 }
 
 /** Returns the value if it is an array. Also unwraps a single array of objects, as in {"users": […], "total": 2}. */
-function findList(value: unknown): readonly unknown[] | undefined {
+function findItemArray(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value;
   if (!isObject(value)) return undefined;
   const inner = Object.values(value).filter((field) => typeof field === 'object' && field !== null);

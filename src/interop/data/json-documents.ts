@@ -16,7 +16,7 @@ export interface JsonDocuments {
 /** Throws LabError `bad-data`. */
 export function parseJsonDocuments(text: string, expectsLines = false, maxLines = MAX_ENTRIES): JsonDocuments {
   const { exact, notes } = quoteLongNumbers(text);
-  const lines = parseLines(exact, expectsLines, maxLines);
+  const lines = parseJsonLines(exact, expectsLines, maxLines);
   if (lines !== undefined) return { isLines: true, documents: lines, notes };
   try {
     const { value, lost } = parseJson(exact);
@@ -52,7 +52,7 @@ function quoteLongNumbers(text: string): { readonly exact: string; readonly note
 }
 
 /** Returns undefined for ordinary JSON. JSON Lines has a complete value on the first line, followed by more lines. */
-function parseLines(text: string, expectsLines: boolean, maxLines: number): readonly Located[] | undefined {
+function parseJsonLines(text: string, expectsLines: boolean, maxLines: number): readonly Located[] | undefined {
   const lines = text.split(/\r\n|\r|\n/).map((line, i) => ({ line, location: `line ${i + 1}` }));
   const filled = lines.filter(({ line }) => line.trim() !== '');
   const [first, second] = filled;

@@ -28,12 +28,12 @@ export function findKeyColumn(columns: readonly NamedColumn[]): number {
   const explicit = columns.findIndex(({ name }) => name.trim().toLowerCase() === 'key');
   if (explicit !== -1) return explicit;
   const ranks = columns.map(({ name }) => keyNameRank(name));
-  const distinct = columns.map(({ cells }) => isDistinct(cells));
-  const bestColumn = (allowed: readonly boolean[]): number =>
+  const distinct = columns.map(({ cells }) => areFilledAndUnique(cells));
+  const bestNamedColumn = (allowed: readonly boolean[]): number =>
     ranks.reduce((found, rank, i) => (allowed[i] === true && rank < (ranks[found] ?? NAMES.length) ? i : found), -1);
   const filled = columns.map(({ cells }) => cells.some((cell) => cell !== ''));
   return (
-    [bestColumn(distinct), distinct.indexOf(true), bestColumn(filled), filled.indexOf(true)].find(
+    [bestNamedColumn(distinct), distinct.indexOf(true), bestNamedColumn(filled), filled.indexOf(true)].find(
       (index) => index >= 0,
     ) ?? 0
   );
@@ -48,4 +48,5 @@ function keyNameRank(name: string): number {
   return rank === -1 ? NAMES.length : rank;
 }
 
-const isDistinct = (cells: readonly string[]): boolean => !cells.includes('') && new Set(cells).size === cells.length;
+const areFilledAndUnique = (cells: readonly string[]): boolean =>
+  !cells.includes('') && new Set(cells).size === cells.length;

@@ -36,7 +36,7 @@ export function readLevelDbFiles(files: readonly ExportedFile[]): DataFile {
         key,
         values,
       }))
-    : plainEntries(records);
+    : decodePlainRecords(records);
   if (entries.length === 0) return rejectData('it is empty');
   return fixedLayoutFile(isNode ? 'Ringside node disk' : 'LevelDB', 'the stored keys', { entries });
 }
@@ -44,7 +44,7 @@ export function readLevelDbFiles(files: readonly ExportedFile[]): DataFile {
 const NODE = hexOf(new TextEncoder().encode(IDENTITY_KEY));
 
 /** Parses all values as JSON if every one is valid JSON; otherwise parses only arrays and objects. */
-function plainEntries(records: readonly KeyValue[]): readonly Entry[] {
+function decodePlainRecords(records: readonly KeyValue[]): readonly Entry[] {
   const texts = records.map(([, value]) => printableText(value));
   const all = texts.map((text) => (text === undefined ? undefined : tryParseExactJson(text.replace(/^\ufeff/, ''))));
   const isAllJson = all.every((json) => json !== undefined);

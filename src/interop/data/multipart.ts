@@ -29,7 +29,7 @@ export function parseMultipartResponse(text: string, fileName: string): DataFile
     return rejectData('it contains several multipart responses: import one at a time');
   if (sections.length > MAX_ENTRIES) return rejectTooManyEntries('parts');
   const parts = sections.map((section, i) => parsePart(section, `part ${i + 1}`));
-  return parseCouchDbExport({ documents: parts, notes: [] }) ?? riakSiblings(parts, preamble, fileName);
+  return parseCouchDbExport({ documents: parts, notes: [] }) ?? riakPartsToDataFile(parts, preamble, fileName);
 }
 
 interface Part {
@@ -52,7 +52,7 @@ function parsePart(section: string, location: string): Part {
   return { location, value: json === undefined ? body : json, isDeleted, isBadJson: isJson && json === undefined };
 }
 
-function riakSiblings(parts: readonly Part[], preamble: string, fileName: string): DataFile {
+function riakPartsToDataFile(parts: readonly Part[], preamble: string, fileName: string): DataFile {
   const requested = /\/(?:keys|riak\/[^/\s]+)\/([^/\s?"'>&]+)/.exec(preamble)?.[1];
   const key =
     requested === undefined ? fileName.replace(/(?<=.)\.\w+$/, '') : new URLSearchParams(`key=${requested}`).get('key');

@@ -30,7 +30,7 @@ export async function putEntries(
   let stored = 0;
   const putRemaining = async (): Promise<void> => {
     for (let entry = entries[next++]; entry !== undefined && signal?.aborted !== true; entry = entries[next++]) {
-      const reason = await putOne(lab, writer, entry);
+      const reason = await putEntry(lab, writer, entry);
       if (reason === undefined) stored++;
       else rejected.push({ location: entry.location, key: entry.key, reason });
       onProgress?.(stored + rejected.length);
@@ -43,7 +43,7 @@ export async function putEntries(
 }
 
 /** Returns the reason if the write fails. Reads an existing key first, so that a re-import creates no siblings. */
-async function putOne(lab: Lab, writer: LabClient, { key, values }: Entry): Promise<string | undefined> {
+async function putEntry(lab: Lab, writer: LabClient, { key, values }: Entry): Promise<string | undefined> {
   const [first, ...others] = values;
   try {
     if (lab.view('versions').has(key)) await writer.get(key);

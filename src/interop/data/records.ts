@@ -1,7 +1,7 @@
 // Imports a list of JSON objects as a table, with a column for each field.
 import type { PlainValue } from '../../lab/api/lab-api';
 import { type ImportOptions, type ParsedData, rejectData } from './data-file';
-import { entriesOf, type Row } from './entries';
+import { type Row, rowsToEntries } from './entries';
 import { findKeyColumn } from './key-column';
 
 export type Fields = Readonly<Record<string, PlainValue>>;
@@ -35,7 +35,7 @@ export function readRecords(records: readonly Located<Fields>[], options: Import
       fields: columns.flatMap((name, i) => (i === key ? [] : [[name, fieldOf(value, name)] as const])),
     }),
   );
-  return { columns, key, keySource: `“${keyName}”`, ...entriesOf(rows), notes: [] };
+  return { columns, key, keySource: `“${keyName}”`, ...rowsToEntries(rows), notes: [] };
 }
 
 const fieldOf = (value: Fields, name: string): PlainValue | undefined =>

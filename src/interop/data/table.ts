@@ -11,7 +11,7 @@ import {
   rejectTooManyEntries,
   type SkippedEntry,
 } from './data-file';
-import { entriesOf, type Row } from './entries';
+import { type Row, rowsToEntries } from './entries';
 import { tryParseExactJson } from './json-documents';
 import { findKeyColumn, isKeyName } from './key-column';
 import { guessNumberFormat, parseNumberCells } from './numbers';
@@ -37,12 +37,12 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
       row,
       `it has ${row.cells.length} cells for ${width} columns: quote any text that contains the separator`,
     );
-  const parsed = readCells(
+  const parsed = parseTableBody(
     columns,
     body.filter((row) => !excluded.has(row)),
     options,
   );
-  const { entries, skipped } = entriesOf(parsed.rows);
+  const { entries, skipped } = rowsToEntries(parsed.rows);
   return {
     columns: columns.map(({ name }) => name),
     header,
@@ -65,7 +65,7 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
   };
 }
 
-function readCells(columns: readonly Column[], body: readonly NumberedRow[], options: ImportOptions) {
+function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[], options: ImportOptions) {
   const raw = columns.map(({ at }) => body.map(({ cells }) => cells[at] ?? ''));
   const all = raw.map((cells) => cells.map(unwrapExcelText));
   const key = options.key ?? findKeyColumn(columns.map(({ name }, i) => ({ name, cells: all[i] ?? [] })));
@@ -79,7 +79,7 @@ function readCells(columns: readonly Column[], body: readonly NumberedRow[], opt
     ({ number }, row): Row => ({
       location: `row ${number}`,
       key: keys[row]?.trim() ?? '',
-      fields: values.map(({ name, cells }, i) => [name, found[i]?.[row] ?? cellValue(cells[row] ?? '')]),
+      fields: values.map(({ name, cells }, i) => [name, found[i]?.[row] ?? parseCellValue(cells[row] ?? '')]),
     }),
   );
   const isAmbiguous = options.numbers === undefined && guess.ambiguity !== undefined;
@@ -97,7 +97,7 @@ function readCells(columns: readonly Column[], body: readonly NumberedRow[], opt
 const unwrapExcelText = (cell: string): string => /^="([^"]*)"$/.exec(cell.trim())?.[1] ?? cell;
 
 /** Returns undefined for an empty cell. */
-function cellValue(cell: string): PlainValue | undefined {
+function parseCellValue(cell: string): PlainValue | undefined {
   if (!isFilled(cell)) return undefined;
   return (/^\s*[[{]/.test(cell) ? tryParseExactJson(cell) : undefined) ?? cell;
 }

@@ -21,7 +21,7 @@ type Encoder = (traced: TracedRequest) => readonly [f: string, invoked: EDNVal, 
 /** Exports all keys in one history. Each operation's value is a [key value] pair. */
 export const exportJepsen = (events: readonly LabEvent[]): string =>
   historyText(collectRequests(events), (traced) => {
-    const [f, invoked, completed] = registerOperation(traced, null);
+    const [f, invoked, completed] = toRegisterOperation(traced, null);
     return [f, [traced.received.key, invoked], [traced.received.key, completed]];
   });
 
@@ -42,7 +42,7 @@ export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuff
   const files = [...byKey].map(([key, requests], i) => [
     `${i + 1}-${key.replace(/\W+/g, '-').slice(0, 40)}.edn`,
     utf8(
-      `; key ${JSON.stringify(key)}\n${historyText(requests, (traced) => registerOperation(traced, ABSENT), setup)}`,
+      `; key ${JSON.stringify(key)}\n${historyText(requests, (traced) => toRegisterOperation(traced, ABSENT), setup)}`,
     ),
   ]);
   return new Uint8Array(zipSync(Object.fromEntries(files)));
@@ -71,7 +71,7 @@ export function exportElle(events: readonly LabEvent[]): string {
   });
 }
 
-function registerOperation(traced: TracedRequest, absent: EDNVal): ReturnType<Encoder> {
+function toRegisterOperation(traced: TracedRequest, absent: EDNVal): ReturnType<Encoder> {
   const { op, value } = traced.received;
   if (op === 'get') return ['read', null, traced.answered?.outcome === 'ok' ? (readResultEdn(traced) ?? absent) : null];
   const written = value === undefined ? absent : valueText(value);

@@ -16,7 +16,7 @@ export function exportShiviz(events: readonly LabEvent[]): string {
   const lines = [HEADER];
   for (const event of events) {
     const carried = event.kind === 'MessageDelivered' ? sent.get(event.id) : undefined;
-    if (!isExported(event, carried)) continue;
+    if (!belongsInLog(event, carried)) continue;
     const { node } = event;
     const before = clocks.get(node) ?? new Map<string, number>();
     const clock = new Map([...before, [node, (before.get(node) ?? 0) + 1]]);
@@ -29,7 +29,7 @@ export function exportShiviz(events: readonly LabEvent[]): string {
 }
 
 /** Omits background events. Messages are included only if they concern a key or a request. */
-function isExported(event: LabEvent, carried: VectorClock | undefined): boolean {
+function belongsInLog(event: LabEvent, carried: VectorClock | undefined): boolean {
   if (event.kind === 'MessageSent') return event.key !== undefined || event.request !== undefined;
   if (event.kind === 'MessageDelivered') return carried !== undefined;
   return severityOf(event) !== 'noise';

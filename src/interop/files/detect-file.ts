@@ -6,7 +6,7 @@ import { tryParseJson } from '../../base/text/json-text';
 import { isLessonText } from '../../course/lessons/lesson';
 import { parseCouchDbExport } from '../data/couchdb';
 import { parseCsvRows } from '../data/csv-rows';
-import { checkSize, type DataFile, rejectData } from '../data/data-file';
+import { checkFileSize, type DataFile, rejectData } from '../data/data-file';
 import { detectDatabaseExport } from '../data/database-export';
 import { parseDynamoDbExport } from '../data/dynamodb';
 import { fixedLayoutFile } from '../data/entries';
@@ -54,7 +54,7 @@ export function detectFile(name: string, bytes: FileContent, options: DetectOpti
   const text = stripCodeFence(decodeFile(bytes, options));
   const own = options.format === undefined || options.expectsScript ? detectRingsideFileKind(text) : undefined;
   if (own !== undefined) return { is: own, text };
-  checkSize(bytes.length);
+  checkFileSize(bytes.length);
   if (text.trim() === '') return rejectData('it is empty');
   if (options.format === undefined && readFormatField(text) === 'data')
     return { is: 'data', data: fixedLayoutFile('Ringside JSON', '“key”', { entries: keysFromJson(text) }) };
@@ -103,11 +103,11 @@ function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
     );
   if (isLessonText(text)) return 'lesson';
   if (isCommandList(text)) return 'run';
-  return format === undefined && startsLikeJsonObject(text) && hasSteps(text) ? 'script' : undefined;
+  return format === undefined && startsLikeJsonObject(text) && hasTopLevelSteps(text) ? 'script' : undefined;
 }
 
 /** True if the JSON has a top-level `steps` array, or is invalid but mentions one. */
-function hasSteps(text: string): boolean {
+function hasTopLevelSteps(text: string): boolean {
   if (!/"steps"\s*:\s*\[/.test(text)) return false;
   const file = tryParseJson(text);
   return !isObject(file) || 'steps' in file;

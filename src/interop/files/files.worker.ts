@@ -35,7 +35,7 @@ const service = {
       history = parseHistory(file);
       return { is: 'history', history: history.file, isCheckable: history.check !== undefined };
     }
-    if (file.is === 'result') return { is: 'result', run: runOfResult(file.text) };
+    if (file.is === 'result') return { is: 'result', run: namedRunFromResultFile(file.text) };
     if (file.is !== 'data') return { is: file.is, text: file.text };
     data = file.data;
     return { is: 'data', format: data.format };
@@ -57,7 +57,7 @@ const service = {
 
 export type FilesService = typeof service;
 
-function runOfResult(text: string): Run {
+function namedRunFromResultFile(text: string): Run {
   const { student, work } = parseResultFile(text);
   const run = buildAttemptRun(work, 1);
   return { ...run, name: student === '' ? run.name : `${run.name}: ${student}` };

@@ -2,7 +2,7 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { formatOf } from '../../base/text/parse-file';
-import { type Participant, participantKey, participantOf } from './participant';
+import { type Participant, participantFromPath, participantKey } from './participant';
 import { type FileEntry, isZip, zipEntries } from './zip-entries';
 
 const MIB = 1024 * 1024;
@@ -55,7 +55,7 @@ export async function collectFiles(
   const usages = new Map<string | undefined, Usage>();
   let unpackedBytes = 0;
   // A top-level zip holds the whole class's uploads, even if its name (hw_2026_10_01.zip) looks like a single upload.
-  const areDownloads = entries.every(({ path }) => /\.zip$/i.test(path) && participantOf(path)?.lms !== 'Moodle');
+  const areDownloads = entries.every(({ path }) => /\.zip$/i.test(path) && participantFromPath(path)?.lms !== 'Moodle');
 
   const openEntry = async (
     entry: FileEntry,
@@ -80,26 +80,28 @@ export async function collectFiles(
     return inner.length === 0 ? { problem: 'The zip is empty.' } : inner;
   };
 
-  const visit = async (entry: FileEntry, outer: Container): Promise<void> => {
-    if (unpackedBytes > MAX_DOWNLOAD_MIB * MIB || files.length >= MAX_FILES) throw downloadTooLarge();
+  const collectEntry = async (entry: FileEntry, outer: Container): Promise<void> => {
+    if (unpackedBytes > MAX_DOWNLOAD_MIB * MIB || files.length >= MAX_FILES) throw downloadTooLargeError();
     const path = outer.prefix + entry.path;
     const { depth } = outer;
     const hasNoUploader = SYSTEM_FILE.test(path) || (depth === 0 && areDownloads);
-    const participant = outer.participant ?? (hasNoUploader ? undefined : participantOf(entry.path));
+    const participant = outer.participant ?? (hasNoUploader ? undefined : participantFromPath(entry.path));
     const owner =
       participant === undefined ? (outer.owner ?? (depth > 0 ? path : undefined)) : participantKey(participant);
     const content = await openEntry(entry, { ...outer, owner }).catch((thrown: unknown) => ({
       problem: thrownMessage(thrown),
     }));
     if (typeof content === 'string' || 'problem' in content) files.push({ path, participant, text: content });
-    else for (const inner of content) await visit(inner, { prefix: `${path}/`, depth: depth + 1, participant, owner });
+    else
+      for (const inner of content)
+        await collectEntry(inner, { prefix: `${path}/`, depth: depth + 1, participant, owner });
   };
 
-  for (const entry of entries) await visit(entry, { prefix: '', depth: 0, participant: uploader });
+  for (const entry of entries) await collectEntry(entry, { prefix: '', depth: 0, participant: uploader });
   return files;
 }
 
-export const downloadTooLarge = (): LabError =>
+export const downloadTooLargeError = (): LabError =>
   new LabError(
     'bad-archive',
     `The submissions exceed the limit of ${MAX_FILES} files or ${MAX_DOWNLOAD_MIB} MiB unpacked. Grade them in parts.`,

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections';
 import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignments/assignment';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
-import { rowMatcher } from './match-rows';
+import { createRowMatcher } from './match-rows';
 import { scoreText } from './reports';
 import { type Cell, type Row, replaceCells, type Sheet, sheetError } from './sheet';
 
@@ -43,7 +43,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
   const values = new Map<Cell, string>();
   const notes = new Set(sheet.isEncodingAssumed ? [ENCODING_NOTE] : []);
   const feedbackColumn = sheet.headings.findIndex((heading) => /^Feedback comments$/i.test(heading));
-  const match = rowMatcher(sheet);
+  const match = createRowMatcher(sheet);
   const matches = students.map((student) => ({ student, ...match(student) }));
   for (const { student, problem } of matches)
     if (problem !== undefined) notes.add(`The submission of ${studentLabel(student)} was not used: ${problem}.`);

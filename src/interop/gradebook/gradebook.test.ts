@@ -10,7 +10,7 @@ import { runInThread } from '../../course/grading/testing/run-in-thread';
 import { collectFiles } from './collect-files';
 import { fillSheet, findGradeColumn } from './fill-sheet';
 import { type Gradebook, gradeClass } from './gradebook';
-import { participantOf } from './participant';
+import { participantFromPath } from './participant';
 import { classSummary, gradesCsv } from './reports';
 import { buildRoster } from './roster';
 import { parseSheet } from './sheet';
@@ -45,7 +45,7 @@ it.each([
   ['hw_1_2_x/Zoë Li_7_assignsubmission_file_/bo_1_2_a.json', 'Moodle', '7'],
   ['Participant_7_assignsubmission_file_bo_1_2_a.json', 'Moodle', '7'],
 ])('the uploader is extracted from the path %s', (path, lms, id) => {
-  expect(participantOf(path)).toMatchObject({ lms, id });
+  expect(participantFromPath(path)).toMatchObject({ lms, id });
 });
 
 it('two students stay separate even if their file names look like uploads from one Canvas account', async () => {

@@ -62,7 +62,7 @@ export async function gradeClass(
   const pending = roster.students.map((uploads) =>
     uploads.map((upload) => ({
       upload,
-      items: assignment.items.flatMap((item) => prepareItem(assignment, item, upload) ?? []),
+      items: assignment.items.flatMap((item) => buildUnscoredGrade(assignment, item, upload) ?? []),
     })),
   );
   const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
@@ -76,7 +76,7 @@ export async function gradeClass(
   const replaced = new Map<string, string>();
   const students = pending.map((uploads) => {
     const grades = uploads.map(({ upload, items }) =>
-      studentGrade(
+      buildStudentGrade(
         upload,
         items.map((item) => ({ ...item, ...byText.get(item.result) })),
       ),
@@ -101,7 +101,7 @@ export async function gradeClass(
 
 type UnscoredItem = Omit<ItemGrade, 'points'>;
 
-function prepareItem(assignment: Assignment, item: Item, { submission }: Upload): UnscoredItem | undefined {
+function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: Upload): UnscoredItem | undefined {
   if (submission === undefined) return undefined;
   const { solution, attempt } = workOnItem(submission.work, item);
   const answer = solution ?? attempt;
@@ -111,7 +111,7 @@ function prepareItem(assignment: Assignment, item: Item, { submission }: Upload)
   return { ...base, status: 'ungraded', result: resultFileFromAnswer(assignment, item, submission.student.id, answer) };
 }
 
-function studentGrade(
+function buildStudentGrade(
   { path, participant, submission, note }: Upload,
   unscored: readonly UnscoredItem[],
 ): StudentGrade {
@@ -139,12 +139,12 @@ export const uploaderMismatchFlag = ({ name, participant }: StudentGrade): strin
     : undefined;
 
 function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
-  const findMatchesBy = (keyOf: (student: StudentGrade) => string | undefined) => {
+  const createDuplicateFinder = (keyOf: (student: StudentGrade) => string | undefined) => {
     const groups = groupBy(students, keyOf);
     return (student: StudentGrade) => (groups.get(keyOf(student)) ?? []).filter((other) => other !== student);
   };
-  const sameId = findMatchesBy(({ id }) => normalizeStudentId(id) || undefined);
-  const sameTiming = assignment.items.map((_, i) => findMatchesBy(({ items }) => items[i]?.timingHash));
+  const sameId = createDuplicateFinder(({ id }) => normalizeStudentId(id) || undefined);
+  const sameTiming = assignment.items.map((_, i) => createDuplicateFinder(({ items }) => items[i]?.timingHash));
   const flagWithNames = (text: string, others: readonly StudentGrade[]) =>
     others.length === 0 ? [] : [`${text} ${truncatedNameList(others.map(studentLabel))}.`];
   return students.map((student) => {

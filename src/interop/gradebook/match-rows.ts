@@ -33,7 +33,7 @@ const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => othe
 /** Lets ids match even after Excel has removed their leading zeros. */
 const withoutLeadingZeros = (id: string): string => id.replace(/^0+(?=\d+$)/, '');
 
-export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrade) => Match {
+export function createRowMatcher({ students: all, lms }: Sheet): (student: StudentGrade) => Match {
   const indexRowsBy = (keysOf: (row: SheetStudent) => readonly string[]) => {
     const pairs = all.flatMap((row) => [...new Set(keysOf(row))].map((key) => ({ key, row })));
     const groups = groupBy(pairs, ({ key }) => key || undefined);
@@ -57,19 +57,19 @@ export function rowMatcher({ students: all, lms }: Sheet): (student: StudentGrad
     const accounts = participant?.readings ?? (participant === undefined ? [] : [participant]);
     for (const account of accounts) {
       const members = byGroup(joinedName(account.name));
-      if (members.length > 0) return matchGroup(account, members, typed);
+      if (members.length > 0) return matchByGroup(account, members, typed);
       // Older versions of Moodle repeat a group's files for each member, in a folder named `<group>-<member>`.
       const [row] = byAccount(account.id);
       if (row?.group && joinedName(row.group + row.name) === joinedName(account.name))
         return { rows: [row], problem: conflictingStudentMatch(byGroup(joinedName(row.group)), typed)?.problem };
     }
     if (participant !== undefined && participant.lms === lms && !participant.id.startsWith('anon_'))
-      return matchAccount(
+      return matchByAccount(
         accounts.flatMap((account) => byAccount(account.id).map((row) => ({ account, row }))),
         typed,
       );
     const uploaders = accounts.flatMap((account) => byName(joinedName(account.name)));
-    return matchTypedId(normalizeStudentId(id), uploaders, typed);
+    return matchByTypedId(normalizeStudentId(id), uploaders, typed);
   };
 }
 
@@ -81,7 +81,7 @@ function conflictingStudentMatch(rows: Rows, { name, withId, withName }: Typed):
   return { rows, problem: `the ${what} in the file belongs to ${rowLabels(others)}`, isSuspect: true };
 }
 
-function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
+function matchByGroup(account: Participant, similar: Rows, typed: Typed): Match {
   // Download paths omit punctuation, so the groups “Team 1.1” and “Team 11” can look alike.
   const groups = [...groupBy(similar, ({ group }) => group).values()];
   const named = groups.filter(([first]) => first?.group.replaceAll('_', ' ') === account.name);
@@ -94,7 +94,7 @@ function matchGroup(account: Participant, similar: Rows, typed: Typed): Match {
  * Matches a row by the account number in the file's path. That number may really be a group id or part of a file name,
  * so a name or the typed id must confirm it.
  */
-function matchAccount(candidates: readonly { account: Participant; row: SheetStudent }[], typed: Typed): Match {
+function matchByAccount(candidates: readonly { account: Participant; row: SheetStudent }[], typed: Typed): Match {
   const { name, withId, withName } = typed;
   const named = candidates.filter(
     ({ account, row }) =>
@@ -124,7 +124,7 @@ function matchAccount(candidates: readonly { account: Participant; row: SheetStu
 }
 
 /** Matches a row by the id that the student typed. The name must match too, in case the id is mistyped. */
-function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
+function matchByTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
   if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
   const borrowed = uploaders.length > 0 ? conflictingStudentMatch(uploaders, typed) : undefined;
@@ -141,7 +141,7 @@ function matchTypedId(id: string, uploaders: Rows, typed: Typed): Match {
  * Uses the sheet to resolve ambiguous uploaders, flag suspect submissions, and unflag name mismatches within a group.
  */
 export function reconcileWithSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
-  const match = rowMatcher(sheet);
+  const match = createRowMatcher(sheet);
   const students = gradebook.students.map((student) => {
     const { rows, problem, isSuspect, account } = match(student);
     const isGroup = account !== undefined && problem === undefined && !isSameName(account.name, rows[0]?.name ?? '');

@@ -22,7 +22,7 @@ const CANVAS_USER = /(_LATE|_late)?_(\d+)(?=_(?:\d+_.|text\.html$|link\.html$))/
  * Reads the uploader from a download path. Uses the outermost segment that matches, because the student controls the
  * segments below it.
  */
-export function participantOf(path: string): Participant | undefined {
+export function participantFromPath(path: string): Participant | undefined {
   const parts = path.split(/[\\/]/);
   for (const [i, part] of parts.entries()) {
     const moodle = MOODLE.exec(part);

@@ -66,7 +66,7 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
     const findColumn = (pattern: RegExp): number => headings.findIndex((heading) => pattern.test(heading));
     const sheet = { text, isEncodingAssumed, separator, headings, rows: rows.slice(i + 1) };
     const studentRows = (idColumn: number, nameColumn = -1) =>
-      sheet.rows.flatMap((row) => studentOf(row, headings, idColumn, nameColumn) ?? []);
+      sheet.rows.flatMap((row) => readStudentRow(row, headings, idColumn, nameColumn) ?? []);
     if (findColumn(/^(Student|LastName)$/i) >= 0 && findColumn(/^ID$/i) >= 0)
       return { ...sheet, lms: 'Canvas', students: studentRows(findColumn(/^ID$/i)) };
     const isTranslated =
@@ -88,7 +88,7 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
 const stripZeroDecimals = (id: string): string => id.replace(/^(\d+)[.,]0+$/, '$1');
 
 /** Reads a student from a row. Returns undefined for a row without an account, such as Canvas's `Points Possible`. */
-function studentOf(
+function readStudentRow(
   cells: Row,
   headings: readonly string[],
   idColumn: number,

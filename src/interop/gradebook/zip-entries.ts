@@ -27,7 +27,7 @@ export const isZip = ([first, second, third]: Uint8Array): boolean =>
   first === 0x50 && second === 0x4b && (third === 3 || third === 5);
 
 const damagedZipError = (): LabError => new LabError('bad-archive', 'The zip is damaged or incomplete.');
-const uint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
+const readUint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
 
 /** Lists the files in a zip, without folders. Throws LabError `bad-archive`. */
 export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEntry[] {
@@ -35,14 +35,15 @@ export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEn
   try {
     let end = zip.length - 22;
     while (view.getUint32(end, true) !== END_RECORD) end--;
-    const end64 = end >= 20 && view.getUint32(end - 20, true) === ZIP64_LOCATOR ? uint64(view, end - 12) : undefined;
-    const count = end64 === undefined ? view.getUint16(end + 10, true) : uint64(view, end64 + 32);
+    const end64 =
+      end >= 20 && view.getUint32(end - 20, true) === ZIP64_LOCATOR ? readUint64(view, end - 12) : undefined;
+    const count = end64 === undefined ? view.getUint16(end + 10, true) : readUint64(view, end64 + 32);
     if (count > maxEntries)
       throw new LabError('bad-archive', `The zip has ${count} entries, and the limit is ${maxEntries}.`);
-    let at = end64 === undefined ? view.getUint32(end + 16, true) : uint64(view, end64 + 48);
+    let at = end64 === undefined ? view.getUint32(end + 16, true) : readUint64(view, end64 + 48);
     const entries: FileEntry[] = [];
     while (entries.length < count) {
-      entries.push(entryAt(zip, view, at));
+      entries.push(parseZipEntry(zip, view, at));
       at += 46 + view.getUint16(at + 28, true) + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
     }
     return entries.filter(({ path }) => !path.endsWith('/'));
@@ -51,7 +52,7 @@ export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEn
   }
 }
 
-function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
+function parseZipEntry(zip: Uint8Array, view: DataView, at: number): FileEntry {
   if (view.getUint32(at, true) !== CENTRAL_HEADER) throw damagedZipError();
   const nameEnd = at + 46 + view.getUint16(at + 28, true);
   const extraEnd = nameEnd + view.getUint16(at + 30, true);
@@ -60,7 +61,7 @@ function entryAt(zip: Uint8Array, view: DataView, at: number): FileEntry {
   let overflows = 0;
   const [sizeBytes = 0, packedBytes = 0, header = 0] = [24, 20, 42].map((offset) => {
     const value = view.getUint32(at + offset, true);
-    return value === OVERFLOW ? uint64(view, zip64 + 4 + 8 * overflows++) : value;
+    return value === OVERFLOW ? readUint64(view, zip64 + 4 + 8 * overflows++) : value;
   });
   const read = (): Uint8Array => {
     const method = view.getUint16(at + 10, true);

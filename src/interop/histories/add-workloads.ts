@@ -17,7 +17,7 @@ export interface WorkloadResult {
 
 const MAX_LISTED = 5;
 const isCollection = (value: unknown): value is Iterable<unknown> => Array.isArray(value) || value instanceof Set;
-const isRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
+const isSuccessfulRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
 const endTimeOf = ({ to }: Call): number => to ?? Infinity;
 const validResult = (model: string, message: string): WorkloadResult => ({ valid: true, message, model, evidence: [] });
 const inconclusiveResult = (model: string, why: string): WorkloadResult => ({
@@ -31,11 +31,11 @@ const inconclusiveResult = (model: string, why: string): WorkloadResult => ({
 export function checkSetOrCounterHistory(paired: readonly Call[]): WorkloadResult | undefined {
   if (!paired.some(({ f }) => f === 'add') || paired.some(({ f }) => f !== 'add' && f !== 'read')) return undefined;
   const hasTuples = paired.every(
-    (call) => call.key === undefined && isPair(call.argument) && (!isRead(call) || isPair(call.result)),
+    (call) => call.key === undefined && isPair(call.argument) && (!isSuccessfulRead(call) || isPair(call.result)),
   );
   const calls = hasTuples ? paired.map(splitKeyFromValues) : paired;
-  if (!calls.some(isRead)) return inconclusiveResult('set or counter', 'no read succeeded');
-  const values = calls.filter(isRead).flatMap(({ result }) => (result === null ? [] : [result]));
+  if (!calls.some(isSuccessfulRead)) return inconclusiveResult('set or counter', 'no read succeeded');
+  const values = calls.filter(isSuccessfulRead).flatMap(({ result }) => (result === null ? [] : [result]));
   const isCounter =
     values.length > 0 &&
     [...values, ...calls.filter(({ f }) => f === 'add').map(({ argument }) => argument)].every(Number.isFinite);
@@ -57,7 +57,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   const model = 'grow-only set, as in Jepsen’s set-full checker: stale reads are allowed';
   const adds = new Map(calls.filter(({ f }) => f === 'add').map((add) => [ednText(add.argument), add]));
   const reads = calls
-    .filter(isRead)
+    .filter(isSuccessfulRead)
     .map((call) => ({ call, elements: new Set([...(isCollection(call.result) ? call.result : [])].map(ednText)) }));
   // Maps each element to the first completed operation that proves it is in the set.
   const known = new Map(
@@ -102,13 +102,13 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
 /** Checks a counter. A read must include every add acknowledged before it began, and may include concurrent adds. */
 function checkCounter(calls: readonly Call[]): WorkloadResult {
   const adds = calls.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail');
-  const reads = calls.filter(isRead);
+  const reads = calls.filter(isSuccessfulRead);
   const finalReads = reads.filter(({ isFinal }) => isFinal);
   if (calls.some(({ isFinal }) => isFinal)) return checkFinalReads(adds, finalReads);
   const model =
     'counter starting at 0, as in Jepsen’s counter checker: every read includes the adds acknowledged before it';
   // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
-  const sumsBefore = (timeOf: (add: Call) => number) => {
+  const createAddSummer = (timeOf: (add: Call) => number) => {
     const timed = adds
       .map((add) => ({ time: timeOf(add), delta: Number(add.argument) }))
       .sort((a, b) => a.time - b.time || 0);
@@ -123,15 +123,15 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       return times.map((time) => sums.get(time) ?? 0);
     };
   };
-  const [acknowledged, attempted] = [sumsBefore(endTimeOf), sumsBefore(({ from }) => from)];
-  const counterBound = (sign: number) => {
+  const [acknowledged, attempted] = [createAddSummer(endTimeOf), createAddSummer(({ from }) => from)];
+  const boundPerRead = (sign: number) => {
     const possible = attempted(-sign, reads.map(endTimeOf));
     return acknowledged(
       sign,
       reads.map(({ from }) => from),
     ).map((certain, i) => certain + (possible[i] ?? 0));
   };
-  const [lower, upper] = [counterBound(1), counterBound(-1)];
+  const [lower, upper] = [boundPerRead(1), boundPerRead(-1)];
   const wrong = reads
     .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))
     .filter(({ read, low, high }) => Number(read.result) < low || Number(read.result) > high);

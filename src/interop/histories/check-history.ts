@@ -58,16 +58,16 @@ export function checkHistory(
   if (typeof workload === 'string')
     return {
       verdict: { valid: undefined, linearizable: undefined, message: `Not checked: ${workload}.`, assumptions: [] },
-      counterexamples: minimise([]),
+      counterexamples: minimiseViolations([]),
     };
   const { registers, keySource } = workload;
   const { violations, undecided } = searchRegisters(registers);
   const assumptions = [
     `Model: compare-and-set register. Key: ${keySource}. Initial value: ${initial}${initialEdn === undefined ? ' (assumed)' : ''}.`,
   ];
-  const checkResult = (linearizable: boolean | undefined, message: string): HistoryCheck => ({
+  const buildRegisterCheck = (linearizable: boolean | undefined, message: string): HistoryCheck => ({
     verdict: { valid: linearizable, linearizable, message, assumptions },
-    counterexamples: minimise(violations.slice(0, MAX_MINIMISED_REGISTERS)),
+    counterexamples: minimiseViolations(violations.slice(0, MAX_MINIMISED_REGISTERS)),
   });
   const total = countOf(registers.length, 'register');
   const first = violations.find((violation) => !dependsOnInitialValue(violation)) ?? violations[0];
@@ -76,14 +76,14 @@ export function checkHistory(
       violations.length === 1
         ? ''
         : ` ${undecided > 0 ? 'At least ' : ''}${violations.length} of ${total} have violations.`;
-    return checkResult(false, describeViolation(first, initial) + extent);
+    return buildRegisterCheck(false, describeViolation(first, initial) + extent);
   }
   return undecided > 0
-    ? checkResult(
+    ? buildRegisterCheck(
         undefined,
         `Inconclusive: the search reached its step limit on ${undecided} of ${total}. Check a history with fewer concurrent or indeterminate operations.`,
       )
-    : checkResult(true, `Linearizable: checked ${countOf(registers.flat().length, 'operation')} on ${total}.`);
+    : buildRegisterCheck(true, `Linearizable: checked ${countOf(registers.flat().length, 'operation')} on ${total}.`);
 }
 
 function toHistoryCheck({ valid, message, model, evidence }: WorkloadResult): HistoryCheck {
@@ -130,7 +130,7 @@ function describeViolation(violation: Violation, initial: string): string {
   return `Not linearizable. ${blocked.label}: ${reason}.`;
 }
 
-function* minimise(violations: readonly Violation[]): Generator<Counterexample> {
+function* minimiseViolations(violations: readonly Violation[]): Generator<Counterexample> {
   if (violations.length === 0) return;
   const best = violations.map(({ blocked }): readonly Operation[] | undefined =>
     hasSiblings(blocked) ? [blocked] : undefined,

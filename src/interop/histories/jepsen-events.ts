@@ -53,19 +53,21 @@ export const isJepsen = (text: string): boolean => detectSyntax(text) !== undefi
  */
 export function decodeJepsenLog(bytes: Uint8Array): string | undefined {
   const text = new TextDecoder().decode(bytes);
-  const isDamaged = (line: string) => /[\ufffd\0]/.test(line) && LOGGED_EVENT.test(line);
-  return detectSyntax(text) === 'jepsen.log' && !text.split(/[\r\n]/).some(isDamaged) ? text : undefined;
+  const isDamagedOperationLine = (line: string) => /[\ufffd\0]/.test(line) && LOGGED_EVENT.test(line);
+  return detectSyntax(text) === 'jepsen.log' && !text.split(/[\r\n]/).some(isDamagedOperationLine) ? text : undefined;
 }
 
 /** Parses a Jepsen history in any supported syntax. Throws LabError `bad-data`. */
 export function parseJepsen(text: string): JepsenEvents {
   const syntax = detectSyntax(text) ?? (/^\s*[[{]/.test(text) ? 'JSON' : 'text');
   const { events, notes } =
-    syntax === 'EDN' || syntax === 'JSON' ? { events: parseMaps(text, syntax), notes: [] } : parseLines(text, syntax);
+    syntax === 'EDN' || syntax === 'JSON'
+      ? { events: parseEventMaps(text, syntax), notes: [] }
+      : parseEventLines(text, syntax);
   return events.length === 0 ? rejectData('it contains no Jepsen operations') : { syntax, events, notes };
 }
 
-function parseMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEvent[] {
+function parseEventMaps(text: string, syntax: 'EDN' | 'JSON'): readonly JepsenEvent[] {
   const values =
     syntax === 'EDN'
       ? (parseEdn(text) ?? rejectData('its EDN has unbalanced brackets or quotes: check whether the file is truncated'))
@@ -99,7 +101,7 @@ function fieldsOf(tagged: unknown): Readonly<Record<string, unknown>> {
   return isObject(map) ? map : {};
 }
 
-function parseLines(text: string, syntax: 'jepsen.log' | 'text'): Omit<JepsenEvents, 'syntax'> {
+function parseEventLines(text: string, syntax: 'jepsen.log' | 'text'): Omit<JepsenEvents, 'syntax'> {
   // In jepsen.log, require the logger prefix, because the final analysis may repeat operations without it.
   const pattern = syntax === 'text' ? TEXT_EVENT : LOGGED_EVENT;
   const events: JepsenEvent[] = [];

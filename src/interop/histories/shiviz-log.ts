@@ -21,7 +21,7 @@ export function isShiviz(text: string): boolean {
     .filter((line) => line.trim() !== '');
   if (findPatternLine(lines) !== -1) return true;
   if (/^=== .* ===$/.test(lines[0] ?? '') && /\{\\?"[^"]+"\s*:\s*\d/.test(text)) return true;
-  return lines.filter(hasClock).length * 3 > lines.length;
+  return lines.filter(hasVectorClock).length * 3 > lines.length;
 }
 
 /** Parses a ShiViz log into its executions. Throws LabError `bad-data`. */
@@ -43,7 +43,7 @@ export function parseShiviz(text: string) {
     checkEventCount(total);
     unmatched += rest.split('\n').filter((line) => line.trim() !== '').length;
     if (events.length > 0)
-      executions.push({ name: name || `Execution ${executions.length + 1}`, diagram: clockDiagram(events) });
+      executions.push({ name: name || `Execution ${executions.length + 1}`, diagram: diagramFromClocks(events) });
   }
   if (total === 0)
     return rejectData(
@@ -133,7 +133,7 @@ function parseClock(text: string): ReadonlyMap<string, number> {
 }
 
 /** True if the line contains a vector clock and, outside it, one of its host names. This rules out unrelated JSON. */
-function hasClock(line: string): boolean {
+function hasVectorClock(line: string): boolean {
   const clock = CLOCK.exec(line)?.[0];
   if (clock === undefined) return false;
   const normaliseWords = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
@@ -209,7 +209,7 @@ function inCausalOrder(events: readonly ClockedEvent[]): readonly ClockedEvent[]
 }
 
 /** Builds a space-time diagram. An event is taken to receive a message if its clock's entry for another host grew. */
-function clockDiagram(logged: readonly ClockedEvent[]): SpaceTime {
+function diagramFromClocks(logged: readonly ClockedEvent[]): SpaceTime {
   const events = inCausalOrder(logged);
   const rowOf = new Map<string, number>();
   const known = new Map<string, ReadonlyMap<string, number>>();

@@ -4,9 +4,9 @@ import { append } from '../../base/collections';
 import { runSteps } from '../../base/maybe-promise';
 import type { Cluster } from '../../cluster/conductor/journal/journal';
 import {
-  openingEvents,
   type ReplaySession,
   replayEarlierSessions,
+  replayStartupEvents,
 } from '../../cluster/conductor/replay/replay-sessions';
 import type { LabEvent } from '../../trace/events/event';
 import { createInProcessExecutor } from '../conductor-client/in-process';
@@ -46,7 +46,7 @@ const historyWorker = {
     );
     await flush(from, 0);
     const last = sessions.at(-1);
-    return last === undefined ? [] : runSteps(openingEvents(cluster, last, disks, createInProcessExecutor));
+    return last === undefined ? [] : runSteps(replayStartupEvents(cluster, last, disks, createInProcessExecutor));
   },
 };
 

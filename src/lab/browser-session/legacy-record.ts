@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
 import type { LegacyCluster } from '../../cluster/conductor/conductor-api';
-import { type HostSnapshot, newHost } from '../../cluster/conductor/journal/cluster-snapshot';
+import { type HostSnapshot, newHostSnapshot } from '../../cluster/conductor/journal/cluster-snapshot';
 import type { KnownRing } from '../../protocol/membership/ring-events';
 import type { RingChange } from '../../protocol/ring/configuration';
 import { latencySchema, linkSchema, type NodeSettings, settingsFrom } from '../../protocol/settings';
@@ -41,7 +41,7 @@ export function parseLegacyRecord(text: string): LegacyCluster {
   const settings = settingsFrom(record.settings, executor);
   const at = labTime(record.at);
   const added = record.added.map((host) => joiningHost(host as AddedHost));
-  const hosts = [...settings.nodes.map(({ id }) => newHost(id)), ...added].map((host) =>
+  const hosts = [...settings.nodes.map(({ id }) => newHostSnapshot(id)), ...added].map((host) =>
     restoreHostSnapshot(record, host, at),
   );
   const ring = record.ring as KnownRing | undefined;
@@ -70,7 +70,7 @@ interface AddedHost {
 function joiningHost({ member, seed, replaces }: AddedHost): HostSnapshot {
   const change: RingChange =
     replaces === undefined ? { kind: 'add', member } : { kind: 'replace', node: replaces, member };
-  return newHost(member.id, { seed, change });
+  return newHostSnapshot(member.id, { seed, change });
 }
 
 function restoreHostSnapshot(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnapshot {

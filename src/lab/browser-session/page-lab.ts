@@ -101,11 +101,11 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
       message: thrownMessage(thrown),
     };
   } finally {
-    realClock.after(CLEANUP_DELAY_MS, () => void cleanUpRunDisks());
+    realClock.after(CLEANUP_DELAY_MS, () => void cleanUpOrphanedRunDisks());
   }
 }
 
-async function cleanUpRunDisks(): Promise<void> {
+async function cleanUpOrphanedRunDisks(): Promise<void> {
   const runDisks = await import('./run-disks').catch(() => undefined); // on failure, the next run or visit cleans up
   await runDisks?.removeOrphanedRunDisks();
 }

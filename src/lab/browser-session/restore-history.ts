@@ -32,7 +32,7 @@ export function restoreHistory(lab: RingLab): () => void {
   if (lab.opened.session === 1 || lab.opened.unreadable !== undefined) return () => undefined;
   const worker = new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module', name: 'past' });
   const client = connectWorker<HistoryWorker>(worker, { label: 'history', code: 'worker-error' });
-  const report = (cause: string | undefined): void => {
+  const reportFailure = (cause: string | undefined): void => {
     if (cause === undefined) return;
     const message = `The history before the last reload could not be restored. ${cause}`;
     lab.warnings.emit(message);
@@ -40,12 +40,12 @@ export function restoreHistory(lab: RingLab): () => void {
   };
   const cancelTimeout = realClock.after(TIMEOUT_MS, () => {
     client.terminate();
-    report(`Replaying it takes more than a minute. ${DATA_IS_SAFE}`);
+    reportFailure(`Replaying it takes more than a minute. ${DATA_IS_SAFE}`);
   });
   void replayAndPrepend(lab, client)
-    .then(report)
+    .then(reportFailure)
     .catch((thrown: unknown) => {
-      if (!(thrown instanceof LabError && thrown.code === 'closed')) report(thrownMessage(thrown));
+      if (!(thrown instanceof LabError && thrown.code === 'closed')) reportFailure(thrownMessage(thrown));
     })
     .finally(() => {
       cancelTimeout();

@@ -104,7 +104,7 @@ export class CallQueue {
       const batch: Batch = { commands: [], refusals: new Map() };
       const done = this.call((port) => {
         if (this.#batch?.commands === batch.commands) this.#batch = undefined;
-        return this.#sendBatch(port, batch);
+        return this.#sendBatchWithRetry(port, batch);
       });
       this.#batch = { ...batch, done };
     }
@@ -220,7 +220,7 @@ export class CallQueue {
     const requests = programs.takeQueued();
     if (requests.length === 0) return;
     try {
-      await this.#send(port, requests);
+      await this.#sendCommands(port, requests);
     } catch (thrown) {
       operations.abandon(
         thrown,
@@ -247,14 +247,14 @@ export class CallQueue {
   }
 
   /** The conductor rejects a batch as a whole. Each command is then retried alone, so only the invalid ones fail. */
-  async #sendBatch(port: ConductorPort, { commands, refusals }: Batch): Promise<CallResult<'submit'>> {
+  async #sendBatchWithRetry(port: ConductorPort, { commands, refusals }: Batch): Promise<CallResult<'submit'>> {
     try {
-      return await this.#send(port, commands);
+      return await this.#sendCommands(port, commands);
     } catch (thrown) {
       let result: CallResult<'submit'> | undefined;
       for (const command of commands.length === 1 ? [] : commands) {
         try {
-          result = await this.#send(port, [command]);
+          result = await this.#sendCommands(port, [command]);
         } catch (why) {
           refusals.set(command, why);
         }
@@ -264,7 +264,7 @@ export class CallQueue {
     }
   }
 
-  async #send(port: ConductorPort, commands: readonly Command[]): Promise<CallResult<'submit'>> {
+  async #sendCommands(port: ConductorPort, commands: readonly Command[]): Promise<CallResult<'submit'>> {
     const result = await port.call('submit', commands);
     for (const { at, command } of result.value) this.log.push({ at, command: this.#links.intern(command) });
     this.ports.onLogged();

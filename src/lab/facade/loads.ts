@@ -5,7 +5,7 @@ import { LabError } from '../../base/lab-error';
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
 import { checkQuorum } from '../../protocol/quorum-levels';
 import type { Settings } from '../../protocol/settings';
-import { type LoadResult, loadResultOf } from '../../trace/projections/load-metrics';
+import { computeLoadResult, type LoadResult } from '../../trace/projections/load-metrics';
 import { isLoadRunning } from '../../trace/projections/loads';
 import type { ClusterView } from '../../trace/views/views';
 import { type LoadOptions, loadPlanFrom } from '../api/load-options';
@@ -46,7 +46,7 @@ export class Loads {
     const ended = this.#registerLoad(load);
     const begun = submit({ kind: 'Load', plan });
     begun.catch((thrown: unknown) => this.abandon(thrown, [load]));
-    const result = ended.then(() => loadResultOf(view(), load, now()) as LoadResult);
+    const result = ended.then(() => computeLoadResult(view(), load, now()) as LoadResult);
     result.catch(() => undefined); // avoids an unhandled rejection if the caller never awaits it
     return { load, begun, result };
   }

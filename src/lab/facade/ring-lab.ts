@@ -390,7 +390,7 @@ export class RingLab implements ObservableLab {
     const sent = submitted.then(() => result);
     return AwaitedPromise.of(sent, () => {
       if (!this.operations.isOpen(request)) return;
-      if (isNamed) this.runPrograms();
+      if (isNamed) this.advanceForClientPrograms();
       else if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(request);
       this.warnIfPaused(() => this.operations.isOpen(request));
     });
@@ -402,13 +402,13 @@ export class RingLab implements ObservableLab {
       this.requireOpenPort();
       const at = addTime(this.current.now, usFromMs(parseDurationMs(labMs)));
       return AwaitedPromise.of(this.programs.sleepUntil(at), () => {
-        this.runPrograms();
+        this.advanceForClientPrograms();
         this.warnIfPaused(() => this.current.now < at);
       });
     });
   }
 
-  private runPrograms(): void {
+  private advanceForClientPrograms(): void {
     if (this.current.transport === 'on-demand') void this.queue.advanceWhileProgramsWait();
   }
 

@@ -28,7 +28,7 @@ export class PastInspector {
     if (this.lab instanceof WatchedLab) return this.lab.inspect();
     const call = ++this.#calls;
     const commands = this.lab.commandLog().length;
-    const run = this.#isLoadedAt(at) ? undefined : await this.#sessionAt(at);
+    const run = this.#isLoadedAt(at) ? undefined : await this.#runThroughSessionAt(at);
     if (call !== this.#calls) return undefined;
     if (run !== undefined) this.#loaded = { from: run.from, to: run.to, commands };
     this.#worker ??= connectWorker<InspectionWorker>(
@@ -43,7 +43,7 @@ export class PastInspector {
     try {
       const replayed = await this.#worker.call('inspect', run, query, addTime(at, 1));
       if (replayed === undefined || call !== this.#calls) return undefined;
-      if (!this.#isInTrace(replayed.lastEvent, at)) {
+      if (!this.#matchesTrace(replayed.lastEvent, at)) {
         const message =
           'Replaying the run does not reproduce this moment, which can happen after a browser storage error.';
         throw new LabError('unreadable', `${message} Return to the present to inspect the nodes.`);
@@ -77,7 +77,7 @@ export class PastInspector {
   }
 
   /** Returns the run up to the end of the session (page load) that contains `at`. */
-  async #sessionAt(at: LabTime) {
+  async #runThroughSessionAt(at: LabTime) {
     const whole = await branchOf(this.lab, labTime(Number.MAX_SAFE_INTEGER - 1));
     const starts = (whole.sessions ?? []).map(({ standing }) => standing?.at ?? 0);
     const to = starts.find((start) => start > at) ?? Number.POSITIVE_INFINITY;
@@ -85,7 +85,7 @@ export class PastInspector {
     return { ...run, from: starts.findLast((start) => start <= at) ?? 0, to };
   }
 
-  #isInTrace(replayed: LabEvent | undefined, at: LabTime): boolean {
+  #matchesTrace(replayed: LabEvent | undefined, at: LabTime): boolean {
     const { trace } = this.lab;
     for (let index = trace.indexAfter(at) - 1; ; index--) {
       const event = trace.eventAt(index);

@@ -36,7 +36,7 @@ export class ReplayInspector {
     until: LabTime,
     isCancelled: () => boolean,
   ): Promise<Replayed<Q> | undefined> {
-    if (this.#replay === undefined || this.#replay.now > until) this.#replay = await this.#open();
+    if (this.#replay === undefined || this.#replay.now > until) this.#replay = await this.#startReplay();
     const replay = this.#replay;
     let sliceStartMs = this.clock.nowMs();
     for (let more = true; more; ) {
@@ -51,7 +51,7 @@ export class ReplayInspector {
     return { result: await replay.inspect(query), lastEvent: this.#lastEvent };
   }
 
-  async #open(): Promise<ClusterRun> {
+  async #startReplay(): Promise<ClusterRun> {
     const { settings, seed, commands, sessions = [] } = this.run;
     const ports = { executorFor: createInProcessExecutor, events: () => undefined };
     const disks = await runSteps(replayEarlierSessions(this.run, sessions, ports));

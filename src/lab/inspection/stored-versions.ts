@@ -4,7 +4,7 @@ import type { NodeRecords } from '../../cluster/wire/inspection';
 import { summariseSiblings, type VersionSet } from '../../protocol/versions/version-set';
 import { versionId } from '../../trace/events/causality';
 import { hintKey } from '../../trace/projections/hints';
-import { parentsOf, untracedVersion } from '../../trace/projections/version-graph';
+import { buildUntracedVersion, parentsOf } from '../../trace/projections/version-graph';
 import type { ClusterView, HolderView, KeyView, VersionNode } from '../../trace/views/views';
 
 /**
@@ -21,15 +21,15 @@ export function withStoredRecords(
   const versions = new Map(traced?.versions);
   const holders = new Map(traced?.holders);
   const held = new Map([...view.hints.held].filter(([, hint]) => hint.key === name));
-  const addSet = (set: VersionSet): readonly string[] => addVersions(versions, set, at);
+  const addVersionSet = (set: VersionSet): readonly string[] => addVersions(versions, set, at);
   for (const { node, replica, hints, problem } of records) {
     if (problem !== undefined || (holders.get(node)?.since ?? 0) > at) continue;
     if (replica === undefined) holders.delete(node);
-    else holders.set(node, buildHolderView(replica, addSet(replica), holders.get(node), at));
+    else holders.set(node, buildHolderView(replica, addVersionSet(replica), holders.get(node), at));
     for (const [id, hint] of held) if (hint.holder === node && hint.storedAt <= at) held.delete(id);
     for (const { owner, storedAtMs, set } of hints) {
       const storedAt = labTime(Math.round(storedAtMs * 1000));
-      const hint = { holder: node, owner, key: name, holds: addSet(set), storedAt, sentAttempts: 0 };
+      const hint = { holder: node, owner, key: name, holds: addVersionSet(set), storedAt, sentAttempts: 0 };
       held.set(hintKey(node, owner, name), hint);
     }
   }
@@ -42,7 +42,7 @@ function addVersions(versions: Map<string, VersionNode>, { clock, siblings }: Ve
   return summaries.map((sibling, i) => {
     const id = versionId(sibling.dot);
     if (versions.has(id)) return id;
-    const version = untracedVersion(sibling, { clock, siblings: summaries, at }, id);
+    const version = buildUntracedVersion(sibling, { clock, siblings: summaries, at }, id);
     const writtenMs = (siblings[i]?.writtenUs ?? 0) / 1000;
     versions.set(id, { ...version, writtenMs, parents: parentsOf(id, version.context, versions.values()) });
     return id;

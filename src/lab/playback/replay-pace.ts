@@ -1,8 +1,8 @@
 // Computes the speed for playing back recorded history, using the same rules as the live clock's `auto` speed.
 
 import { defaultLink } from '../../base/default-link';
-import { autoPace, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';
-import { isWorkMessage, slowsPlayback } from '../../cluster/wire/envelope';
+import { autoPlaybackSpeed, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';
+import { countsAsPendingWork, slowsPlayback } from '../../cluster/wire/envelope';
 import { meanLatencyMs } from '../../cluster/wire/link';
 import type { ClusterView, MessageView } from '../../trace/views/views';
 import type { Speed } from '../api/lab-api';
@@ -27,9 +27,9 @@ export function replayPace(speed: Speed, view: ClusterView): number {
   const scene = {
     followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
     busy:
-      flying.some(({ type }) => isWorkMessage(type)) ||
+      flying.some(({ type }) => countsAsPendingWork(type)) ||
       [...requests.recent.values()].some(({ closedAt }) => closedAt === undefined),
     unsettled: links.cut.size > 0 || [...nodes.values()].some(({ state, paused }) => paused || state !== 'live'),
   };
-  return autoPace(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
+  return autoPlaybackSpeed(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
 }

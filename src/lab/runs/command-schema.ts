@@ -67,7 +67,7 @@ const link = exactObject('field', { from: node, to: node });
 const links = z.array(link).max(1_000_000);
 const member = nodeSchema.transform(nodeSettingsOf);
 
-const bareCommandSchema = <Kind extends Command['kind']>(kind: Kind) =>
+const nodeCommandSchema = <Kind extends Command['kind']>(kind: Kind) =>
   exactObject('field', { kind: z.literal(kind), node });
 
 const command = z.discriminatedUnion('kind', [
@@ -77,17 +77,17 @@ const command = z.discriminatedUnion('kind', [
     via: maybeNode,
     meanwhile: z.literal(true).optional(),
   }),
-  bareCommandSchema('Kill'),
-  bareCommandSchema('Start'),
-  bareCommandSchema('Wipe'),
+  nodeCommandSchema('Kill'),
+  nodeCommandSchema('Start'),
+  nodeCommandSchema('Wipe'),
   exactObject('field', {
     kind: z.literal('Message'),
     id: z.string().min(1).max(200).transform(messageId),
     fate: fateSchema,
   }),
-  bareCommandSchema('PauseNode'),
-  bareCommandSchema('ResumeNode'),
-  bareCommandSchema('RemoveNode'),
+  nodeCommandSchema('PauseNode'),
+  nodeCommandSchema('ResumeNode'),
+  nodeCommandSchema('RemoveNode'),
   exactObject('field', { kind: z.literal('FlipBit'), node, store: z.enum(['wal', 'manifest', 'sst']) }),
   exactObject('field', { kind: z.literal('ImportDisk'), node, zip: z.base64() }),
   exactObject('field', { kind: z.literal('SetDisk'), node, latency: latencySchema }),
@@ -105,12 +105,12 @@ const command = z.discriminatedUnion('kind', [
   exactObject('field', { kind: z.literal('StopLoad'), load: z.string().min(1).max(30).transform(requestId) }),
 ]);
 
-export const commandSchema = command.transform((read) => withAllFields(read as Command));
+export const commandSchema = command.transform((read) => restoreUndefinedFields(read as Command));
 
 export const loggedCommandSchema = exactObject('field', { at: wholeNumber.transform(labTime), command: commandSchema });
 
 // Restores the undefined fields that JSON omits. The trace copies command fields, so a replay needs the same ones.
-function withAllFields(read: Command): Command {
+function restoreUndefinedFields(read: Command): Command {
   if (read.kind === 'SetClock') return { ...read, offsetMs: read.offsetMs, driftPpm: read.driftPpm };
   return read.kind === 'Request' ? { ...read, via: read.via } : read;
 }

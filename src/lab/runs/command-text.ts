@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import type { Command, Link, RequestCommand } from '../../cluster/conductor/commands/command';
 import { summarise } from '../../protocol/value';
-import { loadText } from '../../trace/text/load-text';
+import { describeLoadPlan } from '../../trace/text/load-text';
 import { quorumOptionsText } from '../../trace/text/shared-text';
 
 const MAX_LISTED_LINKS = 3;
@@ -43,7 +43,7 @@ export function commandText(command: Command): string {
     case 'SetLink':
       return `changed: ${linksText(command.links)}`;
     case 'Load':
-      return `${command.plan.load}: ${loadText(command.plan)}`;
+      return `${command.plan.load}: ${describeLoadPlan(command.plan)}`;
     case 'StopLoad':
       return `${command.load} is stopped`;
     default:

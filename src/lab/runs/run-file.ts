@@ -239,7 +239,7 @@ const isGetAll = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;
 
 /** Serialises a run as JSON with one command per line. */
-export function runText(run: Run): string {
+export function serialiseRun(run: Run): string {
   const { commands, sessions, ...rest } = runToJson(run) as Readonly<
     Record<'commands' | 'sessions', readonly unknown[]>
   >;

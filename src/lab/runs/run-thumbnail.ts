@@ -35,20 +35,20 @@ export function buildThumbnail({ trace, now, config }: ObservableLab, at?: LabTi
   tracks.catchUp(trace);
   const until = now();
   const nodes: readonly string[] = config.nodes.slice(0, MAX_LANES).map(({ id }) => id);
-  const withLanes = <Item extends { readonly node: string }>(items: readonly Item[]) =>
+  const assignLanes = <Item extends { readonly node: string }>(items: readonly Item[]) =>
     items.map((item) => ({ item, lane: nodes.indexOf(item.node) })).filter((each) => each.lane >= 0);
   return {
     from: trace.beginsAt,
     until,
     at: at ?? until,
     lanes: nodes.length,
-    downs: withLanes(tracks.downtimes)
+    downs: assignLanes(tracks.downtimes)
       .map((each) => ({ lane: each.lane, from: each.item.from, to: each.item.to ?? until }))
       .slice(-MAX_MARKS),
     cuts: mergeIntervals(tracks.cuts.map(({ since, until: end }) => ({ from: since, to: end ?? until }))).slice(
       -MAX_MARKS,
     ),
-    requests: withLanes(tracks.spans)
+    requests: assignLanes(tracks.spans)
       .map((each) => ({ lane: each.lane, at: each.item.from, ok: each.item.outcome === 'ok' }))
       .slice(-MAX_MARKS),
   };

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { ErrorCode } from '../../base/error-code';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
-import { parseRun, type Run, runText } from './run-file';
+import { parseRun, type Run, serialiseRun } from './run-file';
 import { type ThumbnailData, thumbnailSchema } from './run-thumbnail';
 
 const DATABASE = 'ringside-runs';
@@ -44,12 +44,12 @@ export const listSavedRuns = (): Promise<readonly SavedRun[]> =>
 export const saveRun = (run: Run, sketch: ThumbnailData): Promise<void> =>
   withRunsDatabase(async (runs) => {
     const saving = runs.transaction(['about', 'text'], 'readwrite', { durability: 'strict' });
-    const add = async (): Promise<void> => {
+    const writeRun = async (): Promise<void> => {
       const about = { name: run.name ?? '', savedAt: realClock.epochMs(), until: sketch.until, sketch };
       const id = await saving.objectStore('about').add(about);
-      await saving.objectStore('text').add(runText(run), id);
+      await saving.objectStore('text').add(serialiseRun(run), id);
     };
-    await Promise.all([add(), saving.done]);
+    await Promise.all([writeRun(), saving.done]);
   });
 
 export const renameSavedRun = (id: number, name: string): Promise<void> =>

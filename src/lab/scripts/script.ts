@@ -39,7 +39,7 @@ export function parseScript(text: string): { readonly script: Script; readonly w
     try {
       checkQuorum(settings, quorumOptionsOf(step));
     } catch (thrown) {
-      scriptError(where)(['steps', i], thrownMessage(thrown).replace(/\.$/, ''));
+      scriptErrorThrower(where)(['steps', i], thrownMessage(thrown).replace(/\.$/, ''));
     }
   }
   return { script, where };
@@ -53,7 +53,7 @@ function quorumOptionsOf(step: ScriptStep): QuorumOptions | undefined {
 
 /** Throws LabError `bad-script` with the location and what was expected there. */
 export function validateScript(given: unknown, where: PathLocator = pathText): Script {
-  const reject = scriptError(where);
+  const reject = scriptErrorThrower(where);
   const takes = 'a script is {config?, seed?, steps: […]}';
   const script = validate(scriptSchema, given, (path, message, field) =>
     reject(path, path.length === 0 ? takes : `${field === undefined ? '' : `${field} `}${message}; ${takes}`),
@@ -70,9 +70,9 @@ export function validateScript(given: unknown, where: PathLocator = pathText): S
   return { ...script, steps };
 }
 
-export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptError(pathText));
+export const validateStep = (given: unknown): ScriptStep => readStep(given, scriptErrorThrower(pathText));
 
-const scriptError = (where: PathLocator): RejectAt => createErrorThrower('bad-script', 'Invalid script', where);
+const scriptErrorThrower = (where: PathLocator): RejectAt => createErrorThrower('bad-script', 'Invalid script', where);
 
 const unknownResultMessage = (name: string, names: readonly string[]): string =>
   `the context refers to '${name}', but no earlier step has that name${didYouMean(name, names) || `: give it "as": ${JSON.stringify(name)}`}`;

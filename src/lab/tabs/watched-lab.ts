@@ -81,12 +81,12 @@ export function relayLab(name: string, lab: ObservableLab): () => void {
 
 /** Requests the trace from the owning tab. Rejects with LabError `nobody-answers` on timeout, or `other-version`. */
 export async function watchLab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
-  const lab = await connect(name, timeout);
+  const lab = await connectToOwningTab(name, timeout);
   void whenLockReleased(name, lab.signal).then((how) => how === 'gone' && lab.markClosed());
   return lab;
 }
 
-function connect(name: string, timeout: Promise<void>): Promise<WatchedLab> {
+function connectToOwningTab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
   const channel = new BroadcastChannel(channelName(name));
   return new Promise((resolve, reject) => {
     let lab: WatchedLab | undefined;

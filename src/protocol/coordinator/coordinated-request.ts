@@ -144,13 +144,13 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   const got = nodeIdsOf(acknowledged);
   const rejected = slots.filter(({ state }) => state === 'refused');
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
-  const timedOut = replicaNotes('replicas-timed-out', unresponsiveSlots(request));
+  const timedOut = notesAboutReplicas('replicas-timed-out', unresponsiveSlots(request));
   if (phase === 'learn' && op !== 'get') {
     const reason = unmet ?? reasonFor('unavailable-majority', needed, request.preference, got);
     return withNotes(
       reason,
       ...timedOut,
-      ...replicaNotes('replicas-rebuilding', rejected),
+      ...notesAboutReplicas('replicas-rebuilding', rejected),
       reasonFor('nothing-stored'),
     );
   }
@@ -159,9 +159,9 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   return withNotes(
     unmet ?? reasonFor('quorum-not-met', isRead, countTowardsQuorum(request), needed, got),
     ...timedOut,
-    ...replicaNotes('replicas-disk-full', full),
-    ...replicaNotes(phase === 'learn' ? 'replicas-rebuilding' : 'replicas-hint-limit', others),
-    ...replicaNotes('replicas-skipped', request.skipped),
+    ...notesAboutReplicas('replicas-disk-full', full),
+    ...notesAboutReplicas(phase === 'learn' ? 'replicas-rebuilding' : 'replicas-hint-limit', others),
+    ...notesAboutReplicas('replicas-skipped', request.skipped),
   );
 }
 
@@ -169,7 +169,7 @@ type Replicas = readonly { readonly node: NodeId }[];
 
 const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => node);
 
-const replicaNotes = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
+const notesAboutReplicas = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
 // Returns the replicas to report as timed out. Replicas that are still waiting count too, except with a per-request

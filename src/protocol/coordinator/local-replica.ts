@@ -13,7 +13,6 @@ import { trace } from '../core';
 import { isAtHintLimit, prepareHintWrite, traceHintRejected } from '../handoff/hint-store';
 import type { LockedKey } from '../key-lock';
 import {
-  actorKey,
   dataKey,
   decodeActor,
   decodeHint,
@@ -22,9 +21,10 @@ import {
   encodeNumber,
   FALLBACK_ACTORS_KEY,
   type FallbackActor,
+  fallbackActorRecordKey,
   hintKey,
 } from '../records';
-import { discardUnreadable } from '../repair/unreadable-records';
+import { discardUnreadableRecord } from '../repair/unreadable-records';
 import { traceLwwDiscards, truncateForStorage } from '../replica/clock-truncation';
 import { writeReplica } from '../replica/replica-store';
 import { type Clock, counterOf, mergeClocks } from '../versions/clock';
@@ -75,7 +75,7 @@ function readAsHomeReplica(lock: LockedKey, then: (replica: LocalReplica) => voi
   });
   lock.read([dataKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      discardUnreadable(lock, 'copy', result, () => then(toLocalReplica(EMPTY_SET)));
+      discardUnreadableRecord(lock, 'copy', result, () => then(toLocalReplica(EMPTY_SET)));
       return;
     }
     const [bytes] = result.values;
@@ -110,7 +110,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
       store(created, release) {
         const { set, dot } = created;
         const { value, event } = prepareHintWrite(core, owner, key, stored, set);
-        const actor = { key: actorKey(key), value: encodeActor({ epoch, counter: dot.counter }) };
+        const actor = { key: fallbackActorRecordKey(key), value: encodeActor({ epoch, counter: dot.counter }) };
         const emitStored = (): void => {
           release();
           trace(core, event());
@@ -122,10 +122,10 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
       },
     };
   };
-  lock.read([hintKey(owner, key), actorKey(key)], (result) => {
+  lock.read([hintKey(owner, key), fallbackActorRecordKey(key)], (result) => {
     if (result.kind !== 'Read') {
-      // `discardUnreadable` gives the node a new actor ID, so its fallback actor numbers can safely restart at 0.
-      discardUnreadable(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
+      // `discardUnreadableRecord` gives the node a new actor ID, so its fallback actor numbers can safely restart at 0.
+      discardUnreadableRecord(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }
     const [hint, actor] = result.values;

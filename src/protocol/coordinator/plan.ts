@@ -50,7 +50,11 @@ export function planReadAll({ ring, settings }: Core, key: string): RequestPlan 
 }
 
 /** Returns each condition of a per-request quorum together with the replicas in the plan that can satisfy it. */
-export const conditionsFor = (core: Core, plan: RequestPlan, { conditions }: RequestQuorum): KeyCondition[] =>
+export const conditionsWithEligibleReplicas = (
+  core: Core,
+  plan: RequestPlan,
+  { conditions }: RequestQuorum,
+): KeyCondition[] =>
   conditions.map((condition) => {
     const { option, dc } = condition;
     // The PR option counts only home replicas, but an `all` read also has fallbacks in `plan.quorums`.
@@ -66,7 +70,10 @@ export function unreachableQuorumReason(
   quorum: RequestQuorum | undefined,
 ): Reason | undefined {
   if (quorum === undefined) return undefined;
-  const unmet = unmetConditions(conditionsFor(core, plan, quorum), [...plan.targets, ...newOwnerTargets(plan)]);
+  const unmet = unmetConditions(conditionsWithEligibleReplicas(core, plan, quorum), [
+    ...plan.targets,
+    ...newOwnerTargets(plan),
+  ]);
   return unmet.length === 0 ? undefined : reasonFor('unavailable-quorum', unmet);
 }
 

@@ -31,7 +31,7 @@ import {
 } from './coordinated-request';
 import { mergeForResponse } from './merged-response';
 import type { Operation, Outcome } from './outcome';
-import { conditionsFor } from './plan';
+import { conditionsWithEligibleReplicas } from './plan';
 
 /** Opens a request and traces the nodes that it contacts and skips. */
 export function openRequest(
@@ -51,7 +51,7 @@ export function openRequest(
     key,
     openedAt: core.now,
     needed,
-    conditions: quorum && conditionsFor(core, plan, quorum),
+    conditions: quorum && conditionsWithEligibleReplicas(core, plan, quorum),
     preference: plan.preference,
     quorums: plan.quorums,
     newOwners: plan.newOwners,

@@ -6,7 +6,7 @@ import { reasonFields } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
-import { actorKey, decodeHint, encodeHint, type Hint, hintKey } from '../records';
+import { decodeHint, encodeHint, fallbackActorRecordKey, type Hint, hintKey } from '../records';
 import { sameDot } from '../versions/clock';
 import { summariseSiblings, type VersionSet } from '../versions/version-set';
 import type { HandoffEvent } from './hint-events';
@@ -34,7 +34,7 @@ export function prepareHintWrite(
   set: VersionSet,
 ): { readonly value: Uint8Array; readonly event: () => HandoffEvent } {
   const known = core.hints.get(owner, key);
-  const storedAtMs = Math.floor((known !== undefined && hasSiblingIn(held, set) ? known.storedAt : core.now) / 1000);
+  const storedAtMs = Math.floor((known !== undefined && sharesSibling(held, set) ? known.storedAt : core.now) / 1000);
   core.hints.put(owner, key, labTime(storedAtMs * 1000));
   const siblings = summariseSiblings(set.siblings);
   return {
@@ -43,7 +43,7 @@ export function prepareHintWrite(
   };
 }
 
-const hasSiblingIn = (older: VersionSet, newer: VersionSet): boolean =>
+const sharesSibling = (older: VersionSet, newer: VersionSet): boolean =>
   older.siblings.some(({ dot, digest }) =>
     newer.siblings.some((one) => sameDot(one.dot, dot) && one.digest === digest),
   );
@@ -74,7 +74,7 @@ export function dropUnreadableHint(core: Core, { owner, key, storedAt }: HeldHin
 export function deleteHint(lock: LockedKey, owner: NodeId, emit: () => void): void {
   const { core, key } = lock;
   core.hints.delete(owner, key);
-  const gone = [hintKey(owner, key), ...(core.hints.ownersOf(key).length === 0 ? [actorKey(key)] : [])];
+  const gone = [hintKey(owner, key), ...(core.hints.ownersOf(key).length === 0 ? [fallbackActorRecordKey(key)] : [])];
   lock.write(
     gone.map((record) => ({ key: record, value: undefined })),
     emit,

@@ -10,7 +10,7 @@ import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
 import { toleratedDiskLosses } from '../loss-budget';
-import { isValidAfter, leavingNodeOf, type RingChange, type RingConfiguration } from '../ring/configuration';
+import { isChangeValidAfter, leavingNodeOf, type RingChange, type RingConfiguration } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import type { Ring } from '../ring/ring';
 import { sharedRing } from '../ring/shared-ring';
@@ -47,7 +47,7 @@ export function queueAfterSuspension(
 
 function isValidOrder({ settings, ringState }: Core, queue: readonly RingChange[]): boolean {
   const { changes } = ringState.configuration;
-  return queue.every((change, i) => isValidAfter(settings, [...changes, ...queue.slice(0, i)], change));
+  return queue.every((change, i) => isChangeValidAfter(settings, [...changes, ...queue.slice(0, i)], change));
 }
 
 function canRemovalFinish(core: Core, change: RingChange): boolean {
@@ -63,7 +63,7 @@ function canRemovalFinish(core: Core, change: RingChange): boolean {
  * Returns the ring's new `unfilled` list (owners without data) if the change may complete without the `pending` new
  * owners, else undefined. Each of them must be down and queued for removal.
  */
-export function unfilledNodesAfterSkip(
+export function unfilledOwnersIfSkippable(
   core: Core,
   queue: readonly RingChange[],
   pending: readonly NodeId[],

@@ -16,7 +16,7 @@ import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { isNewerRing, leavingNodeOf, type RingConfiguration } from '../ring/configuration';
 import { hasPendingChanges, isClaimant, writeEpoch } from './claimant';
-import { electorates, highestAbandonedTerm, isMember, otherMembers, saveRing } from './current-ring';
+import { highestTermOfAbandonedNodes, isMember, otherMembers, saveRing, votingGroupsOf } from './current-ring';
 import { recordIncarnation } from './gossip';
 import { canBeClaimant, isAbandoned } from './health';
 import { adoptRingIfNewer } from './ring-adoption';
@@ -35,7 +35,7 @@ export function tickElection(core: Core): void {
   if (!shouldBeCandidate(core)) return;
   if (ringState.claim?.isOutbid === true) ringState.claim = undefined;
   const { claim } = ringState;
-  if (claim !== undefined && claim.term <= highestAbandonedTerm(core)) startElection(core);
+  if (claim !== undefined && claim.term <= highestTermOfAbandonedNodes(core)) startElection(core);
   else if (claim !== undefined) requestPromises(core, claim);
   else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) startElection(core);
 }
@@ -52,7 +52,7 @@ function shouldBeCandidate(core: Core): boolean {
   const { configuration, promised, promisedTo, voting } = ringState;
   if (!isMember(core) || isDiskFull(core) || ringState.isAbandoned) return false;
   if (!voting) return true; // win back the vote now, before more disk losses leave too few voters
-  if (isClaimant(core) && configuration.term < highestAbandonedTerm(core)) return true;
+  if (isClaimant(core) && configuration.term < highestTermOfAbandonedNodes(core)) return true;
   if (promised > configuration.term) {
     if (promisedTo === self) return true;
     if (isBlockedByFailedCandidate(core)) {
@@ -88,7 +88,7 @@ function startElection(core: Core): void {
   const { ringState, self } = core;
   const { configuration, promised, highestTerm } = ringState;
   const claim: Claim = {
-    term: Math.max(promised, configuration.term, highestTerm, highestAbandonedTerm(core)) + 1,
+    term: Math.max(promised, configuration.term, highestTerm, highestTermOfAbandonedNodes(core)) + 1,
     incarnation: core.incarnation,
     promises: new Map(),
     isOutbid: false,
@@ -118,13 +118,13 @@ function startElection(core: Core): void {
 function requestPromises(core: Core, claim: Claim): void {
   const { settings, self } = core;
   const { term, incarnation, promises } = claim;
-  const voters = electorates(settings, newestRing(core, claim)).flat();
+  const voters = votingGroupsOf(settings, newestKnownConfiguration(core, claim)).flat();
   for (const node of new Set([...otherMembers(core), ...voters])) {
     if (node !== self && !promises.has(node)) send(core, node, { kind: 'ClaimRing', term, incarnation });
   }
 }
 
-function newestRing({ ringState }: Core, { promises }: Claim): RingConfiguration {
+function newestKnownConfiguration({ ringState }: Core, { promises }: Claim): RingConfiguration {
   let newest = ringState.configuration;
   for (const { ring } of promises.values()) if (isNewerRing(ring, newest)) newest = ring;
   return newest;
@@ -216,9 +216,9 @@ function startHigherTermElection(core: Core, term: number): void {
 function becomeClaimantIfElected(core: Core, claim: Claim): void {
   const { self, settings, ringState } = core;
   const { term, promises } = claim;
-  if (ringState.writing !== undefined || term <= highestAbandonedTerm(core)) return;
-  const newest = newestRing(core, claim);
-  const lists = electorates(settings, newest);
+  if (ringState.writing !== undefined || term <= highestTermOfAbandonedNodes(core)) return;
+  const newest = newestKnownConfiguration(core, claim);
+  const lists = votingGroupsOf(settings, newest);
   if (!lists.every((nodes) => hasWonElection(core, nodes, promises))) return;
   if (!lists.some((nodes) => nodes.includes(self))) {
     abandonElection(core, newest);

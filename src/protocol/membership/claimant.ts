@@ -11,10 +11,10 @@ import { isDiskFull } from '../full-disk';
 import {
   awaitsAnotherChange,
   includesChange,
+  isChangeValidAfter,
   isInitialRing,
   isNewerRing,
   isSameRing,
-  isValidAfter,
   joiningNodeOf,
   knownChanges,
   membersAfter,
@@ -30,17 +30,17 @@ import {
 import { movesBetween } from '../ring/moves';
 import { sharedRing } from '../ring/shared-ring';
 import type { ReportRangesReceived } from '../transfer/transfer-messages';
-import { nextRingLacksMajority, queueAfterSuspension, unfilledNodesAfterSkip } from './blocked-change';
+import { nextRingLacksMajority, queueAfterSuspension, unfilledOwnersIfSkippable } from './blocked-change';
 import {
   addProposal,
   deferRingSave,
-  electorates,
   hasNotAcknowledgedRing,
-  highestAbandonedTerm,
+  highestTermOfAbandonedNodes,
   isMember,
   isRingCommitted,
   otherMembers,
   saveRing,
+  votingGroupsOf,
 } from './current-ring';
 import { canBeClaimant } from './health';
 import { persistAndBroadcastRing } from './ring-adoption';
@@ -59,7 +59,7 @@ export const isClaimant = ({ self, ringState: { configuration, promised, voting 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function writeNextEpochIfReady(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < highestAbandonedTerm(core)) return; // must first win a higher term
+  if (core.ringState.configuration.term < highestTermOfAbandonedNodes(core)) return; // must first win a higher term
   const next = isRingCommitted(core) ? nextConfiguration(core) : suspendStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
@@ -90,7 +90,7 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
     const pending = pendingNewOwners(core);
     const reordered = pending.length === 0 ? undefined : queueAfterSuspension(core, queue, pending);
     if (reordered !== undefined) return { ...now, epoch, joint: undefined, queue: reordered, hasSuspended: true };
-    const unfilled = pending.length === 0 ? undefined : unfilledNodesAfterSkip(core, queue, pending);
+    const unfilled = pending.length === 0 ? undefined : unfilledOwnersIfSkippable(core, queue, pending);
     if (pending.length === 0 || unfilled !== undefined) {
       const changes = [...now.changes, now.joint.change];
       const claimant = claimantAfter(core, changes);
@@ -112,7 +112,7 @@ function suspendStalledChange(core: Core): RingConfiguration | undefined {
   const { configuration: now } = core.ringState;
   const queue = [...now.queue];
   for (const change of pendingProposals(core.ringState))
-    if (isValidAfter(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
+    if (isChangeValidAfter(core.settings, knownChanges({ ...now, queue }), change)) queue.push(change);
   const reordered = queueAfterSuspension(core, queue, []);
   return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered, hasSuspended: true };
 }
@@ -154,7 +154,7 @@ function queueWithProposals(core: Core): { readonly queue: readonly RingChange[]
     } else if (reason !== undefined) {
       trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
       ringState.proposals = ringState.proposals.filter((one) => one !== change);
-    } else if (isValidAfter(settings, known, change) && !queueIsFull({ ...now, queue })) {
+    } else if (isChangeValidAfter(settings, known, change) && !queueIsFull({ ...now, queue })) {
       queue.push(change);
       known.push(change);
     }
@@ -227,7 +227,7 @@ function reasonForWaiting(core: Core): Reason | undefined {
   if (claim !== undefined) {
     const votes = [...claim.promises.values()].filter(({ voteless }) => !voteless).length;
     if (votes === 0) return undefined;
-    const electorate = electorates(settings, configuration).flat();
+    const electorate = votingGroupsOf(settings, configuration).flat();
     return reasonFor('awaiting-votes', core.self, votes, new Set(electorate).size);
   }
   if (!isClaimant(core)) return unresponsiveSeedReason(core);

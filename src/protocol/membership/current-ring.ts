@@ -7,8 +7,8 @@ import { deferWrite } from '../full-disk';
 import { RING_KEY } from '../records';
 import {
   isInitialRing,
-  isOlderThanOutline,
   isSameRing,
+  isSupersededByNewestRing,
   joiningNodeOf,
   knownChanges,
   membersAfter,
@@ -55,14 +55,14 @@ export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 /** Returns the other members, including a node that is joining. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
 
-/** Caches the results of `electorates`. The nodes in one thread share their configuration objects. */
+/** Caches the results of `votingGroupsOf`. The nodes in one thread share their configuration objects. */
 const knownElectorates = new WeakMap<RingConfiguration, readonly (readonly NodeId[])[]>();
 
 /**
  * Returns the member lists that each need a majority to commit the configuration: two during a change, else one.
  * REQUIRES: each configuration is always passed with the same `settings`.
  */
-export function electorates(settings: Settings, ring: RingConfiguration): readonly (readonly NodeId[])[] {
+export function votingGroupsOf(settings: Settings, ring: RingConfiguration): readonly (readonly NodeId[])[] {
   const known = knownElectorates.get(ring);
   if (known !== undefined) return known;
   const { changes, joint } = ring;
@@ -73,7 +73,7 @@ export function electorates(settings: Settings, ring: RingConfiguration): readon
 }
 
 /** Returns the highest term that a node declared permanently lost may have used, or 0. A claimant must exceed it. */
-export const highestAbandonedTerm = ({ ringState }: Core): number =>
+export const highestTermOfAbandonedNodes = ({ ringState }: Core): number =>
   ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
 
 /** True if `supports` holds for a majority of the nodes, or for every node that is not declared permanently lost. */
@@ -85,7 +85,7 @@ export function isRingCommitted(core: Core): boolean {
   const { configuration, followers, durable } = core.ringState;
   if (isInitialRing(configuration)) return true;
   if (!isSameRing(configuration, durable)) return false;
-  return electorates(core.settings, configuration).every((nodes) =>
+  return votingGroupsOf(core.settings, configuration).every((nodes) =>
     hasQuorum(core, nodes, (node) => followers.has(node)),
   );
 }
@@ -100,7 +100,7 @@ export const usesOutdatedRing = ({ ringState }: Core, ring: RequestRing | undefi
  */
 export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
   if (usesOutdatedRing(core, ring)) return true;
-  if (ring === undefined || !isOlderThanOutline(ring, core.ringState.fence)) return false;
+  if (ring === undefined || !isSupersededByNewestRing(ring, core.ringState.fence)) return false;
   probe('behind-after-data-loss');
   return true;
 }

@@ -122,7 +122,7 @@ function backupProposersFor(core: Core, change: RingChange): readonly NodeId[] {
 }
 
 /** True if a requested change is missing from the ring and this node may have to propose it. */
-export const hasMissingRequests = (core: Core): boolean =>
+export const mayNeedToReproposeChange = (core: Core): boolean =>
   core.ringState.requests.some(
     ({ change }) =>
       !includesChange(core.ringState.configuration, change) && backupProposersFor(core, change).includes(core.self),

@@ -19,7 +19,7 @@ import type { AdoptRing } from './ring-messages';
 /** Adopts a newer configuration, unless this node is a voter that has promised a higher term. */
 export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: NodeId): void {
   const { ringState } = core;
-  if (isDiskFull(core) || !mayAdopt(core, ring)) return; // with a full disk, keep the persisted ring
+  if (isDiskFull(core) || !mayAdoptRing(core, ring)) return; // with a full disk, keep the persisted ring
   installRing(core, ring);
   saveRing(
     core,
@@ -59,7 +59,7 @@ export function persistAndBroadcastRing(
   );
 }
 
-const mayAdopt = ({ ringState: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
+const mayAdoptRing = ({ ringState: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
   (!voting || ring.term >= promised) && isNewerRing(ring, configuration);
 
 function installRing(core: Core, ring: RingConfiguration): void {

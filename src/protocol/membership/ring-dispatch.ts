@@ -34,7 +34,7 @@ import {
 } from './claimant';
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
 import { hasNotAcknowledgedRing, hasTooManyProposals, isMember, isRingCommitted, otherMembers } from './current-ring';
-import { hasMissingRequests, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
+import { mayNeedToReproposeChange, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
 import { onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
 import { MAX_PROPOSALS, pendingProposals } from './ring-state';
@@ -101,7 +101,7 @@ export function beginTransfers(core: Core): void {
 }
 
 /** Handles a ring change that the user requested through this node. */
-export function proposeUserChange(core: Core, change: RingChange): void {
+export function proposeUserRingChange(core: Core, change: RingChange): void {
   if (hasTooManyProposals(core)) {
     const reason = reasonFor('too-many-proposals', core.self, MAX_PROPOSALS);
     trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
@@ -181,7 +181,7 @@ export const isRingBusy = (core: Core): boolean => !isDiskFull(core) && hasRingW
 
 const hasRingWork = (core: Core): boolean =>
   hasPendingChanges(core) ||
-  hasMissingRequests(core) ||
+  mayNeedToReproposeChange(core) ||
   !hasNoUnownedKeys(core) ||
   !isMember(core) ||
   (isClaimant(core) && hasUnacknowledgedPeers(core));

@@ -155,7 +155,7 @@ const decodeRingState = (record: Uint8Array): StoredRingState => JSON.parse(deco
 export const decodeRingConfiguration = (record: Uint8Array): RingConfiguration => decodeRingState(record).configuration;
 
 /** Decodes a stopped node's m/ring record. `ring` is undefined if the node still has the initial configuration. */
-export function storedRingOf(record: Uint8Array | undefined): {
+export function decodeStoredRing(record: Uint8Array | undefined): {
   readonly ring: RingConfiguration | undefined;
   readonly proposals: readonly RingChange[];
 } {

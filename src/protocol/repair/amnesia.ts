@@ -38,11 +38,11 @@ export function beginRebuilding(core: Core, because: DataLossCause): void {
     core.rebuilding.startsAt = startsAt;
     return;
   }
-  core.rebuilding = newRebuilding(core, because, startsAt);
+  core.rebuilding = newRebuildState(core, because, startsAt);
   trace(core, { kind: 'CopiesForgotten', because });
 }
 
-export function newRebuilding(core: Core, because: DataLossCause, startsAt: number): RebuildState {
+export function newRebuildState(core: Core, because: DataLossCause, startsAt: number): RebuildState {
   const { ring, self, settings, incarnation } = core;
   core.rebuildCount += 1;
   const sources = rangesOf(ring, settings.n)

@@ -18,7 +18,7 @@ export function startAntiEntropy(core: Core, hasLostData: boolean): void {
   const intervalUs = usFromMs(core.settings.antiEntropyIntervalMs);
   const part = Number(BigInt.asUintN(64, murmur3Token(utf8(core.self))) % BigInt(intervalUs));
   scheduleTick(core, 1 + (hasLostData ? 0 : part));
-  if (hasLostData) core.antiEntropy.urgentPairs = cyclePairs(core.self, ownRanges(core));
+  if (hasLostData) core.antiEntropy.urgentPairs = allPairsInCycle(core.self, ownRanges(core));
 }
 
 function scheduleTick(core: Core, afterUs: number): void {
@@ -27,24 +27,29 @@ function scheduleTick(core: Core, afterUs: number): void {
 }
 
 /** Schedules the next round relative to this round's start. `compared`: it completed. `found`: it repaired a key. */
-export function scheduleNextTick(core: Core, { range, peer, beganAt }: Round, compared: boolean, found: boolean): void {
+export function scheduleTickAfterRound(
+  core: Core,
+  { range, peer, beganAt }: Round,
+  compared: boolean,
+  found: boolean,
+): void {
   const { antiEntropy: state } = core;
-  state.fastRoundsLeft = found ? cycleLength(state.ranges) : Math.max(0, state.fastRoundsLeft - 1);
+  state.fastRoundsLeft = found ? countPairsInCycle(state.ranges) : Math.max(0, state.fastRoundsLeft - 1);
   const done = state.urgentPairs.find((pair) => pair.range === range && pair.peer === peer);
   if (done !== undefined) {
     const others = state.urgentPairs.filter((pair) => pair !== done);
     state.urgentPairs = compared ? others : [...others, done];
   }
-  scheduleTickAfter(core, beganAt, compared && nextUrgentPair(core) !== undefined ? 0 : intervalFraction(core));
+  scheduleTickAfter(core, beganAt, compared && nextUrgentPair(core) !== undefined ? 0 : tickIntervalFraction(core));
 }
 
 export function scheduleRetryTick(core: Core): void {
   const { antiEntropy: state } = core;
   state.fastRoundsLeft = Math.max(0, state.fastRoundsLeft - 1);
-  scheduleTickAfter(core, core.now, intervalFraction(core));
+  scheduleTickAfter(core, core.now, tickIntervalFraction(core));
 }
 
-const intervalFraction = (core: Core): number =>
+const tickIntervalFraction = (core: Core): number =>
   core.antiEntropy.fastRoundsLeft > 0 || nextUrgentPair(core) !== undefined ? FAST_INTERVAL_FRACTION : 1;
 
 function scheduleTickAfter(core: Core, from: LabTime, part: number): void {
@@ -58,13 +63,13 @@ export function nextPair(core: Core): RangePeerPair | undefined {
   if (state.ring !== core.ring) {
     state.ring = core.ring;
     state.ranges = ownRanges(core);
-    if (state.urgentPairs.length > 0) state.urgentPairs = cyclePairs(core.self, state.ranges);
+    if (state.urgentPairs.length > 0) state.urgentPairs = allPairsInCycle(core.self, state.ranges);
   }
   const urgent = nextUrgentPair(core);
   if (urgent !== undefined) return urgent;
-  const length = cycleLength(state.ranges);
+  const length = countPairsInCycle(state.ranges);
   for (let tried = 0; tried < length; tried++) {
-    const pair = pairAt(core.self, state.ranges, state.next % length);
+    const pair = rangePeerPairAt(core.self, state.ranges, state.next % length);
     state.next = (state.next + 1) % length;
     if (isHealthy(core, pair.peer)) return pair;
   }
@@ -77,19 +82,19 @@ const nextUrgentPair = (core: Core): RangePeerPair | undefined =>
 const ownRanges = ({ ring, settings, self }: Core): readonly KeyRange[] => rangesOf(ring, settings.n).ofNode(self);
 
 /** Counts the (range, peer) pairs. All ranges have the same number of home replicas. */
-const cycleLength = (ranges: readonly KeyRange[]): number =>
+const countPairsInCycle = (ranges: readonly KeyRange[]): number =>
   ranges.length * ((ranges[0]?.homeReplicas.length ?? 1) - 1);
 
 /**
  * Returns the (range, peer) pair at index `place` of the cycle. The cycle visits every range once before it repeats
  * any, so a wiped node recovers in the first pass.
  */
-function pairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
+function rangePeerPairAt(self: NodeId, ranges: readonly KeyRange[], place: number): RangePeerPair {
   const range = ranges[place % ranges.length] as KeyRange;
   const distance = 1 + Math.floor(place / ranges.length);
   const peer = range.homeReplicas[(range.homeReplicas.indexOf(self) + distance) % range.homeReplicas.length] as NodeId;
   return { range, peer };
 }
 
-const cyclePairs = (self: NodeId, ranges: readonly KeyRange[]): readonly RangePeerPair[] =>
-  Array.from({ length: cycleLength(ranges) }, (_, place) => pairAt(self, ranges, place));
+const allPairsInCycle = (self: NodeId, ranges: readonly KeyRange[]): readonly RangePeerPair[] =>
+  Array.from({ length: countPairsInCycle(ranges) }, (_, place) => rangePeerPairAt(self, ranges, place));

@@ -10,7 +10,7 @@ import { type NodeId, usFromMs } from '../../base/ids';
 import { type Core, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { mergeIntoReplica } from '../replica/replica';
-import { nextPair, scheduleNextTick, scheduleRetryTick } from './anti-entropy-cycle';
+import { nextPair, scheduleRetryTick, scheduleTickAfterRound } from './anti-entropy-cycle';
 import type { RangePeerPair, Round, RoundRequest } from './anti-entropy-state';
 import type { DifferingKey, MerkleNode } from './comparison';
 import type { MerkleIndex } from './merkle-index';
@@ -61,11 +61,11 @@ function beginRound(core: Core, merkleIndex: MerkleIndex, { range, peer }: Range
   };
   core.antiEntropy.round = round;
   const buckets = core.settings.merkleBuckets;
-  trace(core, { kind: 'AntiEntropyStarted', ...roundFields(round), keys: tree.keys, buckets });
+  trace(core, { kind: 'AntiEntropyStarted', ...roundEventFields(round), keys: tree.keys, buckets });
   requestHashComparison(core, round, 0, [{ index: 0, hash: tree.hash(0, 0) }]);
 }
 
-const roundFields = ({ round, peer, range }: Round): { round: string; peer: NodeId; range: string } => ({
+const roundEventFields = ({ round, peer, range }: Round): { round: string; peer: NodeId; range: string } => ({
   round,
   peer,
   range: range.name,
@@ -150,7 +150,7 @@ function onMerkleResponse(core: Core, round: Round, level: number, { differing, 
     const mine = formatHash(hash);
     return { index, mine, theirs: theirs.has(index) ? formatHash(theirs.get(index)) : mine };
   });
-  trace(core, { kind: 'MerkleLevelCompared', ...roundFields(round), level, nodes });
+  trace(core, { kind: 'MerkleLevelCompared', ...roundEventFields(round), level, nodes });
   const next =
     core.overrides?.merkleDiff?.(nodes, level) ??
     differing.flatMap(({ index }) => (level === tree.depth ? index : [2 * index, 2 * index + 1]));
@@ -209,7 +209,13 @@ function onBucketResponse(
   round.keys += keys;
   round.upTo = upTo;
   round.differing = differing;
-  trace(core, { kind: 'BucketsExchanged', ...roundFields(round), buckets: round.buckets.slice(0, 1), keys, differing });
+  trace(core, {
+    kind: 'BucketsExchanged',
+    ...roundEventFields(round),
+    buckets: round.buckets.slice(0, 1),
+    keys,
+    differing,
+  });
   exchangeNextBatch(core, round);
 }
 
@@ -259,7 +265,7 @@ function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 's
   const { hashes, keys, repairedHere, repairedThere, sentBytes, fullCopyBytes } = round;
   trace(core, {
     kind: 'AntiEntropyEnded',
-    ...roundFields(round),
+    ...roundEventFields(round),
     outcome,
     repairedHere,
     repairedThere,
@@ -269,5 +275,10 @@ function endRound(core: Core, round: Round, outcome: 'agreed' | 'exchanged' | 's
     fullCopyBytes,
   });
   core.antiEntropy.round = undefined;
-  scheduleNextTick(core, round, outcome === 'agreed' || outcome === 'exchanged', repairedHere + repairedThere > 0);
+  scheduleTickAfterRound(
+    core,
+    round,
+    outcome === 'agreed' || outcome === 'exchanged',
+    repairedHere + repairedThere > 0,
+  );
 }

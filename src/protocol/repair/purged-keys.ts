@@ -10,7 +10,7 @@ import { labTime } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, trace } from '../core';
 import type { WriteEntry } from '../outputs';
-import { decodePurged, encodePurged, purgedKey } from '../records';
+import { decodePurged, encodePurged, purgedRecordKey } from '../records';
 import type { Settings } from '../settings';
 import { covers, mergeClocks, sameDot } from '../versions/clock';
 import type { Sibling, VersionSet } from '../versions/version-set';
@@ -19,7 +19,7 @@ import type { PurgedKey } from './purged-key';
 const preventsResurrection = ({ tombstoneReap }: Settings): boolean => tombstoneReap === 'confirmed';
 
 /** Remembers a purged tombstone. Returns the records to write in the same batch as the purge. */
-export const rememberPurged = (core: Core, key: string, tombstone: VersionSet): readonly WriteEntry[] =>
+export const rememberLocalPurge = (core: Core, key: string, tombstone: VersionSet): readonly WriteEntry[] =>
   recordPurge(core, key, { tombstone, at: core.now, changes: core.ringState.configuration.changes.length });
 
 function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteEntry[] {
@@ -29,12 +29,12 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
   purgedKeys.delete(key);
   purgedKeys.set(key, { ...purge, tombstone, changes: Math.max(purge.changes, known?.changes ?? 0) });
   const writes: WriteEntry[] = [
-    { key: purgedKey(key), value: encodePurged({ atMs: Math.floor(purge.at / 1000), tombstone }) },
+    { key: purgedRecordKey(key), value: encodePurged({ atMs: Math.floor(purge.at / 1000), tombstone }) },
   ];
   for (const [oldest, entry] of purgedKeys) {
     if (purgedKeys.size <= core.limits.purgedKeys || guardsAgainstRemovedNode(core, entry)) break;
     purgedKeys.delete(oldest);
-    writes.push({ key: purgedKey(oldest), value: undefined });
+    writes.push({ key: purgedRecordKey(oldest), value: undefined });
   }
   return preventsResurrection(core.settings) ? writes : [];
 }
@@ -50,14 +50,14 @@ function guardsAgainstRemovedNode({ settings, ringState }: Core, purge: PurgedKe
  * Purging is blocked if the list of purged keys is full and its oldest entry guards against a removed node. Returns the
  * ring's `expired` count that would unblock it, or undefined if it is not blocked.
  */
-export function expiryNeededToPurge(core: Core): number | undefined {
+export function expiredCountNeededToPurge(core: Core): number | undefined {
   if (core.purgedKeys.size < core.limits.purgedKeys) return undefined;
   const [oldest] = core.purgedKeys.values();
   return oldest !== undefined && guardsAgainstRemovedNode(core, oldest) ? oldest.changes : undefined;
 }
 
 /** Returns the purge records that each new owner needs, because a removed node hands off to every owner directly. */
-export const purgesToPassOn = (core: Core): (readonly [key: string, purge: PurgedKey])[] =>
+export const purgedKeysForNewOwners = (core: Core): (readonly [key: string, purge: PurgedKey])[] =>
   [...core.purgedKeys].filter(([, purge]) => guardsAgainstRemovedNode(core, purge));
 
 /** Adds the purge records received from a previous owner. Returns the storage writes that persist them. */
@@ -67,7 +67,7 @@ export function inheritPurges(core: Core, purges: readonly (readonly [string, Pu
 }
 
 /** Restores the list from recovered records, oldest first. */
-export function recoverPurged(
+export function recoverPurgedKeys(
   records: readonly { readonly key: string; readonly value: Uint8Array }[],
   changes: number,
 ): Map<string, PurgedKey> {
@@ -87,7 +87,7 @@ export function traceResurrection(core: Core, key: string, { siblings }: Version
 }
 
 /** True if every version in the set was deleted by a tombstone whose purge all home replicas confirmed. */
-export function isPurged(core: Core, key: string, { siblings }: VersionSet): boolean {
+export function areAllVersionsPurged(core: Core, key: string, { siblings }: VersionSet): boolean {
   const tombstone = purgedTombstone(core, key);
   return tombstone !== undefined && siblings.every((one) => isDeletedBy(core, tombstone, one));
 }

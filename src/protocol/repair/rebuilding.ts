@@ -13,13 +13,13 @@ import { isDiskFull } from '../full-disk';
 import { isHealthy } from '../membership/health';
 import { REBUILDING_KEY } from '../records';
 import { mergeIntoReplica } from '../replica/replica';
-import { isNewerRing, isOlderThanOutline, requestRingOf } from '../ring/configuration';
+import { isNewerRing, isSupersededByNewestRing, requestRingOf } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import { rangesOf } from '../ring/ranges';
 import { hasReceivedRanges } from '../transfer/range-receiver';
 import { scanReplicas } from '../transfer/range-sender';
 import { adoptCounterFloor } from '../versions/counter-floor';
-import { hasIncompleteRanges, newRebuilding, rangesFingerprint } from './amnesia';
+import { hasIncompleteRanges, newRebuildState, rangesFingerprint } from './amnesia';
 import type { RebuildState, RebuildStream } from './rebuilding-state';
 import type { SendCopies, StreamCopies } from './repair-messages';
 
@@ -29,7 +29,7 @@ export function tickRebuild(core: Core): void {
   if (rebuilding === undefined || core.now < rebuilding.startsAt || isDiskFull(core)) return;
   if (rebuilding.ranges !== rangesFingerprint(core)) {
     probe('rebuild-restarted');
-    core.rebuilding = newRebuilding(core, rebuilding.because, rebuilding.startsAt);
+    core.rebuilding = newRebuildState(core, rebuilding.because, rebuilding.startsAt);
     tickRebuild(core);
     return;
   }
@@ -107,7 +107,7 @@ function endIfRebuilt(core: Core, rebuilding: RebuildState): void {
 
 // True if this node may have an outdated ring, and so cannot tell which ranges it has lost.
 function mayHaveOutdatedRing({ ringState, rangeTransfer, ring, nextRing, settings }: Core): boolean {
-  if (isOlderThanOutline(requestRingOf(ringState.configuration), ringState.fence)) return true;
+  if (isSupersededByNewestRing(requestRingOf(ringState.configuration), ringState.fence)) return true;
   if (rangeTransfer === undefined || nextRing === undefined) return false;
   // This node may have forgotten that the ring change completed and that it then acknowledged writes. A previous owner
   // also has those writes, unless the new owners of a range can form a quorum alone. If they can, the node must wait

@@ -34,7 +34,7 @@ import { mustHandOff } from '../transfer/unowned-keys';
 import { EMPTY_CLOCK } from '../versions/clock';
 import { raiseCounterFloor } from '../versions/counter-floor';
 import { sameSets, type VersionSet } from '../versions/version-set';
-import { expiryNeededToPurge, rememberPurged } from './purged-keys';
+import { expiredCountNeededToPurge, rememberLocalPurge } from './purged-keys';
 import type { AcknowledgeReap, AnswerTombstone, ConfirmTombstone, ReapTombstone } from './repair-messages';
 import { isTombstone } from './tombstone';
 import type { Purge } from './tombstone-purge-state';
@@ -92,7 +92,7 @@ function tryConfirmedPurge(core: Core, key: string): void {
     const [bytes] = result.values;
     const set = bytes === undefined ? undefined : decodeSet(bytes);
     if (set === undefined || !isTombstone(set) || core.purges.inProgress.has(key) || holdsHintFor(core, key)) return;
-    const layout = rangeLayoutOf(core, key);
+    const layout = purgeLayoutFingerprint(core, key);
     if (first === core.self) leadPurge(core, key, set, layout, participants);
     else if (first !== undefined) send(core, first, { kind: 'ConfirmTombstone', key, number: 0, layout, set });
   });
@@ -164,13 +164,13 @@ const holdsHintFor = ({ hints }: Core, key: string): boolean => hints.ownersOf(k
  * Returns a fingerprint of the key's range and the membership, on which all nodes in a purge must agree. It includes
  * the `expired` count, so that every member rejects expired nodes before any member forgets a purged key.
  */
-function rangeLayoutOf({ ring, ringState, settings }: Core, key: string): string {
+function purgeLayoutFingerprint({ ring, ringState, settings }: Core, key: string): string {
   const { changes, expired = 0 } = ringState.configuration;
   return `${changes.length} ${expired} ${rangesOf(ring, settings.n).rangeOf(ring.tokenOf(key)).layout}`;
 }
 
 const hasSameRangeLayout = (core: Core, key: string, layout: string): boolean =>
-  core.ringState.configuration.joint === undefined && rangeLayoutOf(core, key) === layout;
+  core.ringState.configuration.joint === undefined && purgeLayoutFingerprint(core, key) === layout;
 
 const isHomeReplica = (core: Core, key: string): boolean =>
   core.ring.preference(core.ring.tokenOf(key), core.settings.n).includes(core.self);
@@ -182,7 +182,7 @@ export function onAnswerTombstone(core: Core, from: NodeId, { key, number, ready
     core.purges.inProgress.delete(key);
     return;
   }
-  if (!recordResponseAndCheckAll(purge, from)) return;
+  if (!recordResponseAndCheckIfLast(purge, from)) return;
   purge.phase = 'reap';
   purge.awaiting = new Set(
     core.ring.preference(core.ring.tokenOf(key), core.settings.n).filter((node) => node !== core.self),
@@ -193,7 +193,7 @@ export function onAnswerTombstone(core: Core, from: NodeId, { key, number, ready
   else sendPhaseRequests(core, purge);
 }
 
-function recordResponseAndCheckAll(purge: Purge, from: NodeId): boolean {
+function recordResponseAndCheckIfLast(purge: Purge, from: NodeId): boolean {
   if (!purge.awaiting.has(from)) return false;
   purge.awaiting = new Set([...purge.awaiting].filter((node) => node !== from));
   return purge.awaiting.size === 0;
@@ -211,7 +211,7 @@ export function onAcknowledgeReap(core: Core, from: NodeId, { key, number, gone 
   const purge = core.purges.inProgress.get(key);
   if (purge === undefined || purge.number !== number || purge.phase !== 'reap') return;
   if (!gone) core.purges.inProgress.delete(key);
-  else if (recordResponseAndCheckAll(purge, from)) finishPurge(core, purge);
+  else if (recordResponseAndCheckIfLast(purge, from)) finishPurge(core, purge);
 }
 
 function finishPurge(core: Core, { key, set }: Purge): void {
@@ -240,14 +240,14 @@ function purgeLocally(
         finish(own === undefined);
         return;
       }
-      const expire = expiryNeededToPurge(core);
+      const expire = expiredCountNeededToPurge(core);
       if (expire !== undefined) {
         probe('purge-awaits-expiry');
         requestAmendment(core, { expire });
         finish(false);
         return;
       }
-      const also = [...rememberPurged(core, key, own), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
+      const also = [...rememberLocalPurge(core, key, own), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
       const dots = own.siblings.map(({ dot }) => dot);
       const emitPurged = (): void => trace(core, { kind: 'TombstoneReaped', key, dots, because });
       writeReplica(lock, undefined, emitPurged, also);

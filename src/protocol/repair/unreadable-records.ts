@@ -26,7 +26,7 @@ const MAX_UNREADABLE_KEYS = 4096;
  * Reports an unreadable record and gives the node a new actor ID. REQUIRES: except in `cp` mode, the caller then
  * rewrites the record, so that the same damage does not change the actor ID again.
  */
-export function discardUnreadable(
+export function discardUnreadableRecord(
   lock: LockedKey,
   what: 'copy' | 'hint',
   result: StorageResult,
@@ -51,7 +51,7 @@ export function treatUnreadableAsAbsent(core: Core, key: string, result: Storage
   if (isDiskFull(core)) return;
   const discardIfStillUnreadable = (lock: LockedKey): void =>
     lock.read([dataKey(key)], (again) => {
-      if (again.kind !== 'Read') discardUnreadable(lock, 'copy', again);
+      if (again.kind !== 'Read') discardUnreadableRecord(lock, 'copy', again);
     });
   // Safe to skip if the lock queue is full: the queued operations will find the same unreadable record.
   withKeyLock(core, key, discardIfStillUnreadable, () => {});

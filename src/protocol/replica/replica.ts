@@ -13,7 +13,7 @@ import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
-import { discardUnreadable, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
+import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
 import { raiseCounterFloor } from '../versions/counter-floor';
 import type { StoreCause } from '../versions/version-events';
 import { EMPTY_SET, sameSets, summariseSiblings, type VersionSet } from '../versions/version-set';
@@ -136,7 +136,7 @@ export function mergeIntoHint(
   const mergeUnderLock = (lock: LockedKey): void => {
     lock.read([hintKey(owner, key)], (result) => {
       if (result.kind !== 'Read') {
-        discardUnreadable(lock, 'hint', result, () => storeHint(EMPTY_SET));
+        discardUnreadableRecord(lock, 'hint', result, () => storeHint(EMPTY_SET));
         return;
       }
       const bytes = result.values[0];
@@ -215,7 +215,7 @@ function readOwnReplica(lock: LockedKey, then: (own: VersionSet | undefined) => 
         then(undefined);
         return;
       }
-      discardUnreadable(lock, 'copy', result, () => then(undefined));
+      discardUnreadableRecord(lock, 'copy', result, () => then(undefined));
       return;
     }
     const bytes = result.values[0];

@@ -74,16 +74,17 @@ export interface RequestRing extends RingVersion {
   readonly layout: string;
 }
 
-const layoutIdOf = ({ changes, joint }: RingConfiguration): string => `${changes.length} ${joint?.since ?? ''}`;
+const membershipFingerprint = ({ changes, joint }: RingConfiguration): string =>
+  `${changes.length} ${joint?.since ?? ''}`;
 
 export const requestRingOf = (ring: RingConfiguration): RequestRing => ({
   ...versionOf(ring),
-  layout: layoutIdOf(ring),
+  layout: membershipFingerprint(ring),
 });
 
 /** True if the configuration is newer than the request's ring and may give the key different home replicas. */
 export const supersedesRequestRing = (configuration: RingConfiguration, ring: RequestRing): boolean =>
-  isNewerRing(configuration, ring) && layoutIdOf(configuration) !== ring.layout;
+  isNewerRing(configuration, ring) && membershipFingerprint(configuration) !== ring.layout;
 
 /** A summary of the newest ring, which the lab passes to a starting node. */
 export interface RingOutline extends RingVersion {
@@ -93,7 +94,7 @@ export interface RingOutline extends RingVersion {
 }
 
 /** True if `outline` is newer than the request's ring and may give a key different home replicas. */
-export const isOlderThanOutline = (ring: RequestRing, outline: RingOutline | undefined): boolean =>
+export const isSupersededByNewestRing = (ring: RequestRing, outline: RingOutline | undefined): boolean =>
   outline !== undefined && isNewerRing(outline, ring) && (outline.isChanging || ring.layout !== `${outline.changes} `);
 
 export const isExpiredNode = ({ changes, expired }: RingConfiguration, node: NodeId): boolean =>
@@ -185,7 +186,7 @@ export function nodeShortageError(
   return reasonFor('too-few-nodes', String(leavingNodeOf(change)), after.length, settings.n);
 }
 
-export const isValidAfter = (settings: Settings, known: readonly RingChange[], change: RingChange): boolean =>
+export const isChangeValidAfter = (settings: Settings, known: readonly RingChange[], change: RingChange): boolean =>
   ringChangeError(settings, known, change) === undefined && nodeShortageError(settings, known, change) === undefined;
 
 const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([

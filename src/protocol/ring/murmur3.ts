@@ -26,12 +26,12 @@ export function murmur3Token(bytes: Uint8Array): bigint {
   setWord(h1, 0, 0);
   setWord(h2, 0, 0);
   for (let at = 0; at < tail; at += BLOCK_BYTES) {
-    setWord(k, wordAt(bytes, at + 4), wordAt(bytes, at));
+    setWord(k, int32LittleEndianAt(bytes, at + 4), int32LittleEndianAt(bytes, at));
     mixInto(h1, C1, 31, C2);
     rotateLeft(h1, 27);
     addInto(h1, h2);
     timesFivePlus(h1, 0x52dce729);
-    setWord(k, wordAt(bytes, at + 12), wordAt(bytes, at + 8));
+    setWord(k, int32LittleEndianAt(bytes, at + 12), int32LittleEndianAt(bytes, at + 8));
     mixInto(h2, C2, 33, C1);
     rotateLeft(h2, 31);
     addInto(h2, h1);
@@ -62,7 +62,7 @@ function setWord(word: Word, high: number, low: number): void {
   word.low = low;
 }
 
-const wordAt = (bytes: Uint8Array, at: number): number =>
+const int32LittleEndianAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at] as number) |
   ((bytes[at + 1] as number) << 8) |
   ((bytes[at + 2] as number) << 16) |

@@ -74,13 +74,13 @@ export function countReachable(plan: RequestPlan): number {
   let fewest = Number.POSITIVE_INFINITY;
   for (const list of plan.quorums) {
     let reached = 0;
-    for (const owner of list) if (isCoveredByPlan(owner, plan)) reached++;
+    for (const owner of list) if (isReachableInPlan(owner, plan)) reached++;
     fewest = Math.min(fewest, reached);
   }
   return fewest;
 }
 
-function isCoveredByPlan(owner: NodeId, { targets, newOwners }: RequestPlan): boolean {
+function isReachableInPlan(owner: NodeId, { targets, newOwners }: RequestPlan): boolean {
   for (const { node, standsInFor } of targets) if ((standsInFor ?? node) === owner) return true;
   return newOwners.includes(owner);
 }

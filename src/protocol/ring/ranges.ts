@@ -40,7 +40,7 @@ function computeRanges(ring: Ring, n: number): Ranges {
     const homeReplicas = [...ring.homeReplicasOf(arc, n)].sort();
     const name = homeReplicas.join(',');
     const range = getOrInsert(byName, name, () => new ArcsOfRange(ring, name, homeReplicas));
-    range.add(arc);
+    range.addArc(arc);
     ofArc.push(range);
   }
   const ofNode = new Map<NodeId, KeyRange[]>();
@@ -66,7 +66,7 @@ class ArcsOfRange implements KeyRange {
     readonly homeReplicas: readonly NodeId[],
   ) {}
 
-  add(arc: number): void {
+  addArc(arc: number): void {
     this.#offsets.set(arc, this.#size);
     const width = BigInt.asUintN(64, this.#endOf(arc) - this.#startOf(arc));
     this.#size += this.ring.tokens.length === 1 ? 1n << 64n : width;

@@ -59,7 +59,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   const walks = new Map<number, readonly NodeId[]>();
   const { replicasPerDc } = settings;
   const datacenters = datacentersOf([...settings.nodes, ...changes.flatMap((change) => joiningNodeOf(change) ?? [])]);
-  const walkFrom = (arc: number): readonly NodeId[] => {
+  const extendedPreferenceOfArc = (arc: number): readonly NodeId[] => {
     const known = walks.get(arc);
     if (known !== undefined) return known;
     const clockwise = distinctNodesFrom(owners, arc, nodes.length);
@@ -81,7 +81,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     }
     let list = lists[arc];
     if (list === undefined) {
-      const walk = replicasPerDc === undefined ? walks.get(arc) : walkFrom(arc);
+      const walk = replicasPerDc === undefined ? walks.get(arc) : extendedPreferenceOfArc(arc);
       list = walk?.slice(0, n) ?? findHomeReplicas(owners, arc, nodes.length, n, racks);
       lists[arc] = list;
     }
@@ -103,7 +103,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     ownerOf: (token) => owners[arcOf(token)] as NodeId,
     homeReplicasOf,
     preference: (token, n) => homeReplicasOf(arcOf(token), n),
-    walk: (token) => walkFrom(arcOf(token)),
+    walk: (token) => extendedPreferenceOfArc(arcOf(token)),
   };
 }
 

@@ -11,7 +11,7 @@ import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
 import { syncRingWithPeer } from '../membership/ring-adoption';
 import { dataKey, decodeHint, decodeSet, encodeText, hintKey, IDENTITY_KEY } from '../records';
-import { isPurged } from '../repair/purged-keys';
+import { areAllVersionsPurged } from '../repair/purged-keys';
 import { traceUnreadable } from '../repair/unreadable-records';
 import { mergeIntoReplica } from '../replica/replica';
 import { writeReplica } from '../replica/replica-store';
@@ -42,7 +42,7 @@ export function handOffUnownedKeys(core: Core): void {
 const ownersOf = ({ ring, settings }: Core, key: string): readonly NodeId[] =>
   ring.preference(ring.tokenOf(key), settings.n);
 
-function stopTracking(core: Core, { key, hintFor }: UnownedKey): void {
+function untrackUnownedKey(core: Core, { key, hintFor }: UnownedKey): void {
   core.unownedKeys.table.delete(unownedKeyId(key, hintFor));
 }
 
@@ -52,7 +52,7 @@ const shouldKeepLocally = (core: Core, { key, hintFor }: UnownedKey): boolean =>
 function handOff(core: Core, unowned: UnownedKey): void {
   const { key, hintFor } = unowned;
   if (shouldKeepLocally(core, unowned)) {
-    stopTracking(core, unowned);
+    untrackUnownedKey(core, unowned);
     return;
   }
   unowned.inFlight = true;
@@ -60,7 +60,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
     const set = decodeUnowned(core, unowned, result);
     if (set === undefined || core.nextRing !== undefined) {
       unowned.inFlight = false;
-      if (set === undefined) stopTracking(core, unowned);
+      if (set === undefined) untrackUnownedKey(core, unowned);
       return;
     }
     const { term, epoch } = core.ringState.configuration;
@@ -116,7 +116,7 @@ export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandO
   if (!syncRingWithPeer(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
   const acknowledge = (): void =>
     send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
-  if (isPurged(core, key, set)) {
+  if (areAllVersionsPurged(core, key, set)) {
     probe('handed-off-purged');
     acknowledge();
     return;
@@ -161,10 +161,10 @@ function deleteIfHandedOff(core: Core, unowned: UnownedKey): void {
         set !== undefined && ownersOf(core, key).every((owner) => hasAcknowledged(core, unowned, owner, set));
       if (!isUnowned || !isSafe) {
         unowned.inFlight = false;
-        if (set === undefined) stopTracking(core, unowned);
+        if (set === undefined) untrackUnownedKey(core, unowned);
         return;
       }
-      stopTracking(core, unowned);
+      untrackUnownedKey(core, unowned);
       deleteRecord(lock, set);
       lock.afterRelease(() => handOffUnownedKeys(core));
     });

@@ -64,7 +64,7 @@ export function beginRangeTransfer(core: Core, record?: Uint8Array): void {
 
 // False if this `cp` node has lost data since the transfer began, because the received batches may be gone. The
 // transfer then restarts at `rebuilding.startsAt`.
-const isTransferStillValid = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
+const hasNoDataLossSinceTransferBegan = ({ rebuilding }: Core, { begunAt }: RangeTransfer): boolean =>
   rebuilding === undefined || begunAt >= rebuilding.startsAt;
 
 function restartAfterDataLoss(core: Core): void {
@@ -72,7 +72,7 @@ function restartAfterDataLoss(core: Core): void {
   if (
     rangeTransfer === undefined ||
     rebuilding === undefined ||
-    isTransferStillValid(core, rangeTransfer) ||
+    hasNoDataLossSinceTransferBegan(core, rangeTransfer) ||
     now < rebuilding.startsAt
   )
     return;
@@ -89,14 +89,14 @@ export function hasReceivedRanges(core: Core): boolean {
   const { rangeTransfer, ring, self } = core;
   return rangeTransfer === undefined
     ? ring.nodes.includes(self)
-    : rangeTransfer.received && isTransferStillValid(core, rangeTransfer);
+    : rangeTransfer.received && hasNoDataLossSinceTransferBegan(core, rangeTransfer);
 }
 
 /** Requests outstanding batches and reports completion. Called when the ring changes and every gossip interval. */
 export function tickRangeStreams(core: Core): void {
   restartAfterDataLoss(core);
   const { rangeTransfer } = core;
-  if (rangeTransfer === undefined || isDiskFull(core) || !isTransferStillValid(core, rangeTransfer)) return;
+  if (rangeTransfer === undefined || isDiskFull(core) || !hasNoDataLossSinceTransferBegan(core, rangeTransfer)) return;
   for (const stream of rangeTransfer.streams.values()) requestBatch(core, rangeTransfer, stream);
   finishIfComplete(core, rangeTransfer);
   if (rangeTransfer.received) reportRangesReceived(core, rangeTransfer);
@@ -121,7 +121,8 @@ export function onStreamTimeout(core: Core, source: NodeId, since: string, after
   const stream = rangeTransfer?.since === since ? rangeTransfer.streams.get(source) : undefined;
   if (rangeTransfer === undefined || stream?.after !== after || stream.ended) return;
   stream.isBatchPending = false;
-  if (isHealthy(core, source) && isTransferStillValid(core, rangeTransfer)) requestBatch(core, rangeTransfer, stream);
+  if (isHealthy(core, source) && hasNoDataLossSinceTransferBegan(core, rangeTransfer))
+    requestBatch(core, rangeTransfer, stream);
 }
 
 export function onSendRange(core: Core, from: NodeId, batch: SendRange): void {
@@ -178,7 +179,7 @@ function encodeStreams({ since, streams }: RangeTransfer): Uint8Array {
 }
 
 function finishIfComplete(core: Core, rangeTransfer: RangeTransfer): void {
-  if (rangeTransfer.received || !isTransferStillValid(core, rangeTransfer)) return;
+  if (rangeTransfer.received || !hasNoDataLossSinceTransferBegan(core, rangeTransfer)) return;
   const all = [...rangeTransfer.streams.values()];
   if (all.some(({ source, state }) => state === 'open' && isHealthy(core, source))) return;
   const complete = all.filter(({ state }) => state === 'complete');

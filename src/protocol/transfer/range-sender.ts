@@ -7,7 +7,7 @@ import type { Reason } from '../../base/reasons';
 import { type Core, scan, send } from '../core';
 import { dataKey, decodeSet, keyOfDataRecord } from '../records';
 import { hasIncompleteRanges, rebuildsAfterDataLoss } from '../repair/amnesia';
-import { purgesToPassOn } from '../repair/purged-keys';
+import { purgedKeysForNewOwners } from '../repair/purged-keys';
 import { handleScanResult } from '../repair/unreadable-records';
 import type { VersionSet } from '../versions/version-set';
 import type { StreamRange } from './transfer-messages';
@@ -34,7 +34,7 @@ export function onStreamRange(core: Core, from: NodeId, { since, after }: Stream
       const damage = rebuildsAfterDataLoss(core.settings) ? undefined : batch.damage;
       const sent = { ...(unreadable ? { records: [], bytes: 0, next: undefined } : batch), damage };
       const purges =
-        sent.next === undefined ? purgesToPassOn(core).filter(([key]) => isNewOwnerOf(core, from, key)) : [];
+        sent.next === undefined ? purgedKeysForNewOwners(core).filter(([key]) => isNewOwnerOf(core, from, key)) : [];
       send(core, from, { kind: 'SendRange', since, after, counterFloor, unreadable, ...sent, purges });
     },
   );

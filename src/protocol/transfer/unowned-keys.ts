@@ -50,7 +50,7 @@ export function beginUnownedScan(core: Core): void {
 /** Continues the disk scan for unowned keys, and queues undeliverable hints. Called every gossip interval. */
 export function scanForUnowned(core: Core): void {
   const { unownedKeys } = core;
-  trackOrphanedHints(core);
+  trackUndeliverableHints(core);
   const after = unownedKeys.sweepFrom;
   if (after === undefined || unownedKeys.sweeping || unownedKeys.table.size >= core.limits.unownedKeys) return;
   unownedKeys.sweeping = true;
@@ -73,7 +73,7 @@ export function scanForUnowned(core: Core): void {
   );
 }
 
-function trackOrphanedHints(core: Core): void {
+function trackUndeliverableHints(core: Core): void {
   if (!hasRingEverChanged(core)) return;
   const isLeaving = !core.ring.nodes.includes(core.self);
   for (const owner of core.hints.owners()) {

@@ -31,7 +31,7 @@ export type SiblingMerge = {
 
 /** Limits the cost of a merge, which compares each sibling with each retained ancestor for every response. */
 const MAX_MERGED_SIBLINGS = 32;
-/** Limits the recursion of `virtualBase`. Real merges stay far below it, because few ancestors are retained. */
+/** Limits the recursion of `mergeIntoVirtualBase`. Real merges stay far below it, because few ancestors are retained. */
 const MAX_DEPTH = 64;
 
 /** A stored version or an intermediate merge result. */
@@ -79,7 +79,7 @@ export function mergeSiblings(
   let merged = first;
   for (const next of rest) {
     const bases = mergeBases(merged.ancestry, next.ancestry, kept);
-    const base = bases === undefined ? undefined : virtualBase(bases, kept, combine);
+    const base = bases === undefined ? undefined : mergeIntoVirtualBase(bases, kept, combine);
     if (bases === undefined || base === undefined) return { outcome: 'no-ancestor', ancestors: [] };
     for (const one of bases) used.add(one);
     const { content, disagreements, error } = combine(base, merged.value, next.value);
@@ -87,7 +87,7 @@ export function mergeSiblings(
     if (disagreements.length > 0) return { outcome: 'conflict', ancestors: dotsOf(used), disagreements };
     merged = { value: content, ancestry: joinAncestries(merged.ancestry, next.ancestry) };
   }
-  return checkResultSize(merged.value, dotsOf(used));
+  return mergedUnlessOversized(merged.value, dotsOf(used));
 }
 
 const dotsOf = (versions: Iterable<VersionWithLineage>): readonly Dot[] => [...versions].map(({ dot }) => dot);
@@ -104,7 +104,7 @@ const toMergeInput = (one: VersionWithLineage, kept: readonly VersionWithLineage
 });
 
 /** Merges several merge bases into one. Returns undefined if one of their ancestors may be missing. */
-function virtualBase(
+function mergeIntoVirtualBase(
   bases: readonly VersionWithLineage[],
   kept: readonly VersionWithLineage[],
   combine: Combine,
@@ -115,7 +115,7 @@ function virtualBase(
   let merged = first;
   for (const next of rest) {
     const inner = depth < MAX_DEPTH ? mergeBases(merged.ancestry, next.ancestry, kept) : undefined;
-    const base = inner === undefined ? undefined : virtualBase(inner, kept, combine, depth + 1);
+    const base = inner === undefined ? undefined : mergeIntoVirtualBase(inner, kept, combine, depth + 1);
     if (base === undefined) return undefined;
     const { content } = combine(base, merged.value, next.value);
     merged = { value: content, ancestry: joinAncestries(merged.ancestry, next.ancestry) };
@@ -184,15 +184,15 @@ function previewOf(content: Content): OptionalJson {
 }
 
 // Reports a result above the value size limit as a conflict, because the client could not write it back.
-function checkResultSize(content: Content, ancestors: readonly Dot[]): SiblingMerge {
-  const value = storedValue(content);
+function mergedUnlessOversized(content: Content, ancestors: readonly Dot[]): SiblingMerge {
+  const value = contentToValue(content);
   const size = value === undefined ? 0 : toTagAndPayload(value).payloadBytes;
   if (size <= MAX_VALUE_BYTES) return { outcome: 'merged', ancestors, value };
   const text = `all of it, ${size} bytes`;
   return { outcome: 'conflict', ancestors, disagreements: [{ path: '', ours: text, theirs: text }] };
 }
 
-function storedValue(content: Content): Value | undefined {
+function contentToValue(content: Content): Value | undefined {
   if (content.kind === 'bytes') return content.value;
   if (content.kind === 'undecided' || content.part === undefined) return undefined;
   return typeof content.part === 'string'

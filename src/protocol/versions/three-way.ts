@@ -25,10 +25,10 @@ const UNDECIDED: Json = Object.freeze({ undecided: true });
 
 export function mergeThreeWay(base: OptionalJson, ours: OptionalJson, theirs: OptionalJson): ThreeWayResult {
   const disagreements: PathConflict[] = [];
-  return { value: mergePart(base, ours, theirs, '', disagreements), disagreements };
+  return { value: mergeValuesAtPath(base, ours, theirs, '', disagreements), disagreements };
 }
 
-function mergePart(
+function mergeValuesAtPath(
   base: OptionalJson,
   ours: OptionalJson,
   theirs: OptionalJson,
@@ -67,7 +67,7 @@ function mergeObjects(
   const merged: [string, Json][] = [];
   for (const field of fields) {
     const where = path === '' ? field : `${path}.${field}`;
-    const value = mergePart(
+    const value = mergeValuesAtPath(
       ownField(base, field),
       ownField(ours, field),
       ownField(theirs, field),
@@ -106,7 +106,7 @@ function mergeById(
   const names = areEqualValues(ourNames, theirNames) ? ourNames : [...known.keys(), ...added];
   return names.flatMap((name): Items => {
     const where = `${path}[${field}=${name}]`;
-    const item = mergePart(known.get(name), here.get(name), there.get(name), where, disagreements);
+    const item = mergeValuesAtPath(known.get(name), here.get(name), there.get(name), where, disagreements);
     return item === undefined ? [] : [item];
   });
 }
@@ -116,13 +116,13 @@ function mergeById(
  * side has a new item. Merging the arrays as sets would then keep both edits as separate items.
  */
 function mayDuplicateEditedItem(base: Items, ours: Items, theirs: Items): boolean {
-  const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isStructured).map(canonicalText));
+  const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isObjectOrArray).map(canonicalText));
   const [known, here, there] = [canonicalTextsOf(base), canonicalTextsOf(ours), canonicalTextsOf(theirs)];
   const isGone = [...known].some((text) => !here.has(text) && !there.has(text));
   return isGone && [...here, ...there].some((text) => !known.has(text) && !(here.has(text) && there.has(text)));
 }
 
-const isStructured = (item: Json): boolean => typeof item === 'object' && item !== null;
+const isObjectOrArray = (item: Json): boolean => typeof item === 'object' && item !== null;
 
 /** Returns the base items that both sides kept, in base order, followed by all additions, sorted. */
 function mergeAsSets(base: Items, ours: Items, theirs: Items): Json {

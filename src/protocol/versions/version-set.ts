@@ -151,13 +151,13 @@ export const mergeRegisters = (a: VersionSet, b: VersionSet): VersionSet => keep
 
 function keepNewestSibling(set: VersionSet): VersionSet {
   const newest = set.siblings.reduce<Sibling | undefined>(
-    (best, one) => (best === undefined || isLater(one.dot, best.dot) ? one : best),
+    (best, one) => (best === undefined || isLaterDot(one.dot, best.dot) ? one : best),
     undefined,
   );
   return newest === undefined || set.siblings.length === 1 ? set : { clock: set.clock, siblings: [newest] };
 }
 
-const isLater = (a: Dot, b: Dot): boolean => a.counter > b.counter || (a.counter === b.counter && a.actor > b.actor);
+const isLaterDot = (a: Dot, b: Dot): boolean => a.counter > b.counter || (a.counter === b.counter && a.actor > b.actor);
 
 /** Creates a register version whose counter exceeds all known counters. It replaces all stored versions. */
 export function createRegisterVersion(stored: VersionSet, write: Write): VersionCreation {

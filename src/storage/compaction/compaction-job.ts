@@ -98,26 +98,26 @@ export class CompactionJob {
   }
 
   private writeEntry(key: Uint8Array, value: Uint8Array): void {
-    if (this.builder && this.isOutputFull(this.builder, key)) this.closeOutput();
+    if (this.builder && this.shouldCloseOutputBefore(this.builder, key)) this.closeOutput();
     if (!this.builder) {
       this.builder = new TableBuilder(this.context.compression, 0, TABLE_CHUNK_BYTES);
-      if (this.level0Number === undefined) this.advanceGrandparents(key);
+      if (this.level0Number === undefined) this.updateGrandparentOverlap(key);
       this.grandparentOverlap.bytes = 0; // tables that end before this output starts do not overlap it
     }
     this.builder.add(key, value);
   }
 
   // True if the output table should be closed before key `next`. It is never closed between two versions of one key.
-  private isOutputFull(builder: TableBuilder, next: Uint8Array): boolean {
+  private shouldCloseOutputBefore(builder: TableBuilder, next: Uint8Array): boolean {
     if (this.level0Number !== undefined) return false;
     if (builder.largestKey && sameUserKey(builder.largestKey, next)) return false;
-    this.advanceGrandparents(next);
+    this.updateGrandparentOverlap(next);
     const { tableBytes } = this.context;
     return builder.sizeBytes >= tableBytes || this.grandparentOverlap.bytes > GRANDPARENT_TABLES * tableBytes;
   }
 
   // Accumulates the output's overlap with the level below it (leveldb db/version_set.cc, ShouldStopBefore).
-  private advanceGrandparents(next: Uint8Array): void {
+  private updateGrandparentOverlap(next: Uint8Array): void {
     const grandparents = this.deeper[0] ?? [];
     for (;;) {
       const table = grandparents[this.grandparentOverlap.tables];

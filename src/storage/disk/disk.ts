@@ -65,7 +65,7 @@ export interface DiskSession {
   close(): MaybePromise<void>;
 }
 
-export function* deleteAllFilesWrites(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
+export function* writesToDeleteAllFiles(session: DiskSession, stores: readonly FileStore[]): Steps<DiskWrite[]> {
   const writes: DiskWrite[] = [];
   for (const store of stores)
     for (const { file } of yield* wait(session.listFiles(store))) writes.push({ kind: 'DeleteFile', store, file });

@@ -236,13 +236,13 @@ class FaultySession implements DiskSession {
   peekChunks(store: FileStore, file: number, first: number, last: number): MaybePromise<readonly Uint8Array[]> {
     this.#checkConnection();
     if (this.#state.isIntact) return this.#session.readChunks(store, file, first, last);
-    return runSteps(this.#readDamaged(store, file, first, last));
+    return runSteps(this.#readChunksWithDamage(store, file, first, last));
   }
 
   listFiles(store: FileStore): MaybePromise<readonly StoredFile[]> {
     this.#checkConnection();
     if (this.#state.isIntact) return this.#session.listFiles(store);
-    return runSteps(this.#listDamaged(store));
+    return runSteps(this.#listFilesWithDamage(store));
   }
 
   commit(writes: readonly DiskWrite[]): MaybePromise<void> {
@@ -280,7 +280,7 @@ class FaultySession implements DiskSession {
     return stored === undefined ? undefined : withFlippedBit(stored, offset);
   }
 
-  *#readDamaged(store: FileStore, file: number, first: number, last: number): Steps<Uint8Array[]> {
+  *#readChunksWithDamage(store: FileStore, file: number, first: number, last: number): Steps<Uint8Array[]> {
     const chunks = yield* wait(this.#session.readChunks(store, file, first, last));
     const numbers = this.#state.chunkNumbersOf(store, file, first, last);
     const found: Uint8Array[] = [];
@@ -309,7 +309,7 @@ class FaultySession implements DiskSession {
     }
   }
 
-  *#listDamaged(store: FileStore): Steps<StoredFile[]> {
+  *#listFilesWithDamage(store: FileStore): Steps<StoredFile[]> {
     const files = yield* wait(this.#session.listFiles(store));
     return files.flatMap(({ file, nextChunk }) => {
       const present = this.#state

@@ -161,7 +161,7 @@ class Inspection<Value> {
   private *searchTable(meta: TableMeta): Steps<TableSearch> {
     const reader = yield* this.openReader(meta);
     const { key } = this.query;
-    const { block, blocks, filter } = reader.filterFor(key);
+    const { block, blocks, filter } = reader.locateBlockAndFilter(key);
     const bloom = filter && { bits: filterBitString(filter), probes: bloomProbes(filter, key) };
     const { probe } = yield* wait(reader.get(key));
     const outcome = probe.found ? 'found' : probe.bloom === 'no' ? 'filtered' : 'absent';

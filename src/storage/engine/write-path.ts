@@ -68,7 +68,7 @@ export class WritePath {
 
   /** Builds part of the immutable memtable's SSTable during a commit of `bytes`, to spread out the flush's work. */
   buildPendingTable(bytes: number): void {
-    this.immutable?.draft.buildBytes(DRAFT_FACTOR * bytes);
+    this.immutable?.draft.advanceByBytes(DRAFT_FACTOR * bytes);
   }
 
   private rotateMemtable(): void {

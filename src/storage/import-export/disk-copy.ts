@@ -28,7 +28,7 @@ export function copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefin
     let bytes = 0;
     for (const store of FILE_STORES) {
       for (const stored of yield* wait(session.listFiles(store))) {
-        for (const [chunk, value] of yield* chunksOf(session, store, stored)) {
+        for (const [chunk, value] of yield* readNumberedChunks(session, store, stored)) {
           parts.push({ kind: 'PutChunk', store, file: stored.file, chunk, value });
           bytes += value.length;
         }
@@ -41,7 +41,7 @@ export function copyDisk(disk: Disk, maxBytes: number): Steps<DiskCopy | undefin
 
 type NumberedChunk = readonly [chunk: number, value: Uint8Array];
 
-function* chunksOf(
+function* readNumberedChunks(
   session: DiskSession,
   store: FileStore,
   { file, chunks, nextChunk }: StoredFile,

@@ -3,10 +3,10 @@ import { type Steps, wait } from '../../base/maybe-promise';
 import {
   type Disk,
   type DiskWrite,
-  deleteAllFilesWrites,
   FILE_STORES,
   type FileStore,
   withSession,
+  writesToDeleteAllFiles,
 } from '../disk/disk';
 import { TABLE_CHUNK_BYTES } from '../format/constants';
 import { LOG_END, MANIFEST_SUM, MARK, UNKNOWN_END } from '../format/integrity-records';
@@ -20,7 +20,7 @@ export const META_KEYS = [CURRENT, LOG_END, MANIFEST_SUM, MARK] as const;
 export function replaceFiles(disk: Disk, files: readonly ExportedFile[]): Steps<void> {
   return withSession(disk, function* (session) {
     const writes: DiskWrite[] = META_KEYS.map((name) => ({ kind: 'PutMeta', name, value: UNKNOWN_END }));
-    writes.push(...(yield* deleteAllFilesWrites(session, FILE_STORES)));
+    writes.push(...(yield* writesToDeleteAllFiles(session, FILE_STORES)));
     for (const [name, bytes] of files) writes.push(...fileWrites(name, bytes));
     yield* wait(session.commit(writes));
   });

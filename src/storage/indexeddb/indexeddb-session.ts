@@ -30,16 +30,20 @@ export class IndexedDbSession implements DiskSession {
   ) {}
 
   readMeta(name: string): Promise<Uint8Array | undefined> {
-    return this.request(() => this.read((transaction) => transaction.objectStore('meta').get(name)));
+    return this.runIfOpen(() => this.withReadTransaction((transaction) => transaction.objectStore('meta').get(name)));
   }
 
   readChunks(store: FileStore, file: number, first: number, last: number): Promise<Uint8Array[]> {
-    return this.request(() => this.read((transaction) => requestChunks(transaction, store, file, first, last)));
+    return this.runIfOpen(() =>
+      this.withReadTransaction((transaction) => requestChunks(transaction, store, file, first, last)),
+    );
   }
 
   async listFiles(store: FileStore): Promise<StoredFile[]> {
     const files: StoredFile[] = [];
-    const keys = this.request(() => this.read((transaction) => transaction.objectStore(store).getAllKeys()));
+    const keys = this.runIfOpen(() =>
+      this.withReadTransaction((transaction) => transaction.objectStore(store).getAllKeys()),
+    );
     for (const [file, chunk] of await keys) {
       const last = files.at(-1);
       if (last?.file !== file) files.push({ file, chunks: 1, nextChunk: chunk + 1 });
@@ -50,7 +54,7 @@ export class IndexedDbSession implements DiskSession {
 
   async commit(writes: readonly DiskWrite[]): Promise<void> {
     assertChunkSizes(writes);
-    await this.request(async () => {
+    await this.runIfOpen(async () => {
       this.readTransaction = undefined;
       try {
         await commitTransaction(unwrap(this.database), writes, this.durability);
@@ -79,7 +83,7 @@ export class IndexedDbSession implements DiskSession {
   }
 
   // Back-to-back reads reuse one transaction, because opening one costs more than reading a chunk.
-  private read<T>(request: (transaction: ReadTransaction) => Promise<T>): Promise<T> {
+  private withReadTransaction<T>(request: (transaction: ReadTransaction) => Promise<T>): Promise<T> {
     if (this.readTransaction) {
       try {
         return request(this.readTransaction);
@@ -92,7 +96,7 @@ export class IndexedDbSession implements DiskSession {
     return request(this.readTransaction);
   }
 
-  private async request<T>(run: () => Promise<T>): Promise<T> {
+  private async runIfOpen<T>(run: () => Promise<T>): Promise<T> {
     if (this.ended) throw this.ended;
     try {
       return await run();

@@ -30,10 +30,10 @@ export function* memtableSource(view: MemtableView, range: KeyRange, direction: 
     const versions = versionsOf(key, newest);
     batch.push(...(direction === 'up' ? versions : versions.reverse()));
     if (batch.length < BATCH_ENTRIES) continue;
-    yield loadedBatch(batch);
+    yield stepsReturningBatch(batch);
     batch = [];
   }
-  yield loadedBatch(batch);
+  yield stepsReturningBatch(batch);
 }
 
 /** Yields every version of the keys in a range. REQUIRES: the tables are in key order and do not overlap. */
@@ -83,6 +83,6 @@ function versionsOf(key: Uint8Array, newest: MemtableEntry): BlockEntry[] {
 const EMPTY = new Uint8Array(0);
 
 // biome-ignore lint/correctness/useYield: in-memory reads never wait for I/O
-function* loadedBatch(entries: readonly BlockEntry[]): Steps<readonly BlockEntry[]> {
+function* stepsReturningBatch(entries: readonly BlockEntry[]): Steps<readonly BlockEntry[]> {
   return entries;
 }

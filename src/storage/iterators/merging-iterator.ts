@@ -33,7 +33,7 @@ export class MergingIterator {
   static *create(sources: readonly EntrySource[], direction: Direction): Steps<MergingIterator> {
     const merge = new MergingIterator(direction);
     for (const source of sources) {
-      const entries = yield* nextEntries(source);
+      const entries = yield* nextNonEmptyBatch(source);
       if (entries?.[0]) merge.heads.push({ source, entries, place: 0, entry: entries[0] });
     }
     merge.selectFirstTwoHeads();
@@ -57,7 +57,7 @@ export class MergingIterator {
   }
 
   private *refill(head: Head): Steps<void> {
-    const entries = yield* nextEntries(head.source);
+    const entries = yield* nextNonEmptyBatch(head.source);
     if (entries?.[0]) Object.assign(head, { entries, place: 0, entry: entries[0] });
     else this.heads.splice(this.heads.indexOf(head), 1);
     this.selectFirstTwoHeads();
@@ -79,7 +79,7 @@ export class MergingIterator {
   }
 }
 
-function* nextEntries(source: EntrySource): Steps<readonly BlockEntry[] | undefined> {
+function* nextNonEmptyBatch(source: EntrySource): Steps<readonly BlockEntry[] | undefined> {
   for (let next = source.next(); !next.done; next = source.next()) {
     const entries = yield* next.value;
     if (entries.length > 0) return entries;

@@ -22,7 +22,7 @@ export class TableDraft {
   }
 
   /** Continues the build by roughly `bytes` bytes of output. */
-  buildBytes(bytes: number): void {
+  advanceByBytes(bytes: number): void {
     for (let left = bytes; left > 0 && !this.built; left -= STEP_BYTES) this.step();
   }
 

@@ -13,11 +13,11 @@ export function tablesCoveringKey(levels: Levels, userKey: Uint8Array): TableMet
   for (const tables of levels) {
     if (tables.length === 0) continue;
     if (tables[0]?.level === 0) {
-      for (const table of tables) if (covers(table, userKey)) found.push(table);
+      for (const table of tables) if (tableCoversKey(table, userKey)) found.push(table);
     }
     // LevelDB itself can leave versions of one key in two neighbouring tables, the newer ones in the first.
     else
-      for (let i = firstTableEndingAtOrAfter(tables, userKey); covers(tables[i], userKey); i++)
+      for (let i = firstTableEndingAtOrAfter(tables, userKey); tableCoversKey(tables[i], userKey); i++)
         found.push(tables[i] as TableMeta);
   }
   return found;
@@ -33,7 +33,7 @@ export const tablesBetween = (tables: readonly TableMeta[], first: Uint8Array, l
 export const totalTableBytes = (tables: readonly TableMeta[]): number =>
   tables.reduce((sum, { bytes }) => sum + bytes, 0);
 
-const covers = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
+const tableCoversKey = (table: TableMeta | undefined, userKey: Uint8Array): boolean =>
   table !== undefined && compareUserKey(userKey, table.smallest) >= 0 && compareUserKey(userKey, table.largest) <= 0;
 
 // REQUIRES: the tables are in key order, as in levels 1 and deeper.

@@ -97,7 +97,7 @@ export class Manifest {
   logAndApply(change: VersionChange): void {
     const { writer, snapshotBytes } = this.written;
     if (writer.bytes > Math.max(MANIFEST_LIMIT_BYTES, 2 * snapshotBytes)) this.rewrite();
-    const edit: VersionEdit = { deleted: [], added: [], ...this.counterFields(), ...change };
+    const edit: VersionEdit = { deleted: [], added: [], ...this.currentCounters(), ...change };
     this.applyEdit(edit);
     this.stageEdit(edit);
   }
@@ -115,7 +115,7 @@ export class Manifest {
     return this.levels.flat();
   }
 
-  private counterFields(): { logNumber: number; nextFile: number; lastSequence: number } {
+  private currentCounters(): { logNumber: number; nextFile: number; lastSequence: number } {
     return { logNumber: this.logNumber, nextFile: this.nextFile, lastSequence: this.lastSequence };
   }
 
@@ -126,7 +126,13 @@ export class Manifest {
 
   private logSnapshot(): void {
     const pointers = Array.from(this.pointers, ([level, key]) => ({ level, key }));
-    this.stageEdit({ comparator: COMPARATOR_NAME, ...this.counterFields(), pointers, deleted: [], added: this.tables });
+    this.stageEdit({
+      comparator: COMPARATOR_NAME,
+      ...this.currentCounters(),
+      pointers,
+      deleted: [],
+      added: this.tables,
+    });
     this.written.snapshotBytes = this.written.writer.bytes;
   }
 

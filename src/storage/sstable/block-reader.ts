@@ -39,7 +39,7 @@ export class BlockReader {
   }
 
   /** Returns the first key and the key at the last restart point. Throws a LabError if the block is empty. */
-  keyBounds(): { first: Uint8Array; lastRestart: Uint8Array } {
+  firstAndLastRestartKeys(): { first: Uint8Array; lastRestart: Uint8Array } {
     const [first, last] = [this.readEntry(this.readerAt(0)), this.readEntry(this.readerAt(this.restarts.length - 1))];
     if (!first || !last) throw corruptionError(this.what, 'block-empty');
     return { first: first.key, lastRestart: last.key };

@@ -94,7 +94,7 @@ export class TableReader {
     const filterHandle = findHandle(metaindex, utf8(FILTER_BLOCK_NAME));
     const filter =
       filterHandle && new FilterBlockReader(yield* readSection(filterHandle, 'filter'), `the filter of ${what}`);
-    const dataBlocks = Array.from(index.entries(), toDataBlock);
+    const dataBlocks = Array.from(index.entries(), parseIndexEntry);
     for (const { handle } of dataBlocks) if (!isInsideFile(handle)) throw corruptionError(what, 'block-bounds');
     const reader = new TableReader(table, read, cache, dataBlocks, filter);
     const first = yield* reader.firstKey();
@@ -124,7 +124,7 @@ export class TableReader {
   }
 
   /** The data block that a get of this key would need, and that block's Bloom filter. */
-  filterFor(userKey: Uint8Array): { block: number; blocks: number; filter: Uint8Array | undefined } {
+  locateBlockAndFilter(userKey: Uint8Array): { block: number; blocks: number; filter: Uint8Array | undefined } {
     const block = this.blockIndexFor(seekKey(userKey));
     const handle = this.dataBlocks[block]?.handle;
     return { block, blocks: this.dataBlocks.length, filter: handle && this.filter?.filterOf(handle.offset) };
@@ -247,7 +247,7 @@ export class TableReader {
     const what = `block ${blockIndex} of table ${this.table}`;
     const block = new BlockReader(contents(what), what);
     const [before, limit] = [this.dataBlocks[blockIndex - 1]?.limit, this.dataBlocks[blockIndex]?.limit];
-    const { first, lastRestart } = block.keyBounds();
+    const { first, lastRestart } = block.firstAndLastRestartKeys();
     // Detects a block with a valid checksum at the wrong position.
     if ((before && compareInternalKeys(first, before) <= 0) || (limit && compareInternalKeys(lastRestart, limit) > 0)) {
       throw corruptionError(what, 'foreign-block');
@@ -287,7 +287,7 @@ function entriesWithin({ start, end }: KeyRange, entries: BlockEntry[]): BlockEn
   return first === 0 && last === entries.length - 1 ? entries : entries.slice(first, last + 1);
 }
 
-const toDataBlock = ({ key, value }: BlockEntry): DataBlock => {
+const parseIndexEntry = ({ key, value }: BlockEntry): DataBlock => {
   typeOf(key);
   return { limit: key, handle: readHandle(new ByteReader(value, 'an index entry')) };
 };

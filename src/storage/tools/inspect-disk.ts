@@ -21,7 +21,7 @@ export interface DiskInspection {
 export function inspectDisk(disk: Disk, prefix: Uint8Array): Steps<DiskInspection> {
   return withSession(disk, function* (session) {
     const mark = yield* wait(session.readMeta(MARK));
-    return { mark: mark?.length ? mark : undefined, entries: yield* entriesOf(session, prefix) };
+    return { mark: mark?.length ? mark : undefined, entries: yield* scanPrefix(session, prefix) };
   });
 }
 
@@ -29,7 +29,7 @@ export function inspectDisk(disk: Disk, prefix: Uint8Array): Steps<DiskInspectio
 export const readLiveTableNumbers = (session: DiskSession): Steps<ReadonlySet<number> | undefined> =>
   withRecoveredState(session, ({ manifest }) => new Set(manifest.tables.map(({ table }) => table)));
 
-const entriesOf = (session: DiskSession, prefix: Uint8Array): Steps<readonly KeyValue[] | undefined> =>
+const scanPrefix = (session: DiskSession, prefix: Uint8Array): Steps<readonly KeyValue[] | undefined> =>
   withRecoveredState(session, (parts) =>
     openRange({ parts, immutable: undefined }, prefixBounds(prefix), ignoreEvent).next(Number.POSITIVE_INFINITY),
   );

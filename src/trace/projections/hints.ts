@@ -25,11 +25,11 @@ export const hintsProjection: Projection<HintsState> = {
       dropHintsHeldBy(state, event.subject, () => false);
       return;
     }
-    if (event.node !== 'lab') applyAtHolder(state, event, event.node);
+    if (event.node !== 'lab') applyHintEvent(state, event, event.node);
   },
 };
 
-function applyAtHolder(state: HintsState, event: LabEvent, holder: NodeId): void {
+function applyHintEvent(state: HintsState, event: LabEvent, holder: NodeId): void {
   switch (event.kind) {
     case 'HintStored': {
       const { owner, key } = event;

@@ -35,7 +35,7 @@ export interface LoadResult extends LoadFigures {
 }
 
 /** Returns a load's metrics from its start until `now`. */
-export function loadResultOf({ all, reads }: LoadsView, name: RequestId, now: LabTime): LoadResult | undefined {
+export function computeLoadResult({ all, reads }: LoadsView, name: RequestId, now: LabTime): LoadResult | undefined {
   const load = all.get(name);
   if (load === undefined) return undefined;
   const us = Math.min(now, sendingEndTime(load)) - load.startedAt;

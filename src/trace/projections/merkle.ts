@@ -138,7 +138,7 @@ function applyRoundEvent(view: MerkleRoundView, event: RoundEvent): MerkleRoundV
         bucketsListed: [...new Set([...view.bucketsListed, ...event.buckets])],
         keysListed: view.keysListed + event.keys,
         keysDiffering: view.keysDiffering + event.differing.length,
-        differing: appendKeys(view.differing, event.differing),
+        differing: appendDifferingKeys(view.differing, event.differing),
       };
     case 'AntiEntropyEnded': {
       const { outcome, repairedHere, repairedThere, hashes, sentBytes, fullCopyBytes, at } = event;
@@ -147,5 +147,5 @@ function applyRoundEvent(view: MerkleRoundView, event: RoundEvent): MerkleRoundV
   }
 }
 
-const appendKeys = (known: readonly DifferingKey[], more: readonly DifferingKey[]): readonly DifferingKey[] =>
+const appendDifferingKeys = (known: readonly DifferingKey[], more: readonly DifferingKey[]): readonly DifferingKey[] =>
   known.length >= MAX_NAMED_KEYS ? known : [...known, ...more].slice(0, MAX_NAMED_KEYS);

@@ -6,7 +6,7 @@ import type { DiskLatency, LabEvent } from '../events/event';
 import { explainDiskKept } from '../text/lab-text';
 import type { ClusterView, NodeView } from '../views/views';
 import type { Projection } from './projection';
-import { keyEvictedBy, summarizeRecovery } from './versions';
+import { findUnrecoveredKeys, keyEvictedBy } from './versions';
 
 export type NodesState = Map<NodeId, NodeView>;
 
@@ -56,7 +56,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
     }
     case 'NodeKilled':
       updateNode(state, event.subject, at, {
-        ...fieldsResetOnStop(state, event.subject, at),
+        ...fieldsToResetOnStop(state, event.subject, at),
         state: 'dead',
         reason: undefined,
       });
@@ -95,7 +95,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
       return;
     case 'NodeCrashed':
       updateNode(state, event.subject, at, {
-        ...fieldsResetOnStop(state, event.subject, at),
+        ...fieldsToResetOnStop(state, event.subject, at),
         state: 'crashed',
         reason: event.reason,
       });
@@ -136,7 +136,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
       updateNode(state, node, at, { hintsHeld: event.held });
       return;
     case 'HintsRecovered': {
-      const { missing, isPart } = summarizeRecovery(whole.versions, event);
+      const { missing, isPart } = findUnrecoveredKeys(whole.versions, event);
       const lost = missing.filter(({ holders }) => holders.get(node)?.hasValue).length;
       updateNode(state, node, at, {
         hintsHeld: event.hints.length,
@@ -210,7 +210,7 @@ const initialNode = (node: NodeId, at: NodeView['since']): NodeView => ({
 
 // The node reports a full disk or lost data again on restart, so those flags are cleared. 'disk-replaced' is reported
 // only once, so it is kept.
-function fieldsResetOnStop(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
+function fieldsToResetOnStop(state: NodesState, node: NodeId, since: NodeView['since']): Partial<NodeView> {
   const rebuilding = state.get(node)?.rebuilding;
   return {
     since,

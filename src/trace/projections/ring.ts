@@ -95,7 +95,7 @@ function applyLabOpened(state: RingState, { settings }: EventOf<'LabOpened'>): v
   state.first = settings.nodes;
   state.added = [];
   state.left = [];
-  state.members = membersOf(settings.nodes, state.changes);
+  state.members = membersAfterChanges(settings.nodes, state.changes);
   state.claimant ??= settings.nodes[0]?.id;
   state.joining = joiningNodes(state);
 }
@@ -104,7 +104,7 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void
   const { term, epoch, claimant, changes, change, queue } = event;
   if (event.node !== 'lab') state.followed.set(event.node, `${term}.${epoch}`);
   if (term < state.term || (term === state.term && epoch <= state.epoch)) return;
-  const members = membersOf(state.first, changes);
+  const members = membersAfterChanges(state.first, changes);
   Object.assign(state, { term, epoch, claimant, changes, change, queue, members, waits: undefined });
   state.joining = joiningNodes(state);
   const removed = nodesRemovedBy(changes);
@@ -131,7 +131,7 @@ function joiningNodes({ added, members, changes }: RingState): readonly NodeId[]
     .filter((node) => !removed.has(node));
 }
 
-function membersOf(first: readonly NodeSettings[], changes: readonly RingChange[]): readonly NodeSettings[] {
+function membersAfterChanges(first: readonly NodeSettings[], changes: readonly RingChange[]): readonly NodeSettings[] {
   let members = first;
   for (const change of changes) {
     if (change.kind === 'add') members = [...members, change.member];

@@ -3,7 +3,7 @@ import type { LabTime, NodeId } from '../../base/ids';
 import type { EventOf, LabEvent } from '../events/event';
 import type { ClusterView, StorageView, TableView } from '../views/views';
 import type { Projection } from './projection';
-import { summarizeRecovery } from './versions';
+import { findUnrecoveredKeys } from './versions';
 
 /** Limits on the listed tables and corruptions; older ones are dropped. */
 export const MAX_TABLES = 1_000;
@@ -129,7 +129,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
     }
     case 'HintsRecovered': {
       // A key is unreadable if the node held it before the restart but did not recover it from disk.
-      const keys = summarizeRecovery(versions, event).missing.map(({ key }) => key);
+      const keys = findUnrecoveredKeys(versions, event).missing.map(({ key }) => key);
       return withUnreadableKeys(view, keys, event.at);
     }
     case 'RecordUnreadable':

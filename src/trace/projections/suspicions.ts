@@ -30,11 +30,11 @@ export const suspicionsProjection: Projection<SuspicionsState> = {
       closeSuspicionsOf(state, event.subject, { at, incarnation: undefined });
     else if (event.kind === 'NodeLeft')
       closeSuspicionsOf(state, event.subject, { at, incarnation: undefined, gone: 'believer' });
-    else if (event.node !== 'lab') applyAtObserver(state, event, event.node);
+    else if (event.node !== 'lab') applyFailureDetectorEvent(state, event, event.node);
   },
 };
 
-function applyAtObserver(state: SuspicionsState, event: LabEvent, believer: NodeId): void {
+function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, believer: NodeId): void {
   const { at } = event;
   switch (event.kind) {
     case 'NodeSuspected': {

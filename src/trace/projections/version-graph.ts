@@ -25,7 +25,10 @@ export function parentsOf(id: string, context: Clock, versions: Iterable<Version
 }
 
 /** Returns the siblings that are really ancestors of another sibling, as happens after clock truncation (rule 14). */
-export function falseSiblings(held: readonly string[], versions: ReadonlyMap<string, VersionNode>): readonly string[] {
+export function findFalseSiblings(
+  held: readonly string[],
+  versions: ReadonlyMap<string, VersionNode>,
+): readonly string[] {
   if (held.length < 2) return [];
   const ancestors = ancestorsOf(held, versions);
   return held.filter((id) => ancestors.has(id));
@@ -84,7 +87,7 @@ export function evictVersionsOverLimit(
  * Builds a graph node for a version whose creation is not in the trace. Its causal context is unknown, so this assumes
  * the largest possible one: everything in the stored clock except the stored siblings.
  */
-export function untracedVersion(
+export function buildUntracedVersion(
   sibling: SiblingSummary,
   stored: Pick<Extract<LabEvent, { readonly kind: 'VersionStored' }>, 'clock' | 'siblings' | 'at'>,
   label: string,

@@ -9,14 +9,14 @@ import type { ClusterView, HolderView, KeyNote, KeyView, RequestsView, VersionNo
 import { keyNoteFromEvent } from './key-notes';
 import type { Projection } from './projection';
 import {
+  buildUntracedVersion,
   evictVersionsOverLimit,
-  falseSiblings,
+  findFalseSiblings,
   type Holding,
   heldVersionIds,
   maxVersionsPerKey,
   parentsOf,
   relinkParents,
-  untracedVersion,
 } from './version-graph';
 
 /** Beyond this limit the oldest keys are evicted with their whole history. */
@@ -61,14 +61,14 @@ export const versionsProjection: Projection<VersionsState> = {
         if (event.what === 'copy') dropReplica(state, event.key, event.node as NodeId);
         return;
       case 'HintsRecovered':
-        for (const { key } of summarizeRecovery(state, event).missing) dropReplica(state, key, event.node as NodeId);
+        for (const { key } of findUnrecoveredKeys(state, event).missing) dropReplica(state, key, event.node as NodeId);
         return;
       case 'DiskWiped':
       case 'NodeLeft':
-        dropNode(state, event.subject);
+        dropAllReplicasOfNode(state, event.subject);
         return;
       case 'NodeStarted':
-        if (event.freshDisk) dropNode(state, event.subject);
+        if (event.freshDisk) dropAllReplicasOfNode(state, event.subject);
         return;
       default:
     }
@@ -99,7 +99,7 @@ export interface RecoverySummary {
  * Finds the keys that a node held before its restart but did not recover. REQUIRES: the node's start-up VersionStored
  * events have already been applied to `state`.
  */
-export function summarizeRecovery(
+export function findUnrecoveredKeys(
   state: ReadonlyMap<string, KeyView>,
   event: EventOf<'HintsRecovered'>,
 ): RecoverySummary {
@@ -168,7 +168,7 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
   const holder: HolderView = {
     clock: internClock(event.clock, other?.clock),
     holds,
-    falseSiblings: falseSiblings(holds, known.versions),
+    falseSiblings: findFalseSiblings(holds, known.versions),
     hasValue: event.siblings.some((sibling) => sibling.value !== undefined),
     cause: event.cause,
     since: event.at,
@@ -191,7 +191,7 @@ function withUntracedVersions(
   let seen = view.seen;
   for (const sibling of unknown) {
     seen++;
-    const version = untracedVersion(sibling, event, `D${seen}`);
+    const version = buildUntracedVersion(sibling, event, `D${seen}`);
     versions.set(version.id, version);
   }
   evictVersionsOverLimit(versions, holders, Math.max(limit, held));
@@ -199,7 +199,7 @@ function withUntracedVersions(
   return { ...view, seen, versions: touched ? relinkParents(versions) : versions };
 }
 
-function dropNode(state: VersionsState, node: NodeId): void {
+function dropAllReplicasOfNode(state: VersionsState, node: NodeId): void {
   for (const key of state.keys()) dropReplica(state, key, node);
 }
 

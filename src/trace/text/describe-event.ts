@@ -1,6 +1,6 @@
 // Describes each event in one sentence, for the event feed, reports and screen readers.
 import type { EventOf, LabEvent } from '../events/event';
-import { describeConductorEvent, describeNetworkEvent } from './lab-text';
+import { describeFaultOrLifecycleEvent, describeNetworkEvent } from './lab-text';
 import { describeLoadEvent } from './load-text';
 import { describeMembershipEvent } from './membership-text';
 import { describeRepairEvent } from './repair-text';
@@ -110,7 +110,7 @@ export function describeEvent(event: LabEvent): string {
     case 'ForeignMessageIgnored':
       return describeNetworkEvent(event);
     default:
-      return describeConductorEvent(event);
+      return describeFaultOrLifecycleEvent(event);
   }
 }
 

@@ -29,7 +29,7 @@ export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): st
   }
 }
 
-export function describeConductorEvent(event: Extract<LabEvent, ConductorEvent>): string {
+export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, ConductorEvent>): string {
   switch (event.kind) {
     case 'LabOpened': {
       const { nodes, n, r, w } = event.settings;

@@ -5,7 +5,7 @@ import { quorumOptionsText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 /** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
-export function loadText({
+export function describeLoadPlan({
   clients,
   perSecond,
   durationMs,
@@ -18,9 +18,9 @@ export function loadText({
 export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
   switch (event.kind) {
     case 'LoadStarted':
-      return `${event.load} begins: ${loadText(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`;
+      return `${event.load} begins: ${describeLoadPlan(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`;
     case 'LoadCounted':
-      return `${event.load}: ${outcomesText(event)} in the last ${timeSpanText(event.at - event.from)}`;
+      return `${event.load}: ${outcomeCountsText(event)} in the last ${timeSpanText(event.at - event.from)}`;
     case 'LoadStopped':
       return `${event.load} is stopped: its clients send no new requests`;
     case 'LoadEnded':
@@ -34,11 +34,11 @@ function samplingText({ trace }: Pick<LoadPlan, 'trace'>): string {
   return trace === 'counts' ? '; metrics only' : `; one request in ${trace} is traced, the rest are metrics only`;
 }
 
-function outcomesText({ nodes }: EventOf<'LoadCounted'>): string {
-  const sum = (field: 'ok' | 'refused' | 'unknown' | 'lost'): number =>
+function outcomeCountsText({ nodes }: EventOf<'LoadCounted'>): string {
+  const totalOverNodes = (field: 'ok' | 'refused' | 'unknown' | 'lost'): number =>
     nodes.reduce((total, count) => total + count[field], 0);
   const others = (['refused', 'unknown', 'lost'] as const).flatMap((field) =>
-    sum(field) === 0 ? [] : `${sum(field)} ${field}`,
+    totalOverNodes(field) === 0 ? [] : `${totalOverNodes(field)} ${field}`,
   );
-  return [`${countText(sum('ok'), 'request')} ok`, ...others].join(', ');
+  return [`${countText(totalOverNodes('ok'), 'request')} ok`, ...others].join(', ');
 }

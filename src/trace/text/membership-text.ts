@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { MembershipEvent } from '../../protocol/membership/membership-events';
 import type { LabEvent } from '../events/event';
 import { sourceText } from './shared-text';
-import { momentText, timeSpanText } from './units';
+import { labTimeText, timeSpanText } from './units';
 
 export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent>): string {
   const who = sourceText(event);
@@ -29,7 +29,7 @@ export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent
     case 'SuspicionRefuted':
       return `${who} heard from ${event.heardFrom} that it is suspected and refutes it with incarnation ${event.incarnation}`;
     case 'SelfDoubted':
-      return `${who} considers itself isolated: it has heard from no peer since ${momentText(event.lastHeardAt)}`;
+      return `${who} considers itself isolated: it has heard from no peer since ${labTimeText(event.lastHeardAt)}`;
     case 'SelfDoubtEnded':
       return `${who} heard from ${event.heardFrom} and no longer considers itself isolated`;
     default:

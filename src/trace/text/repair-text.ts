@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { RepairEvent } from '../../protocol/repair/repair-events';
 import type { EventOf, LabEvent } from '../events/event';
 import { dotsText, sourceText } from './shared-text';
-import { countText, momentText, sizeText } from './units';
+import { countText, labTimeText, sizeText } from './units';
 
 const MAX_NAMED = 5;
 
@@ -30,7 +30,7 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
     case 'TombstoneReaped':
       return `${who} purged the tombstone ${dotsText(event.dots)} of ${event.key}: ${event.because === 'confirmed' ? 'all home replicas had it' : 'its grace period expired'}`;
     case 'KeyResurrected':
-      return `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged here at ${momentText(event.reapedAt)}`;
+      return `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged here at ${labTimeText(event.reapedAt)}`;
     default:
       return assertUnreachable(event);
   }

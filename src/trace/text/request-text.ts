@@ -3,13 +3,13 @@ import { assertUnreachable } from '../../base/assert';
 import type { RequestEvent } from '../../protocol/coordinator/request-events';
 import type { EventOf, LabEvent, Operation, Outcome, Target } from '../events/event';
 import { clockText, quorumOptionsText, siblingsText, sourceText, valueText } from './shared-text';
-import { momentText, timeSpanText } from './units';
+import { labTimeText, timeSpanText } from './units';
 
 export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): string {
   const who = sourceText(event);
   switch (event.kind) {
     case 'RequestReceived':
-      return `${who} received ${event.op} ${event.request} of ${event.key}${event.client === undefined ? '' : ` from ${event.client}`}${quorumOptionsText(event.quorum)}${receivedDetail(event)}`;
+      return `${who} received ${event.op} ${event.request} of ${event.key}${event.client === undefined ? '' : ` from ${event.client}`}${quorumOptionsText(event.quorum)}${requestDetailsText(event)}`;
     case 'RequestForwarded':
       return `${who} → ${event.to}: forwarded ${event.request} of ${event.key}, because a node of the preference list must store it`;
     case 'CoordinationStarted':
@@ -23,11 +23,11 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
     }
     case 'NodeSkipped': {
       const standIn = event.standIn === undefined ? '; no fallback is healthy' : `; ${event.standIn} is the fallback`;
-      return `${who} skipped ${event.skipped}: ${event.because} since ${momentText(event.since)}${standIn}`;
+      return `${who} skipped ${event.skipped}: ${event.because} since ${labTimeText(event.since)}${standIn}`;
     }
     case 'RequestRefused': {
       const { needed, preference, reached, skipped } = event;
-      const passed = skipped.map(({ node, because, since }) => `${node} is ${because} since ${momentText(since)}`);
+      const passed = skipped.map(({ node, because, since }) => `${node} is ${because} since ${labTimeText(since)}`);
       return `${who} rejected ${event.request}: it needs a quorum of ${needed} (preference list ${preference.join(' ')}) but reaches ${reached.length === 0 ? 'no node' : reached.join(' ')}${passed.length === 0 ? '' : `; ${passed.join(', ')}`}`;
     }
     case 'ReplicaAnswered': {
@@ -62,7 +62,7 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
   }
 }
 
-function receivedDetail({ op, value, context, all }: EventOf<'RequestReceived'>): string {
+function requestDetailsText({ op, value, context, all }: EventOf<'RequestReceived'>): string {
   if (op === 'get') return all === true ? ': from all reachable replicas' : '';
   const what = op === 'put' ? `: ${valueText(value)}` : '';
   return `${what}, ${context === undefined ? 'blind (no context)' : `context ${clockText(context)}`}`;

@@ -46,10 +46,10 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percentText(event.share)} of the ring) begins${from}`;
     }
     case 'RangeStreamProgressed':
-      return `${event.source} → ${who}: ${streamedText(event)} so far`;
+      return `${event.source} → ${who}: ${keysAndBytesText(event)} so far`;
     case 'RangeStreamEnded': {
       const missing = event.unreadable === undefined ? '' : `, skipping unreadable data: ${event.unreadable}`;
-      return `${event.source} → ${who}: stream complete, ${streamedText(event)}${missing}`;
+      return `${event.source} → ${who}: stream complete, ${keysAndBytesText(event)}${missing}`;
     }
     case 'RangesReceived':
       return `${who} received its new ranges from enough previous owners (${event.sources.join(', ')})`;
@@ -64,5 +64,5 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
   }
 }
 
-const streamedText = ({ keys, bytes }: { readonly keys: number; readonly bytes: number }): string =>
+const keysAndBytesText = ({ keys, bytes }: { readonly keys: number; readonly bytes: number }): string =>
   `${countText(keys, 'key')}, ${countText(bytes, 'byte')}`;

@@ -17,7 +17,7 @@ export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): st
     case 'CompactionStarted':
       return `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${event.because === 'level-0-full' ? 'level 0 has too many tables' : `level ${event.level} is too large`}`;
     case 'CompactionEnded':
-      return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${compactionDropsText(event)}`;
+      return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${droppedVersionsText(event)}`;
     case 'CompactionAbandoned':
       return `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')} because ${event.because} is corrupt; the input tables are unchanged`;
     case 'TableMoved':
@@ -50,7 +50,7 @@ function readPathText(event: EventOf<'ReadServed'>): string {
   return `${end}; ${countText(asked, 'table')} checked, ${countText(refused, 'bloom filter')} ruled the key out, ${countText(blocks - cached, 'block')} read${cached === 0 ? '' : `, ${countText(cached, 'block')} in the cache`}`;
 }
 
-function compactionDropsText({ droppedVersions, droppedTombstones }: EventOf<'CompactionEnded'>): string {
+function droppedVersionsText({ droppedVersions, droppedTombstones }: EventOf<'CompactionEnded'>): string {
   if (droppedVersions === 0) return '';
   const tombstones = droppedTombstones === 0 ? '' : `, ${countText(droppedTombstones, 'tombstone')} among them`;
   return `; ${countText(droppedVersions, 'obsolete version')} dropped${tombstones}`;

@@ -42,7 +42,7 @@ export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): st
         return `${who} → ${event.to}: read repair of ${event.key}, chosen by the custom function`;
       return `${who} → ${event.to}: read repair of ${event.key}, because it had ${event.had === 'nothing' ? 'nothing' : 'an older version'}`;
     case 'RecordUnreadable':
-      return `${who} cannot read ${unreadableText(event)}: ${event.reason}`;
+      return `${who} cannot read ${unreadableRecordText(event)}: ${event.reason}`;
     case 'CopiesForgotten':
       return `${who} has lost data (${DATA_LOSS_TEXT[event.because]}): it serves no reads and creates no versions until it is rebuilt`;
     case 'CopiesRebuilt':
@@ -60,7 +60,7 @@ export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): st
   }
 }
 
-function unreadableText({ what, key }: EventOf<'RecordUnreadable'>): string {
+function unreadableRecordText({ what, key }: EventOf<'RecordUnreadable'>): string {
   if (what === 'copy-behind') return key === '' ? 'its first record' : `the record after ${key}`;
   return `${what === 'copy' ? 'its replica' : 'a hint'} of ${key}`;
 }

@@ -107,33 +107,33 @@ interface ClientRequest {
 }
 
 function requestActions(lab: ObservableLab, run: ActionRunner) {
-  const runRequest: ActionRunner = (act) => {
+  const runWithPauseWarning: ActionRunner = (act) => {
     if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
     return run(act);
   };
   // Deduplicate pending writes: two identical concurrent puts would create siblings.
   const once = createSingleFlight();
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
-  const writeAll = async (samples: readonly Sample[]): Promise<void> => {
+  const writeSamples = async (samples: readonly Sample[]): Promise<void> => {
     const writeSample = async ({ key, value }: Sample) => {
       const context = lab.view('versions').has(key) ? (await lab.get(key)).context : undefined;
       return lab.put(key, value, context === undefined ? {} : { context });
     };
-    await runRequest(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
+    await runWithPauseWarning(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
     const sendAndUpdateForm = async () => {
       const by = client === undefined ? lab : lab.client(client);
       const result = await work(by);
       if (client !== undefined) {
-        const merged = await safeMergeOf(lab, result);
+        const merged = await mergeSiblingsIfSafe(lab, result);
         changeForm(client, (form) => follow(form, result, merged));
       }
       if ('wait' in by) await waitForReplicas(lab, by, result.request);
       notifyIfFailed(lab, op, key, result);
       return result;
     };
-    return runRequest(() =>
+    return runWithPauseWarning(() =>
       dedupeKey === undefined
         ? sendAndUpdateForm()
         : once(JSON.stringify([client, op, key, dedupeKey]), sendAndUpdateForm),
@@ -167,14 +167,14 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         work: (by) => by.delete(key, options),
         follow: formAfterDelete,
       }),
-    loadSamples: () => writeAll(SAMPLES),
+    loadSamples: () => writeSamples(SAMPLES),
     /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
-    fillMemtables: () => writeAll(generateFillerData(lab.config, lab.view('nodes').size)),
+    fillMemtables: () => writeSamples(generateFillerData(lab.config, lab.view('nodes').size)),
   };
 }
 
 /** Merges the siblings. Returns undefined if the merge would resurrect an item that one sibling removed. */
-async function safeMergeOf(
+async function mergeSiblingsIfSafe(
   lab: ObservableLab,
   { request, siblings = [] }: OperationResult,
 ): Promise<PlainValue | undefined> {

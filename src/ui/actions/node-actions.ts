@@ -107,16 +107,16 @@ function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
 
 /** Actions that add, remove or replace a node. They have no undo, because membership changes are not faults. */
 function ringActions(lab: ObservableLab, run: ActionRunner) {
-  const notify = (text: string) => void toast(text, { id: 'ring' });
+  const showRingToast = (text: string) => void toast(text, { id: 'ring' });
   return {
     addNode: (options: AddNodeOptions) =>
-      run(async () => notify(`${await lab.addNode(options)} is about to join the ring.`)),
+      run(async () => showRingToast(`${await lab.addNode(options)} is about to join the ring.`)),
     removeNode: (node: NodeId) =>
       run(async () => {
         await lab.removeNode(node);
-        notify(`${node} is about to leave the ring.`);
+        showRingToast(`${node} is about to leave the ring.`);
       }),
     replaceNode: (node: NodeId, options: AddNodeOptions) =>
-      run(async () => notify(`${await lab.replaceNode(node, options)} is about to replace ${node}.`)),
+      run(async () => showRingToast(`${await lab.replaceNode(node, options)} is about to replace ${node}.`)),
   };
 }

@@ -11,9 +11,9 @@ import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '.
 export const PAUSED_TOAST = 'paused';
 
 export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
-  const position = () => useUiStore.getState().viewPosition;
+  const currentViewPosition = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const stepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
+  const createStepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
@@ -25,7 +25,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
-      const shown = position();
+      const shown = currentViewPosition();
       if (shown === 'live')
         await withErrorToast(() => (lab.status().transport === 'playing' ? lab.pause() : lab.play()));
       else if (shown.playing === true) player.pause();
@@ -35,24 +35,26 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     step: async () => {
       toast.dismiss(PAUSED_TOAST);
       const { stride } = useUiStore.getState();
-      const shown = position();
+      const shown = currentViewPosition();
       if (shown !== 'live') {
         const index = traceIndexOf(lab, shown);
         const next =
-          stride === 'event' ? nextStepIndex(lab, index) : findNextStep(lab.trace, index, stepEndPredicate(stride));
+          stride === 'event'
+            ? nextStepIndex(lab, index)
+            : findNextStep(lab.trace, index, createStepEndPredicate(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
-      else await withErrorToast(() => stepUntil(lab, stepEndPredicate(stride)));
+      else await withErrorToast(() => stepUntil(lab, createStepEndPredicate(stride)));
     },
     /** Pauses the lab and steps back by the selected step size. */
     back: async () => {
       const { stride } = useUiStore.getState();
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
-      const index = traceIndexOf(lab, position());
+      const index = traceIndexOf(lab, currentViewPosition());
       const before =
         stride === 'event'
           ? previousStepIndex(lab, index)
-          : findPreviousStep(lab.trace, index, stepEndPredicate(stride));
+          : findPreviousStep(lab.trace, index, createStepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },

@@ -46,7 +46,7 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
   useEffect(() => {
     let waiting: string[] = [];
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const flush = () => {
+    const announceQueued = () => {
       timer = undefined;
       const more = waiting.length - MAX_PER_ANNOUNCEMENT;
       setText(
@@ -56,7 +56,7 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
     };
     const enqueue = (messages: readonly string[]) => {
       waiting.push(...messages);
-      if (waiting.length > 0) timer ??= setTimeout(flush, INTERVAL_MS);
+      if (waiting.length > 0) timer ??= setTimeout(announceQueued, INTERVAL_MS);
     };
     const announce = (events: readonly LabEvent[]) =>
       enqueue(events.filter(({ kind }) => ANNOUNCED_EVENTS.has(kind)).map(describeEvent));

@@ -145,9 +145,9 @@ function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErro
   );
 }
 
-function openClass(key?: string): void {
+function openLiveClass(key?: string): void {
   withChunkRetry(() => import('../features/live-class/class-session')).then(
-    (session) => session.openClass(key),
+    (session) => session.connectToClass(key),
     reportUnlessCancelled,
   );
 }
@@ -157,14 +157,14 @@ function openTeacherLink(): boolean {
   const key = /^#teach=(.*)/.exec(hash)?.[1];
   if (key === undefined) return false;
   window.history.replaceState(null, '', pathname + search); // hide the teacher's key: the screen may be projected
-  openClass(key);
+  openLiveClass(key);
   return true;
 }
 
 /** Opens the live class of a teacher link (`#teach=KEY`), or rejoins this tab's class after a reload. */
 function useLiveClass(): void {
   useEffect(() => {
-    if (!openTeacherLink() && useTeaching.getState().isTeaching) openClass();
+    if (!openTeacherLink() && useTeaching.getState().isTeaching) openLiveClass();
     window.addEventListener('hashchange', openTeacherLink);
     return () => window.removeEventListener('hashchange', openTeacherLink);
   }, []);

@@ -1,12 +1,12 @@
 // Mounts the React app. The static placeholder in index.html stays visible until React has a page to show.
 
 import { createRoot } from 'react-dom/client';
-import { warnOnBlockedForms } from '../browser/frame-sandbox';
+import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { persistForms } from '../state/persist-forms';
 import { App } from './app';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
-  warnOnBlockedForms();
+  watchForBlockedForms();
   createRoot(root).render(<App />);
 }

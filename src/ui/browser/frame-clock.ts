@@ -56,7 +56,7 @@ class FrameClock {
 
   /** Updates the playback state. Called only by the displayed lab's ViewSource. */
   setSource(source: FrameSource): void {
-    this.advance(); // advance under the old playback state first, or the display would skip new events
+    this.advanceDisplayTime(); // advance under the old playback state first, or the display would skip new events
     const jumps = !isInterpolating(source) || source.now < this.displayUs || source.motion !== this.source.motion;
     this.source = source;
     const { from = source.now } = source;
@@ -78,15 +78,15 @@ class FrameClock {
 
   private readonly frame = (): void => {
     this.handle = undefined;
-    this.advance();
+    this.advanceDisplayTime();
     this.shownUs = this.displayUs;
     this.shownMs = this.advancedMs;
     const at = this.now();
     const neededAt = Math.min(...[...this.listeners].map((listener) => listener(at)));
-    if (isInterpolating(this.source)) this.requestFrame(this.msUntil(neededAt));
+    if (isInterpolating(this.source)) this.requestFrame(this.wallMsUntilLabTime(neededAt));
   };
 
-  private msUntil(us: number): number {
+  private wallMsUntilLabTime(us: number): number {
     const { motion, now, pace, tempo } = this.source;
     if (tempo !== undefined) return tempo.after(this.displayUs, REPLAY_STEP_MS / 1000) >= us ? 0 : REPLAY_STEP_MS;
     const waitMs = us <= this.displayUs ? 0 : (us - this.displayUs) / pace / 1000;
@@ -95,7 +95,7 @@ class FrameClock {
     return this.reducedMotion.matches ? 0 : waitMs;
   }
 
-  private advance(): void {
+  private advanceDisplayTime(): void {
     const { motion, now, pace, tempo } = this.source;
     const wallMs = performance.now();
     const elapsedS = (wallMs - this.advancedMs) / 1000;

@@ -27,7 +27,7 @@ export function reportIfFormsBlocked(): void {
 }
 
 /** Checks for blocked forms on every click of a submit button, including the click that Enter simulates. */
-export const warnOnBlockedForms = (): void =>
+export const watchForBlockedForms = (): void =>
   document.addEventListener('click', ({ target }) => {
     const button = target instanceof Element ? target.closest('button') : null;
     if (button?.type === 'submit' && button.form !== null) reportIfFormsBlocked();

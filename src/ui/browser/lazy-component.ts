@@ -14,11 +14,11 @@ const preloads: (() => Promise<unknown>)[] = [];
 
 /** Loads the component on first render and shows `fallback` until then. */
 export const lazyComponent = <Props extends object>(load: Load<Props>, fallback?: ReactNode): ComponentType<Props> =>
-  createLoader(load, fallback).Part;
+  createLazyLoader(load, fallback).Part;
 
 /** Loads the component when the browser is idle after the first paint, so that it is ready when needed. */
 export function prefetchedComponent<Props extends object>(load: Load<Props>): ComponentType<Props> {
-  const { Part, fetched } = createLoader(() => firstPaint.then(load));
+  const { Part, fetched } = createLazyLoader(() => firstPaint.then(load));
   preloads.push(fetched);
   fetched().catch(() => undefined); // a failed load is retried and reported when the component renders
   return Part;
@@ -38,13 +38,13 @@ export function markFirstPaint(): void {
   else setTimeout(resolveFirstPaint); // Safari has no requestIdleCallback
 }
 
-function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactNode) {
+function createLazyLoader<Props extends object>(load: Load<Props>, fallback?: ReactNode) {
   let loaded: ComponentType<Props> | undefined;
   const fetched = async () => {
     loaded ??= await load();
     return loaded;
   };
-  const fetchWithChildren = async () => {
+  const loadWithOtherPrefetches = async () => {
     const Fetched = await fetched();
     // Its children may be prefetched too. A menu item can get the focus only if it renders together with its menu.
     if (preloads.includes(fetched)) await Promise.allSettled(preloads.map((preload) => preload()));
@@ -64,7 +64,7 @@ function createLoader<Props extends object>(load: Load<Props>, fallback?: ReactN
       if (Shown !== undefined || (hasStarted.current && !isOpen)) return undefined;
       hasStarted.current = true;
       const needed = new AbortController();
-      withChunkRetry(fetchWithChildren, { signal: needed.signal, onCancel: () => close() }).then(
+      withChunkRetry(loadWithOtherPrefetches, { signal: needed.signal, onCancel: () => close() }).then(
         (Fetched) => setShown(() => Fetched),
         reportUnlessCancelled,
       );

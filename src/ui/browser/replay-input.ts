@@ -14,7 +14,7 @@ const CARET_MOVES: Readonly<Record<string, readonly [direction: string, granular
   End: ['forward', 'lineboundary'],
 };
 
-const isCharacter = (key: string): boolean => [...key].length === 1;
+const isPrintableKey = (key: string): boolean => [...key].length === 1;
 /** Whether Ctrl or Meta is held. Ctrl+Alt does not count, because that is how Windows reports AltGr. */
 const hasCtrlOrMeta = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => metaKey || (ctrlKey && !altKey);
 
@@ -22,7 +22,7 @@ const hasCtrlOrMeta = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => 
 export function isReplayable(event: KeyboardEvent): boolean {
   if (event.isComposing) return false;
   if (hasCtrlOrMeta(event)) return event.key === 'a' || event.key === 'k';
-  return isCharacter(event.key) || (NAMED_KEYS.test(event.key) && !event.altKey);
+  return isPrintableKey(event.key) || (NAMED_KEYS.test(event.key) && !event.altKey);
 }
 
 export function replayInput(input: BufferedInput): void {
@@ -52,7 +52,7 @@ function editText(event: KeyboardEvent): void {
   else if (key === 'Delete') document.execCommand('forwardDelete');
   else if (key === 'Enter') document.execCommand('insertLineBreak');
   else if (hasCtrlOrMeta(event) && key === 'a') document.execCommand('selectAll');
-  else if (isCharacter(key)) document.execCommand('insertText', false, key);
+  else if (isPrintableKey(key)) document.execCommand('insertText', false, key);
 }
 
 function moveFocus(from: HTMLElement, step: number): void {

@@ -38,10 +38,10 @@ export function useTypeAhead(isLoading: boolean, onCancel: () => void, blocks: H
 const OVERLAY = '[role=dialog],[role=menu]';
 const always = (): boolean => true;
 const shouldBufferInput = (input: BufferedInput): boolean => [...holds].some((hold) => hold.blocks(input));
-const isErrorShown = (): boolean => document.querySelector('dialog[open]') !== null;
+const isChunkErrorDialogOpen = (): boolean => document.querySelector('dialog[open]') !== null;
 
 function onKeyDown(event: KeyboardEvent): void {
-  if (!event.isTrusted || isErrorShown() || !isReplayable(event)) return;
+  if (!event.isTrusted || isChunkErrorDialogOpen() || !isReplayable(event)) return;
   if (event.key === 'Escape' && holds.size > 0) {
     consumeEvent(event);
     cancelBuffering();
@@ -53,7 +53,7 @@ function onPaste(event: ClipboardEvent): void {
 }
 
 function onPointerDown({ target }: PointerEvent): void {
-  if (holds.size > 0 && !isErrorShown() && target instanceof Element && target.closest(OVERLAY) === null)
+  if (holds.size > 0 && !isChunkErrorDialogOpen() && target instanceof Element && target.closest(OVERLAY) === null)
     cancelBuffering();
 }
 
@@ -77,7 +77,7 @@ function cancelBuffering(): void {
 function scheduleReplay(hasTarget = always): void {
   clearTimeout(replayTimer);
   replayTimer = setTimeout(() => {
-    if (!hasTarget() || isErrorShown()) buffer.length = 0;
+    if (!hasTarget() || isChunkErrorDialogOpen()) buffer.length = 0;
     const [input] = buffer;
     if (input === undefined || shouldBufferInput(input)) return;
     buffer.shift();

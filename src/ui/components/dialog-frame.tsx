@@ -38,7 +38,7 @@ export function DialogFrame({
   const content = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
   useCloseWatcher(onClose);
-  const focusBody = (event: Event) => {
+  const focusInitialElement = (event: Event) => {
     event.preventDefault();
     const first =
       body.current?.querySelector<HTMLElement>('[data-focus-first] button:not(:disabled)') ??
@@ -51,7 +51,7 @@ export function DialogFrame({
         <Dialog.Overlay className="fixed inset-0 z-40 bg-black/40" />
         <Dialog.Content
           ref={content}
-          onOpenAutoFocus={focusBody}
+          onOpenAutoFocus={focusInitialElement}
           onEscapeKeyDown={letFieldHandleEscape}
           {...(description === undefined ? { 'aria-describedby': undefined } : {})}
           className={`outline-none fixed top-1/2 left-1/2 z-50 flex max-h-[min(90dvh,52rem)] w-[calc(100vw-1.5rem)] -translate-x-1/2 -translate-y-1/2 flex-col rounded-xl border border-line bg-panel shadow-raised ${WIDTHS[`${wide}`]}`}

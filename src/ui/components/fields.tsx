@@ -82,13 +82,18 @@ interface CheckboxGroupProps<Word extends string> {
 }
 
 export function CheckboxGroup<Word extends string>({ title, all, labels, chosen, onChange }: CheckboxGroupProps<Word>) {
-  const toggleHandler = (word: Word) => (isOn: boolean) =>
+  const createToggleHandler = (word: Word) => (isOn: boolean) =>
     onChange(all.filter((each) => (each === word ? isOn : chosen.includes(each))));
   return (
     <fieldset className="mt-4 first:mt-0">
       <legend className="mb-1 font-medium">{title}</legend>
       {all.map((word) => (
-        <Checkbox key={word} className="gap-2 py-0.5" checked={chosen.includes(word)} onChange={toggleHandler(word)}>
+        <Checkbox
+          key={word}
+          className="gap-2 py-0.5"
+          checked={chosen.includes(word)}
+          onChange={createToggleHandler(word)}
+        >
           {labels[word]}
         </Checkbox>
       ))}

@@ -16,7 +16,7 @@ export function SegmentedControl<Value extends string>({
   onChange,
   small = false,
 }: SegmentedControlProps<Value>) {
-  const choose = (chosen: string) => {
+  const selectOption = (chosen: string) => {
     const option = options.find((each) => each.value === chosen);
     if (option !== undefined && option.value !== value) onChange(option.value);
   };
@@ -25,7 +25,7 @@ export function SegmentedControl<Value extends string>({
       type="single"
       aria-label={label}
       value={value}
-      onValueChange={choose}
+      onValueChange={selectOption}
       className="inline-flex shrink-0 overflow-hidden rounded-md border border-line"
     >
       {options.map((option) => (

@@ -22,7 +22,7 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
   );
   useEffect(() => {
     if (source === undefined) return;
-    const syncWithPlayhead = (): void => {
+    const syncWithDisplayedTime = (): void => {
       const shown = views.snapshot();
       const { viewPosition } = useUiStore.getState();
       const live = at === undefined && shown.live;
@@ -35,8 +35,8 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
         hasLoad: [...shown.view.loads.all.values()].some(({ endedAt }) => endedAt === undefined),
       });
     };
-    syncWithPlayhead();
-    const unsubscribe = at === undefined ? views.subscribe(syncWithPlayhead) : undefined;
+    syncWithDisplayedTime();
+    const unsubscribe = at === undefined ? views.subscribe(syncWithDisplayedTime) : undefined;
     return () => {
       unsubscribe?.();
       source.stop();

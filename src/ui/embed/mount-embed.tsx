@@ -1,7 +1,7 @@
 // Mounts an embed: one lesson, exercise or run in another page's frame, without the visitor's own cluster.
 
 import { createRoot } from 'react-dom/client';
-import { warnOnBlockedForms } from '../browser/frame-sandbox';
+import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { useUiStore } from '../state/ui-store';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
@@ -12,7 +12,7 @@ export function mountEmbed(root: HTMLElement): void {
   if (theme === 'light' || theme === 'dark') useUiStore.getState().choose({ theme });
   trackVisibility(root);
   letHostPageScroll();
-  warnOnBlockedForms();
+  watchForBlockedForms();
   // The browser does not reload an iframe when only the fragment of its `src` changes.
   window.addEventListener('hashchange', () => window.location.reload());
   createRoot(root).render(
@@ -30,8 +30,9 @@ function letHostPageScroll(): void {
     if (!event.ctrlKey) event.stopPropagation();
   };
   window.addEventListener('wheel', stopWheelUnlessCtrl, { capture: true, passive: true });
-  const setActive = (isActive: boolean) => () => void document.documentElement.toggleAttribute('data-active', isActive);
-  window.addEventListener('focus', setActive(true));
-  window.addEventListener('click', setActive(true), true); // a tap does not always focus a frame
-  window.addEventListener('blur', setActive(false));
+  const createActiveFlagSetter = (isActive: boolean) => () =>
+    void document.documentElement.toggleAttribute('data-active', isActive);
+  window.addEventListener('focus', createActiveFlagSetter(true));
+  window.addEventListener('click', createActiveFlagSetter(true), true); // a tap does not always focus a frame
+  window.addEventListener('blur', createActiveFlagSetter(false));
 }

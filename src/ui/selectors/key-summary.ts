@@ -27,7 +27,7 @@ export function summarizeKey(view: ClusterView, keyName: string, includes = (_: 
     ...(holders.length === 0 ? [] : [`hint on ${holders.join(' ')}`]),
   ].join(' · ');
   const held = key === undefined ? [] : heldVersions(key, nodes, hints);
-  const concurrent = newestVersions(held);
+  const concurrent = currentVersions(held);
   const winner = winningVersion(held, concurrent, view.cluster.settings);
   if (winner === undefined) return { key, siblings: concurrent, losing: [], where, hints };
   return { key, siblings: [winner], losing: concurrent.filter((one) => one !== winner), where, hints };
@@ -94,7 +94,7 @@ function heldVersions(key: KeyView, nodes: readonly NodeId[], hints: readonly Hi
 }
 
 /** Returns the versions that are not superseded: those whose dot is not covered by any version's causal context. */
-function newestVersions(versions: readonly VersionNode[]): readonly VersionNode[] {
+function currentVersions(versions: readonly VersionNode[]): readonly VersionNode[] {
   const seen = new Map<string, number>();
   for (const { context } of versions)
     for (const { actor, counter } of context) seen.set(actor, Math.max(counter, seen.get(actor) ?? 0));

@@ -54,11 +54,11 @@ export function findResurrected(
   if (Array.isArray(base) && Array.isArray(merged) && siblings.every(Array.isArray)) {
     const arrays = siblings as readonly (readonly unknown[])[];
     const field = findIdentityField([base, merged, ...arrays]);
-    const nameOf = (item: unknown): string => (field === undefined ? JSON.stringify(item) : itemIdOf(item, field));
-    const inEach = arrays.map((items) => new Set(items.map(nameOf)));
-    const there = new Set(merged.map(nameOf));
+    const itemNameOf = (item: unknown): string => (field === undefined ? JSON.stringify(item) : itemIdOf(item, field));
+    const inEach = arrays.map((items) => new Set(items.map(itemNameOf)));
+    const there = new Set(merged.map(itemNameOf));
     return base
-      .map(nameOf)
+      .map(itemNameOf)
       .filter((name) => there.has(name) && isInSomeButNotAll(inEach.map((names) => names.has(name))));
   }
   if (!isJsonObject(base) || !isJsonObject(merged) || !siblings.every(isJsonObject)) return [];

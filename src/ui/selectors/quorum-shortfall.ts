@@ -29,7 +29,7 @@ export function diagnoseMissedQuorum(request: RequestView, view: ClusterView): S
     })),
     needed: unmet.needed,
     reached: [...reached].filter(unmet.counts).length,
-    advice: adviceFor(request, missing, view),
+    advice: recoveryAdviceFor(request, missing, view),
   };
 }
 
@@ -46,11 +46,11 @@ function unreachedReason(request: RequestView, node: NodeId): string {
   return replica?.state === 'timed-out' ? 'timed out' : '';
 }
 
-function adviceFor(request: RequestView, missing: readonly NodeId[], view: ClusterView): string {
+function recoveryAdviceFor(request: RequestView, missing: readonly NodeId[], view: ClusterView): string {
   const coordinator = request.coordinator;
   const dead = missing.filter((node) => view.nodes.get(node)?.state !== 'live');
   const cutOff = missing.filter(
-    (node) => !dead.includes(node) && coordinator !== undefined && isCut(view, coordinator, node),
+    (node) => !dead.includes(node) && coordinator !== undefined && isLinkCut(view, coordinator, node),
   );
   const full = missing.filter((node) => !dead.includes(node) && isDiskFull(view, node) && request.op !== 'get');
   const rebuilding = missing.filter((node) => !dead.includes(node) && isRebuilding(view, node));
@@ -79,7 +79,7 @@ function findAlternativeCoordinator(request: RequestView, view: ClusterView): No
   const isUsableReplica = (node: NodeId) =>
     view.nodes.get(node)?.state === 'live' && !isRebuilding(view, node) && (op === 'get' || !isDiskFull(view, node));
   const reachableFrom = (node: NodeId) =>
-    preference.filter((other) => other === node || (isUsableReplica(other) && !isCut(view, node, other)));
+    preference.filter((other) => other === node || (isUsableReplica(other) && !isLinkCut(view, node, other)));
   return preference.find(
     (node) =>
       node !== coordinator &&
@@ -96,7 +96,7 @@ function isRebuilding(view: ClusterView, node: NodeId): boolean {
 
 const isDiskFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.full !== undefined;
 
-const isCut = (view: ClusterView, a: NodeId, b: NodeId): boolean =>
+const isLinkCut = (view: ClusterView, a: NodeId, b: NodeId): boolean =>
   view.links.cut.has(`${a}>${b}`) || view.links.cut.has(`${b}>${a}`);
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;

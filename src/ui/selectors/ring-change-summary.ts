@@ -26,13 +26,13 @@ const ownerOfKey = (ring: Ring, key: string): NodeId => ring.ownerOf(ring.tokenO
 /** Describes the share of keys that `change` moves and the share that modulo placement would move. */
 export function describeKeyMovement(settings: Settings, changes: readonly RingChange[], change: RingChange): string {
   const movedShareWith = (s: Settings) => movedKeyFraction(ringOf(s, changes), ringOf(s, [...changes, change]));
-  const share = `${percent(movedShareWith(settings))} of the keys change owner`;
+  const share = `${formatPercent(movedShareWith(settings))} of the keys change owner`;
   if (change.kind === 'replace') return `${share}.`; // under any placement, a replacement inherits the old ranges
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;
-  return `${share}; modulo would move ${percent(movedShareWith(withModuloPlacement(settings)))}.`;
+  return `${share}; modulo would move ${formatPercent(movedShareWith(withModuloPlacement(settings)))}.`;
 }
 
-const percent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
+const formatPercent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
 
 export function describeRingChange(change: RingChange, done = false): string {
   switch (change.kind) {
@@ -56,9 +56,9 @@ export function describeTransfers({ transfers }: Pick<ClusterView, 'transfers'>)
         `${source} → ${gainer} ${countText(keys, 'key')}, ${bytesText(bytes)}${state === 'complete' ? ' ✓' : ' …'}`,
     );
   const complete = streams.filter(({ state }) => state === 'complete').length;
-  const total = (part: 'keys' | 'bytes'): number => streams.reduce((sum, stream) => sum + stream[part], 0);
+  const sumOverStreams = (part: 'keys' | 'bytes'): number => streams.reduce((sum, stream) => sum + stream[part], 0);
   return [
-    `${streams.length} streams between nodes, ${complete} complete: ${countText(total('keys'), 'key')}, ${bytesText(total('bytes'))} so far`,
+    `${streams.length} streams between nodes, ${complete} complete: ${countText(sumOverStreams('keys'), 'key')}, ${bytesText(sumOverStreams('bytes'))} so far`,
   ];
 }
 

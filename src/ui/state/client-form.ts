@@ -68,7 +68,7 @@ export function formAfterPut(
   merged?: PlainValue,
 ): ClientForm {
   const answered = withResponse(form, result, merged);
-  if (result.outcome !== 'ok' || form.key !== key || (form.typed && !hasValue(form, value))) return answered;
+  if (result.outcome !== 'ok' || form.key !== key || (form.typed && !formHoldsValue(form, value))) return answered;
   return { ...withValue(answered, singleValueOf(result, merged) ?? value), typed: false };
 }
 
@@ -83,10 +83,10 @@ export const adoptLastValue = (form: ClientForm): ClientForm => ({
 /** Whether `adoptLastValue` would change the form. */
 export function canAdoptLastValue(form: ClientForm): boolean {
   const value = form.given?.single;
-  return value !== undefined && !hasValue(form, value);
+  return value !== undefined && !formHoldsValue(form, value);
 }
 
-function hasValue(form: ClientForm, value: PlainValue): boolean {
+function formHoldsValue(form: ClientForm, value: PlainValue): boolean {
   const read = parseValueInput(form.text, form.type);
   if (!read.ok) return false;
   const [current, other] = [toValueInput(read.value), toValueInput(value)];
@@ -102,7 +102,7 @@ const singleValueOf = ({ siblings = [] }: OperationResult, merged: PlainValue | 
   siblings.length > 1 ? merged : siblings[0];
 
 export function withValue(form: ClientForm, value: PlainValue | undefined): ClientForm {
-  if (value === undefined || hasValue(form, value)) return form;
+  if (value === undefined || formHoldsValue(form, value)) return form;
   const { text, type } = toValueInput(value);
   const auto = parseValueInput(text, 'auto');
   const isPlain = auto.ok && toValueInput(auto.value).type === type;

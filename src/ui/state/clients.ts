@@ -23,7 +23,7 @@ export function clearLastResponses(): void {
 }
 
 /** Selects a key and copies it into the active form, unless the form has an unsaved value. */
-export function inspectKey(key: string): void {
+export function selectKeyAndFillForm(key: string): void {
   const { client, select } = useUiStore.getState();
   select({ selectedKey: key });
   changeForm(client, (form) => (form.typed ? form : { ...form, key }));

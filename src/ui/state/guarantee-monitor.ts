@@ -123,7 +123,7 @@ export class GuaranteeMonitor {
       this.#traceIndexes.push(this.#next + 1);
     }
     if (this.#traceIndexes.length > MAX_CHECKED_EVENTS) this.#shutDown(TOO_LONG);
-    else if (batch.length > 0) this.#checker?.call('take', batch).catch(this.#failureHandler());
+    else if (batch.length > 0) this.#checker?.call('take', batch).catch(this.#createFailureHandler());
   }
 
   #requestCheck(): void {
@@ -143,11 +143,13 @@ export class GuaranteeMonitor {
       return;
     }
     this.#requestedAtMs = performance.now();
-    this.#checker?.call('check', count).then((guarantees) => this.#onResult(count, guarantees), this.#failureHandler());
+    this.#checker
+      ?.call('check', count)
+      .then((guarantees) => this.#onResult(count, guarantees), this.#createFailureHandler());
   }
 
   /** Returns an error handler that replaces the guarantees with the error. It ignores errors from an earlier worker. */
-  #failureHandler(): (thrown: unknown) => void {
+  #createFailureHandler(): (thrown: unknown) => void {
     const checker = this.#checker;
     return (thrown) =>
       checker === this.#checker && this.#shutDown(`Guarantees are not being checked. ${thrownMessage(thrown)}`);

@@ -29,13 +29,13 @@ export class HistoryPlayer {
 
   play(): void {
     const { viewPosition, goTo } = useUiStore.getState();
-    if (viewPosition !== 'live') goTo({ ...segmentOf(viewPosition), at: viewPosition.at, playing: true });
+    if (viewPosition !== 'live') goTo({ ...playbackSegmentOf(viewPosition), at: viewPosition.at, playing: true });
   }
 
   /** Pauses the replay at the displayed time. */
   pause(): void {
     const { viewPosition, goTo } = useUiStore.getState();
-    if (viewPosition !== 'live') goTo({ ...segmentOf(viewPosition), at: frameClock.now() });
+    if (viewPosition !== 'live') goTo({ ...playbackSegmentOf(viewPosition), at: frameClock.now() });
   }
 
   backToNow(): void {
@@ -67,12 +67,12 @@ export class HistoryPlayer {
   private advance(): void {
     const at = frameClock.now();
     const { viewPosition, goTo } = useUiStore.getState();
-    const { stretch } = segmentOf(viewPosition);
+    const { stretch } = playbackSegmentOf(viewPosition);
     if (stretch !== undefined && at >= stretch.to) goTo({ at: stretch.to });
     else if (at >= this.lab.now()) this.backToNow();
-    else goTo({ ...segmentOf(viewPosition), at: labTime(at), playing: true });
+    else goTo({ ...playbackSegmentOf(viewPosition), at: labTime(at), playing: true });
   }
 }
 
-const segmentOf = (position: ViewPosition): { readonly stretch?: PlaybackSegment } =>
+const playbackSegmentOf = (position: ViewPosition): { readonly stretch?: PlaybackSegment } =>
   position === 'live' || position.stretch === undefined ? {} : { stretch: position.stretch };

@@ -10,7 +10,7 @@ import { labOf } from './runs';
 const comparisons = new WeakMap<TraceLog, WeakMap<TraceLog, Comparison>>();
 
 /** Returns the first difference between two runs' traces. Undefined if they match so far or are the same run. */
-export function compareRuns(first: string, id: string): Difference | undefined {
+export function firstTraceDifference(first: string, id: string): Difference | undefined {
   const [one, other] = [labOf(first)?.trace, labOf(id)?.trace];
   if (one === undefined || other === undefined || one === other) return undefined;
   const withOne = getOrInsert(comparisons, one, () => new WeakMap());

@@ -129,11 +129,11 @@ const preferencesSchema = z
     showsOptions: z.boolean(),
     showsExecutor: z.boolean(),
     stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
-    clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidNames),
+    clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
   })
   .partial();
 
-function areValidNames(clients: readonly string[]): boolean {
+function areValidClientNames(clients: readonly string[]): boolean {
   return new Set(clients).size === clients.length && clients.every((name) => validateClientName(name) === undefined);
 }
 

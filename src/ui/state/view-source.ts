@@ -133,7 +133,7 @@ export class ViewSource {
     for (const listener of this.listeners) listener();
   }
 
-  private position(): ViewPosition {
+  private displayedPosition(): ViewPosition {
     const { viewPosition } = useUiStore.getState();
     if (this.leader === undefined) return clampPosition(this.lab, viewPosition);
     return clampPosition(this.lab, { at: viewPosition === 'live' ? this.leader.now() : viewPosition.at });
@@ -141,7 +141,7 @@ export class ViewSource {
 
   private updateFrameClock(): void {
     if (this.leader !== undefined) return;
-    const position = this.position();
+    const position = this.displayedPosition();
     const { now, pace, speed, phase, transport } = this.lastStatus;
     if (position === 'live') {
       const moves = transport === 'playing' && phase === 'open' && !this.isUnderLoad(); // under load, there are too many messages to animate
@@ -159,7 +159,7 @@ export class ViewSource {
   }
 
   private takeSnapshot(tick: number): ShownView {
-    const position = this.position();
+    const position = this.displayedPosition();
     return {
       view: viewAt(this.lab, position),
       at: position === 'live' ? this.lab.now() : position.at,

@@ -32,7 +32,7 @@ export interface StoredCode {
  */
 function createRecordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
   const unsaved = new Map<string, T>();
-  const combine = (stored: T | undefined, written: T): T =>
+  const mergeWithStored = (stored: T | undefined, written: T): T =>
     stored === undefined || merge === undefined ? written : merge(stored, written);
   const load = async (key?: string): Promise<readonly T[]> => {
     if (IS_EMBED) return [];
@@ -48,16 +48,16 @@ function createRecordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stor
       const before = unsaved.get(key); // a pending write may commit and clear this entry during the load
       const [stored] = await load(key);
       const written = unsaved.get(key) ?? before;
-      return written === undefined ? stored : combine(stored, written);
+      return written === undefined ? stored : mergeWithStored(stored, written);
     },
     async write(key: string, record: T): Promise<void> {
-      const written = combine(unsaved.get(key), record);
+      const written = mergeWithStored(unsaved.get(key), record);
       unsaved.set(key, written);
       if (IS_EMBED) return;
       const transaction = (await connect()).transaction(store, 'readwrite', { durability: 'strict' });
       const put = async (): Promise<void> => {
         const stored = merge && schema.safeParse(await transaction.store.get(key)).data;
-        const request = transaction.store.put(combine(stored, written), key);
+        const request = transaction.store.put(mergeWithStored(stored, written), key);
         transaction.commit(); // completes even if the page unloads now
         await request;
       };
@@ -97,13 +97,13 @@ function migrateCode(): Promise<void> {
   return migration;
 }
 
-export async function readCode(name: string): Promise<StoredCode | undefined> {
+export async function readSavedCode(name: string): Promise<StoredCode | undefined> {
   await migrateCode();
   const stored = await code.read(name);
   return stored && { source: stored.source ?? '', solution: stored.solution, hints: stored.hints ?? 0 };
 }
 
 /** Changes only the given fields, so that typing in one tab keeps a solution saved by another. */
-export const updateCode = (name: string, change: Partial<StoredCode>): Promise<void> => code.write(name, change);
+export const updateSavedCode = (name: string, change: Partial<StoredCode>): Promise<void> => code.write(name, change);
 
 export const isCodeUnsaved = code.isUnsaved;

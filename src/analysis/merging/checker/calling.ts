@@ -29,7 +29,7 @@ export function initialSignature(
     : likely;
 }
 
-const positionalRoles = (signature: string) =>
+const argumentRoles = (signature: string) =>
   parseSignature(signature)?.args.map((one) => ('role' in one ? one.role : '_')) ?? [];
 
 /** Returns an alternative signature that the function's parameter names suggest. */
@@ -39,7 +39,7 @@ export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode)
     return code.isDirect || signatureWarning(code.source) === undefined ? undefined : likely;
   if (parseSignature(check.signature)?.framework !== undefined) return undefined;
   if (parseSignature(likely)?.framework !== undefined) return likely;
-  const [stated, named] = [positionalRoles(check.signature), positionalRoles(likely)];
+  const [stated, named] = [argumentRoles(check.signature), argumentRoles(likely)];
   const isNamed =
     code.parameters.some(isSideName) || code.parameters.some((name) => name.length > 1 && roleOf(name) === 'base');
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;
@@ -47,7 +47,7 @@ export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode)
 
 /** Returns `signature` with `base` in each other position, or nothing if the parameter names confirm its position. */
 export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
-  const roles = positionalRoles(signature);
+  const roles = argumentRoles(signature);
   const position = roles.indexOf('base');
   if (parameters.length < 3 || !roles.includes('local') || roleOf(parameters[position] ?? '') === 'base') return [];
   const wrapper = signature.slice(signature.lastIndexOf(')') + 1);

@@ -5,7 +5,7 @@ import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
 import { runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
 import type { Command } from '../../../cluster/conductor/commands/command';
-import { type Run, runText } from '../../../lab/runs/run-file';
+import { type Run, serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
 import { settingsFrom } from '../../../protocol/settings';
 import { valueFrom } from '../../../protocol/value';
@@ -29,7 +29,7 @@ import { Coverage } from './coverage';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
-import { baseMayBeMissing, clientsMayDeleteKey, runTrial, type Search, waivedLaws } from './search';
+import { baseMayBeMissing, clientsMayDeleteKey, runTrialRelaxingModel, type Search, waivedLaws } from './search';
 import { timeZonesForEdits } from './timestamps';
 import { loadUserCode } from './user-code';
 import { type Decision, decideVerdict } from './verdict';
@@ -118,7 +118,7 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
     };
     return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''] };
   }
-  const suggestSignature = (signature: string, decision: Decision): CallDecision => {
+  const withSignatureSuggestion = (signature: string, decision: Decision): CallDecision => {
     const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${signature}.`;
     return {
       signature,
@@ -128,19 +128,20 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   };
 
   const named = signatureFromParameterNames(check, code);
-  const fails = named !== undefined && (yield* runTrial(search)).violation !== undefined;
+  const fails = named !== undefined && (yield* runTrialRelaxingModel(search)).violation !== undefined;
   const signature = yield* detectResultWrapper(
     yield* detectDateArguments(fails ? named : search.signature, check, code),
     check,
     code,
   );
   const decision = yield* trySignature(signature);
-  if (fails || (signature !== search.signature && !code.isDirect)) return suggestSignature(signature, decision);
+  if (fails || (signature !== search.signature && !code.isDirect)) return withSignatureSuggestion(signature, decision);
   const hasFailed =
     decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
   for (const order of hasFailed ? otherArgumentOrders(signature, code) : []) {
     const other = yield* trySignature(order);
-    if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestSignature(order, other);
+    if (other.trial.violation === undefined && other.trial.coverage.valid > 0)
+      return withSignatureSuggestion(order, other);
   }
   return { signature, decision, isCallSuggested: false };
 }
@@ -160,7 +161,7 @@ function* mergeConflict({ code, signature }: Search, { base, siblings }: Conflic
 
 function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   const fields = allFields(root);
-  const describeMatching = (label: string, matches: (field: Field) => boolean): readonly string[] => {
+  const listMatchingFields = (label: string, matches: (field: Field) => boolean): readonly string[] => {
     const paths = fields.filter(matches).map(({ path }) => `"${path}"`);
     return paths.length === 0 ? [] : [`${label} ${paths.join(', ')}`];
   };
@@ -175,23 +176,23 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   return [
     ...(clientsMayDeleteKey(check) ? [] : ['deletion of the key (set model.deletes)']),
     ...(baseMayBeMissing(check) ? [] : ['siblings without a base (set model.missingBase)']),
-    ...describeMatching('changes to', ({ spec }) => spec.type === 'constant' || spec.type === 'ignore'),
-    ...describeMatching(
+    ...listMatchingFields('changes to', ({ spec }) => spec.type === 'constant' || spec.type === 'ignore'),
+    ...listMatchingFields(
       'the order of items in',
       ({ spec }) => (spec.type === 'set' || spec.type === 'keyed-list') && !spec.sorted,
     ),
-    ...describeMatching('null or missing values of', (field) => !hasEdits && isNeverCleared(field)),
-    ...describeMatching('values lower than your data in', (field) => !hasEdits && isUnbounded(field, 'max')),
-    ...describeMatching('values higher than your data in', (field) => !hasEdits && isUnbounded(field, 'min')),
-    ...describeMatching(
+    ...listMatchingFields('null or missing values of', (field) => !hasEdits && isNeverCleared(field)),
+    ...listMatchingFields('values lower than your data in', (field) => !hasEdits && isUnbounded(field, 'max')),
+    ...listMatchingFields('values higher than your data in', (field) => !hasEdits && isUnbounded(field, 'min')),
+    ...listMatchingFields(
       'different UTC offsets in',
       (field) =>
         isTimeType(field.spec) &&
         field.samples.some((one) => isDate(one) && zoneOf(one)) &&
         timeZonesForEdits(field).length === 0,
     ),
-    ...describeMatching('sums below the minimum of', ({ spec }) => spec.min !== undefined),
-    ...describeMatching(
+    ...listMatchingFields('sums below the minimum of', ({ spec }) => spec.min !== undefined),
+    ...listMatchingFields(
       'whether a removal or a concurrent update wins in',
       (field) => field.item !== undefined && !field.spec.growOnly && !field.spec.conflict && !isInsideLwwObject(field),
     ),
@@ -211,7 +212,7 @@ async function toCounterexample(
   const replay = counterexampleRun(finding, source);
   const logs = await consoleOutput(source, finding.base, finding.siblings.slice(0, 2));
   const link = tryIgnoringLabError(() => `${page}#${encodeRunLink(replay)}`);
-  return { ...finding, logs, runFile: runText(replay), link };
+  return { ...finding, logs, runFile: serialiseRun(replay), link };
 }
 
 /** Builds a replayable run in which clients write the counterexample's siblings and the nodes merge them. */

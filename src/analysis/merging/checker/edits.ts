@@ -57,11 +57,11 @@ export function isEditable({ spec, children }: Field): boolean {
 export function editValue(field: Field, value: OptionalJson, base: OptionalJson, context: EditContext): OptionalJson {
   const { spec } = field;
   if (!isEditable(field)) return value;
-  if (spec.type === 'register') return assignRegister(field, value, base, context.what);
+  if (spec.type === 'register') return pickNewRegisterValue(field, value, base, context.what);
   if (!isPresent(value)) return isPresent(base) ? value : createValue(field, field.samples[0], context);
   if (isRecord(spec)) return editRecord(field, value, base, context);
   if (isCollection(spec)) return editCollection(field, value, base, context);
-  if (spec.type === 'per-client-counter') return incrementOwnEntry(field, value, context);
+  if (spec.type === 'per-client-counter') return incrementClientCount(field, value, context);
   if (spec.type === 'counter') return editCounter(field, Number(value), context.what);
   if (spec.type === 'text') return editText(field, String(value), String(base ?? ''), context);
   return advanceValue(field, value, context);
@@ -87,7 +87,7 @@ function createValue(field: Field, example: OptionalJson, context: EditContext):
   return editValue(field, example ?? spec.values?.[0] ?? 1, undefined, context);
 }
 
-function assignRegister(
+function pickNewRegisterValue(
   { spec, samples }: Field,
   value: OptionalJson,
   base: OptionalJson,
@@ -147,7 +147,7 @@ function writerId({ samples }: Field, { client }: Pick<EditContext, 'client'>): 
   return distinct([...samples, ...(typeof samples[0] === 'number' ? [1, 2, 3] : CLIENTS)])[client] ?? client;
 }
 
-function incrementOwnEntry(field: Field, value: Json, context: EditContext): Json {
+function incrementClientCount(field: Field, value: Json, context: EditContext): Json {
   const owners = distinct([...field.samples.filter(isObject).flatMap(Object.keys), ...CLIENTS]);
   const owner = owners[(context.client + context.round) % owners.length] ?? '';
   const counts = entriesOf(field.spec, value);
@@ -164,7 +164,7 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   );
   if (flag !== undefined && (editable.length === 0 || what.chance(0.2))) {
     const [example = true] = children.get(flag)?.samples ?? [];
-    const stamped = advanceTimestamps(field, value, flag, context);
+    const stamped = stampTimeAndWriter(field, value, flag, context);
     return withProperty(
       stamped,
       flag,
@@ -191,14 +191,14 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
     for (const entry of entriesOf(child.spec, current))
       if (!kept.has(entry[0])) edited = addTombstone(field, edited, child, entry, context);
   }
-  return advanceTimestamps(field, edited, name, context);
+  return stampTimeAndWriter(field, edited, name, context);
 }
 
 /** In one conflict out of this many, all clients share a writer id, as two tabs of a browser would. */
 const SHARED_WRITER_INTERVAL = 4;
 
 /** Updates the record's timestamps and writer ids after an edit of its field `name`. */
-function advanceTimestamps(field: Field, value: Json, name: string, context: EditContext): Json {
+function stampTimeAndWriter(field: Field, value: Json, name: string, context: EditContext): Json {
   const { spec, children } = field;
   if (!isObject(value)) return value;
   // True if `meta` is named after a field other than the edited one, as `titleUpdatedAt` is named after `title`.

@@ -240,7 +240,7 @@ function checkRegister(field: Field, at: string, merge: Merge): FieldError | und
 }
 
 /** Drops items that are absent from the base but have a tombstone in a sibling: they may be either new or removed. */
-function withoutUnknownItems(list: Field, items: Merge, tombstones: Merge): Merge {
+function withoutAmbiguousItems(list: Field, items: Merge, tombstones: Merge): Merge {
   const known = entriesOf(list.spec, items.base);
   const isCheckableItem = ([id, item]: readonly [string, Json]) =>
     known.has(id) ||
@@ -292,7 +292,7 @@ function checkRecordField(record: Field, at: string, merge: Merge, name: string,
   const { tombstones } = child.spec;
   if (tombstones === undefined) return checkField(child, path, parts);
   return (
-    checkField(child, path, withoutUnknownItems(child, parts, mergeAtPath(tombstones))) ??
+    checkField(child, path, withoutAmbiguousItems(child, parts, mergeAtPath(tombstones))) ??
     checkTombstones(record, at, merge, name, child)
   );
 }

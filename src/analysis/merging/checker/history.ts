@@ -43,9 +43,9 @@ export function* playHistory(
       seed,
       index,
       base,
-      steps: drawSteps(random, favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5])),
+      steps: drawRandomEdits(random, favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5])),
     };
-    const conflict = applySteps(subject, round, coverage);
+    const conflict = buildConflictFromEdits(subject, round, coverage);
     if (conflict === undefined) continue;
     const outcome = yield* checkConflict(subject, conflict);
     if ('law' in outcome) return yield* minimiseViolation(subject, round, start, outcome);
@@ -56,7 +56,7 @@ export function* playHistory(
 }
 
 /** Clients often share a seed, so that they edit the same place or even make the same edit. */
-function drawSteps(random: RandomStream, editsPerClient: number): readonly Step[] {
+function drawRandomEdits(random: RandomStream, editsPerClient: number): readonly Step[] {
   const drawSeed = () => random.integer(0, 2 ** 30);
   const clients = random.sample([...CLIENTS.keys()], random.chance(0.4) ? 3 : 2);
   return Array.from({ length: editsPerClient }, () => {
@@ -73,7 +73,7 @@ function drawSteps(random: RandomStream, editsPerClient: number): readonly Step[
 }
 
 /** Applies each client's edits to the base. Returns undefined if they do not produce a conflict. */
-function applySteps(
+function buildConflictFromEdits(
   { root, code, deletes }: Subject,
   { seed, index, base, steps }: Round,
   coverage?: Coverage,
@@ -115,7 +115,7 @@ function* minimiseViolation(subject: Subject, round: Round, start: OptionalJson,
   let smallest = found;
   let { base, steps } = round;
   function* keepIfFailing(otherBase: OptionalJson, otherSteps: readonly Step[]): Steps<void> {
-    const conflict = applySteps(subject, { ...round, base: otherBase, steps: otherSteps });
+    const conflict = buildConflictFromEdits(subject, { ...round, base: otherBase, steps: otherSteps });
     const outcome = conflict && (yield* checkConflict(subject, conflict));
     if (outcome !== undefined && 'law' in outcome && LAWS.indexOf(outcome.law) <= LAWS.indexOf(smallest.law))
       [smallest, base, steps] = [outcome, otherBase, otherSteps];

@@ -51,7 +51,7 @@ function exportedFunctions(module: object): readonly string[] {
   );
 }
 
-function chooseFunction(paths: readonly string[]): string {
+function chooseMergeExport(paths: readonly string[]): string {
   const [name] =
     [/^default$/, /^(default\.)?merge$/, /./, /(^|\.)(merge|resolve)$/, /(^|\.)\w*(merge|resolve|conflict)\w*$/i]
       .map((pattern) => paths.filter((path) => pattern.test(path)))
@@ -76,7 +76,7 @@ export function findModuleFunction(
   const inner = paths.filter((path) => path.startsWith(`${exportName}.`));
   const name =
     exportName === undefined || inner.length > 0
-      ? chooseFunction(inner.length > 0 ? inner : paths)
+      ? chooseMergeExport(inner.length > 0 ? inner : paths)
       : paths.includes(exportName)
         ? exportName
         : (paths.find((path) => path.endsWith(`.${exportName}`)) ?? exportName);
@@ -107,7 +107,7 @@ function toModuleFunction(
   owner: unknown,
   onCall: CallListener | undefined,
 ): ModuleFunction {
-  const thrownResult = (thrown: unknown) => ({ thrown });
+  const wrapThrown = (thrown: unknown) => ({ thrown });
   return {
     name,
     source: String(merge),
@@ -115,7 +115,7 @@ function toModuleFunction(
     call(args, withDates) {
       // Remember each date's original text, so that a date which the function returns unchanged keeps its format.
       const dates = new Map<string, string>();
-      const copyOf = (value: unknown): unknown => {
+      const copyArgument = (value: unknown): unknown => {
         if (withDates && isDate(value) && value.includes(':')) {
           // biome-ignore lint/style/noRestrictedGlobals: converts a given time and does not read the clock
           const date = new Date(dateMs(value));
@@ -124,8 +124,8 @@ function toModuleFunction(
         }
         if (typeof value !== 'object' || value === null) return value;
         return Array.isArray(value)
-          ? value.map(copyOf)
-          : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyOf(part)]));
+          ? value.map(copyArgument)
+          : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyArgument(part)]));
       };
       const toStoredJson = (result: unknown) => {
         const text = JSON.stringify(result, (_, part) =>
@@ -137,11 +137,11 @@ function toModuleFunction(
       let outcome: ReturnType<ModuleFunction['call']>;
       try {
         // Copy each argument separately, because the function may change one argument and read another.
-        const result = merge.apply(owner, args.map(copyOf));
-        if (isPromise(result)) return Promise.resolve(result).then(toStoredJson).catch(thrownResult).finally(onReturn);
+        const result = merge.apply(owner, args.map(copyArgument));
+        if (isPromise(result)) return Promise.resolve(result).then(toStoredJson).catch(wrapThrown).finally(onReturn);
         outcome = toStoredJson(result);
       } catch (thrown) {
-        outcome = thrownResult(thrown);
+        outcome = wrapThrown(thrown);
       }
       onReturn?.();
       return outcome;

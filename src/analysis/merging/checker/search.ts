@@ -88,19 +88,19 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
 }
 
-export function* runTrial(search: Search, assumptions: Assumptions = new Map()): Steps<Trial> {
-  const trial = yield* findViolation(search, assumptions);
+export function* runTrialRelaxingModel(search: Search, assumptions: Assumptions = new Map()): Steps<Trial> {
+  const trial = yield* runViolationSearch(search, assumptions);
   const property = trial.violation?.allowedBy;
   if (property === undefined || trial.model[property] !== undefined) return trial;
-  return yield* runTrial(withModel(search, { ...trial.model, [property]: true }), assumptions);
+  return yield* runTrialRelaxingModel(withModel(search, { ...trial.model, [property]: true }), assumptions);
 }
 
-function* findViolation(search: Search, assumptions: Assumptions): Steps<Trial> {
+function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Trial> {
   const { check, code, onProgress } = search;
   const root = resolveModel(check, check.model, assumptions);
   const coverage = new Coverage(root);
   const toTrial = (violation: Violation | undefined, isGenerated: boolean): Trial => {
-    const guesses = violation === undefined ? [] : guessesInvolvedIn(root, violation, isGenerated);
+    const guesses = violation === undefined ? [] : inferredFieldsInvolvedIn(root, violation, isGenerated);
     return { model: check.model, assumptions, root, coverage, violation, guesses };
   };
   const given = yield* checkConflict(buildSubject(search, root), check);
@@ -167,7 +167,11 @@ export function* findLostEdit(search: Search, root: Field): Steps<Violation | un
   return undefined;
 }
 
-function guessesInvolvedIn(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): readonly Field[] {
+function inferredFieldsInvolvedIn(
+  root: Field,
+  { base, siblings, path }: Violation,
+  isGenerated: boolean,
+): readonly Field[] {
   const changes = isGenerated || path === undefined ? siblings.flatMap((sibling) => diff(root, base, sibling)) : [];
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
   // A generated edit may produce a value that real data never has, such as a negative count.

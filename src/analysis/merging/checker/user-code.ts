@@ -71,7 +71,7 @@ const INVARIANT_ADAPTER = `(invariant) => (base, [merged, ...siblings]) => {
 
 const USE_MODULE = 'To call the function directly, name its file: check-merge FILE --module PATH.';
 
-async function compile(name: string, source: string): Promise<string> {
+async function compileUserSource(name: string, source: string): Promise<string> {
   const error = await validateMergeSource(source);
   if (error === undefined) return toJavaScript(source);
   if (/^import\s(?!type\s)|\brequire\(/m.test(source))
@@ -129,12 +129,13 @@ export async function loadUserCode(
       'Invalid mergeFunction: must be the source text of a function, unless you name a module.',
     );
   const isolated = await sandbox();
-  const merge = direct === undefined ? await compile('mergeFunction', mergeFunction ?? '') : '';
+  const merge = direct === undefined ? await compileUserSource('mergeFunction', mergeFunction ?? '') : '';
   const { name, source } = direct ?? describeFunction(isolated, merge);
-  const invariant = model.invariant === undefined ? undefined : await compile('the invariant', model.invariant);
+  const invariant =
+    model.invariant === undefined ? undefined : await compileUserSource('the invariant', model.invariant);
   const edits = new Map<string, string>();
   for (const [name, source] of Object.entries(model.edits ?? {}))
-    edits.set(name, await compile(`the edit "${name}"`, source));
+    edits.set(name, await compileUserSource(`the edit "${name}"`, source));
   const startTime = latestTimeIn([base, siblings]);
   let isAsync = false;
   let missingFeature: string | undefined;
@@ -153,8 +154,8 @@ export async function loadUserCode(
       missingFeature ??= `The function cannot run in the sandbox (${formatMergeError(result.error)}). ${USE_MODULE}`;
     return sandboxFailure(result.error);
   };
-  const codeIn = (run: Sandbox, signature: string): UserCode => {
-    const call = (source: string, first: OptionalJson, rest: readonly OptionalJson[], adapter: string) => {
+  const bindUserCode = (run: Sandbox, signature: string): UserCode => {
+    const callInSandbox = (source: string, first: OptionalJson, rest: readonly OptionalJson[], adapter: string) => {
       const result = callUserFunction(run, source, first, rest, adapter);
       return result.ok ? result : { error: formatMergeError(result.error) };
     };
@@ -162,13 +163,13 @@ export async function loadUserCode(
       editNames: [...edits.keys()],
       merge: (conflict) => callMerge(run, signature, conflict),
       edit(name, value, { tick, ...args }) {
-        const result = call(edits.get(name) ?? '', value, [{ ...args, time: startTime + tick }], EDIT_ADAPTER);
+        const result = callInSandbox(edits.get(name) ?? '', value, [{ ...args, time: startTime + tick }], EDIT_ADAPTER);
         if (!('error' in result)) return result.value;
         throw new LabError('bad-config', `The edit "${name}" failed on ${valueText(value)}: ${result.error}.`);
       },
       checkInvariant(merged, conflict) {
         if (invariant === undefined || merged === undefined) return undefined;
-        const result = call(invariant, conflict.base, [merged, ...conflict.siblings], INVARIANT_ADAPTER);
+        const result = callInSandbox(invariant, conflict.base, [merged, ...conflict.siblings], INVARIANT_ADAPTER);
         if ('error' in result) return result.error;
         if (result.value === true) return undefined;
         return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
@@ -184,6 +185,6 @@ export async function loadUserCode(
     sandbox: isolated,
     canBatch: () => !isAsync && (direct === undefined || invariant !== undefined || edits.size > 0),
     missingFeature: () => missingFeature,
-    in: codeIn,
+    in: bindUserCode,
   };
 }

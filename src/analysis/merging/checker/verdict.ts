@@ -7,7 +7,15 @@ import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../mod
 import { type Assumptions, resolveModel } from '../model/resolve-model';
 import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
-import { findLostEdit, ORDER_LAWS, runTrial, type Search, scoreModelFit, type Trial, withModel } from './search';
+import {
+  findLostEdit,
+  ORDER_LAWS,
+  runTrialRelaxingModel,
+  type Search,
+  scoreModelFit,
+  type Trial,
+  withModel,
+} from './search';
 
 /** The most data models that one search tries. */
 const MAX_MODELS = 300;
@@ -37,12 +45,12 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   // A client-server merge usually prefers one side on purpose, so commutativity and associativity are checked last.
   const isSided = distinguishesSides(search.signature, search.code);
   const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
-  const first = yield* runTrial(main);
+  const first = yield* runTrialRelaxingModel(main);
   let best = first.violation === undefined ? first : yield* tryOtherModels(main, first);
   if (best !== undefined && isAlgebraic(best.violation?.law)) {
     // Search again with the algebraic laws off, so that their violation cannot hide data loss.
     const lossOnly = { ...search, skipped: ALGEBRAIC_LAWS };
-    const trial = yield* runTrial(lossOnly);
+    const trial = yield* runTrialRelaxingModel(lossOnly);
     const loss = trial.violation === undefined ? trial : yield* tryOtherModels(lossOnly, trial);
     if (loss?.violation !== undefined) best = loss;
   }
@@ -58,7 +66,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
       (yield* counterexampleDecision(search, best, best.violation))
     );
 
-  const ordered = isSided ? yield* runTrial(withModel(search, best.model), best.assumptions) : best;
+  const ordered = isSided ? yield* runTrialRelaxingModel(withModel(search, best.model), best.assumptions) : best;
   const asymmetry = ordered.violation && (yield* suggestOrderSetting(search, best, ordered.violation));
   const passed = ordered.violation === undefined ? ordered : best;
   const assumptions = [...assumptionQuestions(search.check.model, passed), ...(asymmetry ? [asymmetry.question] : [])];
@@ -66,7 +74,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
     trial: passed,
     violations: [...trialViolations(first), ...trialViolations(ordered)],
     questions: [...assumptions, ...coverageGaps(passed)],
-    model: assumptions.length === 0 ? undefined : { ...explicitModel(passed), ...asymmetry?.model },
+    model: assumptions.length === 0 ? undefined : { ...modelWithExplicitTypes(passed), ...asymmetry?.model },
   };
 }
 
@@ -89,7 +97,7 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
   const cleared: readonly Law[] = isAlgebraic(violation.law) ? ['model', 'invariant', 'error'] : [];
   for (;;) {
     const skipped = [...cleared, ...violations.map(({ law }) => law)];
-    const next = (yield* runTrial({ ...base, check, skipped }, trial.assumptions)).violation;
+    const next = (yield* runTrialRelaxingModel({ ...base, check, skipped }, trial.assumptions)).violation;
     if (next === undefined) break;
     violations.push(next);
   }
@@ -102,7 +110,7 @@ function* tryWholeDocumentWinner(search: Search, failed: Trial): Steps<Decision 
   const { model, root } = failed;
   if (model.fields !== undefined || !isRecord(root.spec)) return undefined;
   for (const winner of model.winner === undefined ? (['remote', 'local'] as const) : [model.winner]) {
-    const trial = yield* runTrial(
+    const trial = yield* runTrialRelaxingModel(
       withModel(search, { ...model, fields: { $: { type: 'record', atomic: true } }, winner }),
     );
     const question = `Specify the type of "$" and model.winner if the whole ${winner} document is meant to win every conflict. The other side's edits are then lost.`;
@@ -120,7 +128,7 @@ function* suggestOrderSetting(
 ): Steps<{ model: ModelSpec; question: string }> {
   const risk = 'That is safe with one server, but replicas that merge in different orders diverge.';
   for (const winner of law === 'commutativity' ? (['remote', 'local'] as const) : []) {
-    const trial = yield* runTrial(withModel(search, { ...passed.model, winner }), passed.assumptions);
+    const trial = yield* runTrialRelaxingModel(withModel(search, { ...passed.model, winner }), passed.assumptions);
     if (trial.violation === undefined)
       return {
         model: { winner },
@@ -164,7 +172,7 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
 }
 
 /** Returns the trial's model with the assumed types made explicit, including the types of their containers. */
-function explicitModel({ root, model }: Trial): ModelSpec {
+function modelWithExplicitTypes({ root, model }: Trial): ModelSpec {
   const fields = allFields(root);
   const open = fields.filter((field) => hasAssumedType(field) || field.source === 'ambiguous');
   const types = fields
@@ -241,7 +249,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
         specText(candidate) === specText(field.spec) || allows(candidate) ? modelKey(search, next) : undefined;
       if (key === undefined) continue;
       if (!trials.has(key) && budget-- <= 0) return undefined;
-      const other = trials.get(key) ?? (yield* runTrial(withModel(search, failed.model), next));
+      const other = trials.get(key) ?? (yield* runTrialRelaxingModel(withModel(search, failed.model), next));
       trials.set(key, other);
       const result = yield* searchModels(other, next, allows);
       if (result?.trial.violation === undefined || !result.causes.has(field.path)) return result;

@@ -27,14 +27,14 @@ export function dateMs(text: string): number {
 export const isDate = (value: unknown): value is string =>
   typeof value === 'string' && DATE.test(value) && !Number.isNaN(dateMs(value));
 
-const isEpoch = (value: unknown): boolean => typeof value === 'number' && value >= MIN_EPOCH;
-export const isWallTime = (value: unknown): boolean => isEpoch(value) || isDate(value);
+const isEpochNumber = (value: unknown): boolean => typeof value === 'number' && value >= MIN_EPOCH;
+export const isWallTime = (value: unknown): boolean => isEpochNumber(value) || isDate(value);
 
 /** The property names of an HLC object such as `{ wall, counter, node }`, in order of significance. */
 export function hlcFields(value: unknown): readonly string[] | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const entries = Object.entries(value);
-  const wall = entries.find(([, part]) => isEpoch(part));
+  const wall = entries.find(([, part]) => isEpochNumber(part));
   const counter = entries.find(([name, part]) => HLC_COUNTER.test(name) && Number.isInteger(part));
   const node = entries.filter(([, part]) => typeof part === 'string').slice(0, 1);
   return wall && counter && entries.length === 2 + node.length

@@ -47,7 +47,7 @@ export function findClocks(seen: Occurrences): readonly Clock[] {
     baseSiblingPairs([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
   );
   const edits = pairs.filter(([before, after]) => textOf(before) !== textOf(after));
-  const differs = (path: string, [before, after]: readonly [Json, Json]) =>
+  const pathDiffers = (path: string, [before, after]: readonly [Json, Json]) =>
     textOf(propertyAt(before, path)) !== textOf(propertyAt(after, path));
   const names = fieldNames(seen);
   const records = samplesOf(seen);
@@ -57,8 +57,8 @@ export function findClocks(seen: Occurrences): readonly Clock[] {
     const isNested = !names.includes(path);
     const isNamed = NAMES.timestamp(path) || NAMES.clock(path);
     const isTime = samplesOf(field).every((one) => isWallTime(one) || isHlc(one));
-    const hasOtherEdit = edits.some((edit) => names.some((name) => !path.startsWith(name) && differs(name, edit)));
-    const followsEdits = hasOtherEdit && edits.every((edit) => differs(path, edit));
+    const hasOtherEdit = edits.some((edit) => names.some((name) => !path.startsWith(name) && pathDiffers(name, edit)));
+    const followsEdits = hasOtherEdit && edits.every((edit) => pathDiffers(path, edit));
     if (records.some((one) => !isPresent(propertyAt(one, path))) && !isNamed) return [];
     if (!followsEdits && (isNested || !(isNamed || (isTime && edits.length === 0)))) return [];
     if (!followsEdits && names.some((name) => name !== path && path.startsWith(name))) return [];

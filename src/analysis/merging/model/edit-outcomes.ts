@@ -43,7 +43,7 @@ export interface EditedPlace {
 
 /** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
 export function editedPlaces(conflict: Conflict, result?: { readonly value: OptionalJson }): readonly EditedPlace[] {
-  const walk = (
+  const collectEditedPlaces = (
     at: string,
     base: OptionalJson,
     siblings: readonly OptionalJson[],
@@ -77,12 +77,12 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       }));
       return [{ at, base: edits.length === 0 ? siblings[0] : base, edits, merged }];
     }
-    const entries = (value: OptionalJson) => entriesOf(spec, value);
-    const [old, sides, now] = [entries(base), siblings.map(entries), entries(merged)];
+    const entriesOfValue = (value: OptionalJson) => entriesOf(spec, value);
+    const [old, sides, now] = [entriesOfValue(base), siblings.map(entriesOfValue), entriesOfValue(merged)];
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
     const [clock] = spec.type === 'record' ? findClocks([{ base, siblings }]) : [];
     const places = [...ids].flatMap((id) =>
-      walk(
+      collectEditedPlaces(
         spec.type === 'record' ? childPath(at, id) : itemPath(at, id),
         old.get(id),
         sides.map((side) => side.get(id)),
@@ -103,7 +103,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       { at: at === ROOT ? 'order' : `order of ${at}`, base: itemOrder(old), edits: moves, merged: itemOrder(now) },
     ];
   };
-  return walk(ROOT, conflict.base, conflict.siblings, result?.value);
+  return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 
 export function limitPreferringDropped(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {

@@ -56,17 +56,17 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
       candidates: [{ type: 'timestamp' }, { type: 'version' }, REGISTER, ...counter, ...constant, ...bookkeeping],
     };
   }
-  if (samples.every(isObject)) return inferObject(samples, seen, isRoot);
+  if (samples.every(isObject)) return inferObjectType(samples, seen, isRoot);
   if (isChanged(seen) && hasTimestamp && NAMES.writer(name) && samples.every((one) => typeof one !== 'object'))
     return { candidates: [{ type: 'writer' }, REGISTER] };
-  const inferred = samples.every(isArray) ? inferArray(name, samples, seen) : inferScalar(name, samples, seen);
+  const inferred = samples.every(isArray) ? inferArrayType(name, samples, seen) : inferScalarType(name, samples, seen);
   // A field-by-field merge treats an array as one value, so a register is a candidate too.
   const candidates = [...inferred.candidates, ...specsIf(!isRoot && samples.every(isArray), REGISTER), ...bookkeeping];
   if (isChanged(seen) || NAMES.quantity(name)) return { ...inferred, candidates };
   return { candidates: NAMES.fixed(name) ? [CONSTANT] : [...candidates, CONSTANT] };
 }
 
-function inferScalar(name: string, samples: readonly Json[], seen: Occurrences): Inference {
+function inferScalarType(name: string, samples: readonly Json[], seen: Occurrences): Inference {
   const bounds = [
     ...specsIf(!hasMovedInDirection(seen, -1), { type: 'max' }),
     ...specsIf(!hasMovedInDirection(seen, 1), { type: 'min' }),
@@ -139,7 +139,7 @@ export function recordTypeCandidates(seen: Occurrences, isRoot: boolean): FieldS
   return [...flagged, ...flagged.map((spec): FieldSpec => ({ ...spec, conflict: 'remove-wins' })), ...atomic];
 }
 
-function inferObject(
+function inferObjectType(
   samples: readonly Readonly<Record<string, Json>>[],
   seen: Occurrences,
   isRoot: boolean,
@@ -187,7 +187,7 @@ export function findItemKeyFields(lists: readonly (readonly Json[])[]): readonly
     .sort((a, b) => keyFieldRank(a) - keyFieldRank(b));
 }
 
-function inferArray(name: string, lists: readonly (readonly Json[])[], seen: Occurrences): Inference {
+function inferArrayType(name: string, lists: readonly (readonly Json[])[], seen: Occurrences): Inference {
   const items = lists.flat();
   const hasFixedLength = items.length > 0 && lists.every((list) => list.length === lists[0]?.length);
   if (lists.some((list) => distinct(list).length < list.length))

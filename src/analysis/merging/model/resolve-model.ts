@@ -75,7 +75,7 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     .sort((a, b) => a.path.split('*').length - b.path.split('*').length);
   const unused = new Set(rules);
 
-  const resolve = (position: Position): Field => {
+  const resolveField = (position: Position): Field => {
     const { path, seen } = position;
     const segments = segmentsOf(path);
     const matching = rules.filter((rule) => segments.every((name, i) => [name, '*'].includes(rule.segments[i] ?? '')));
@@ -92,13 +92,13 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
         ? { candidates: implied }
         : withTombstones(inferCandidateTypes(position, below, model), position);
     const candidates = inferred.candidates.map((one) => ({
-      ...(position.record && !implied && absenceOptions(one, seen)),
+      ...(position.record && !implied && inferOptionalAndNullable(one, seen)),
       ...one,
     }));
     const spec = assumptions.get(path) ?? candidates[0] ?? { type: 'register' };
     const item = itemPosition(spec, position);
     const resolveChildren = (lists: readonly Field[]) =>
-      new Map(childPositions(spec, position, lists).map((child) => [child.name, resolve(child)]));
+      new Map(childPositions(spec, position, lists).map((child) => [child.name, resolveField(child)]));
     const children = resolveChildren([]);
     const lists = [...children.values()].filter((child) => child.spec.tombstones !== undefined);
     return {
@@ -108,13 +108,13 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
       candidates: [...new Map(candidates.map((one) => [specText(one), one])).values()],
       samples: samplesOf(seen),
       children: lists.length === 0 ? children : resolveChildren(lists),
-      item: item && resolve(item),
+      item: item && resolveField(item),
       tolerance: model.tolerance ?? DEFAULT_TOLERANCE,
       rules: { winner: model.winner, waive: model.waive, extraFields: model.extraFields },
     };
   };
 
-  const root = resolve({ path: ROOT, name: '', seen: [conflict], implied: new Map() });
+  const root = resolveField({ path: ROOT, name: '', seen: [conflict], implied: new Map() });
   const [unknown] = unused;
   if (unknown === undefined) return root;
   const paths = allFields(root).map(({ path }) => path);
@@ -166,7 +166,7 @@ function withTombstones(inferred: Inference, { name, record }: Position): Infere
   return { ...inferred, candidates };
 }
 
-function absenceOptions({ type }: FieldSpec, seen: Occurrences): Partial<FieldSpec> {
+function inferOptionalAndNullable({ type }: FieldSpec, seen: Occurrences): Partial<FieldSpec> {
   const isClearedTo = (absent: null | undefined) =>
     seen.some(({ base, siblings }) => base !== undefined && base !== absent && siblings.includes(absent));
   const hasNull = type === 'register' && seen.some(({ base, siblings }) => [base, ...siblings].includes(null));

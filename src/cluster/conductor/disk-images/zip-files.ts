@@ -31,7 +31,7 @@ const METHODS: Readonly<Record<number, string>> = {
 /** Extracts all files and converts backslashes in paths to slashes. On failure, calls `reject` with the reason. */
 export function unzipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) => never): ExportedFile[] {
   let remainingBytes = maxMiB * 1024 * 1024;
-  if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchiveFormat(zip) ?? 'not a zip file'}`);
+  if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchiveAdvice(zip) ?? 'not a zip file'}`);
   if (hasPassword(zip)) return reject('it is protected by a password: zip the files without one');
   let unknown: number | undefined;
   let files: Record<string, Uint8Array>;
@@ -54,7 +54,7 @@ export function unzipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string
   return Object.entries(files).map(([path, bytes]) => [path.replaceAll('\\', '/'), bytes]);
 }
 
-function otherArchiveFormat(bytes: Uint8Array): string | undefined {
+function otherArchiveAdvice(bytes: Uint8Array): string | undefined {
   const [name] = OTHER_ARCHIVES.find(([, begin]) => beginsWith(bytes, begin)) ?? [];
   return name && `packed with ${name}: zip the files instead`;
 }

@@ -114,7 +114,7 @@ function* compareTrees(
   const mine = yield* ask(pair[0], { kind: 'Tree', changes, range });
   const theirs = yield* ask(pair[1], { kind: 'Tree', changes, range });
   const trees = { range, pair, hashes: [mine.hashes, theirs.hashes] as const };
-  const buckets = mergeBuckets(mine, theirs);
+  const buckets = diffBucketKeys(mine, theirs);
   if (buckets === undefined) return { ...trees, keys: Math.max(mine.keys, theirs.keys), counts: undefined, listed: [] };
   const counts = {
     keys: buckets.map((keys) => keys.length),
@@ -162,7 +162,7 @@ interface BucketKey {
   readonly differs: boolean;
 }
 
-function mergeBuckets({ buckets: mine }: NodeTree, { buckets: theirs }: NodeTree): BucketKey[][] | undefined {
+function diffBucketKeys({ buckets: mine }: NodeTree, { buckets: theirs }: NodeTree): BucketKey[][] | undefined {
   if (mine === undefined || theirs === undefined) return undefined;
   return mine.map((digests, bucket) => {
     const [own, other] = [new Map(digests), new Map(theirs[bucket])];

@@ -45,7 +45,7 @@ export interface HostSnapshot {
   readonly joining: JoinSpec | undefined;
 }
 
-export const newHost = (node: NodeId, joining?: JoinSpec): HostSnapshot => ({
+export const newHostSnapshot = (node: NodeId, joining?: JoinSpec): HostSnapshot => ({
   node,
   state: 'up',
   incarnation: 0,

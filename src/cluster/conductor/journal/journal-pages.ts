@@ -5,15 +5,15 @@ import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise
 import {
   type DiskSession,
   type DiskWrite,
-  deleteAllFilesWrites,
   type FileStore,
   isDiskFull,
+  writesToDeleteAllFiles,
 } from '../../../storage/disk/disk';
 import type { LoggedCommand } from '../commands/command';
 import {
   CLUSTER_PAGE,
   type ClusterPage,
-  clusterPageWrites,
+  clusterParameterWrites,
   HEAD_KEY,
   headWrite,
   type JournalHead,
@@ -31,7 +31,7 @@ export interface StoredPages {
 export const INITIAL_HEAD: JournalHead = { at: labTime(0), standingBytes: 0, logBytes: 0, isLogging: true, imports: 0 };
 
 /** Returns undefined if no cluster was ever saved. */
-export function* readPages(session: DiskSession): Steps<StoredPages | undefined> {
+export function* readJournalRecords(session: DiskSession): Steps<StoredPages | undefined> {
   const pages = yield* readFiles(session, 'manifest');
   const now = yield* wait(session.readMeta(HEAD_KEY));
   const first = pages.get(CLUSTER_PAGE);
@@ -48,8 +48,8 @@ export function* resetJournal(
   freeSpace: () => MaybePromise<void>,
 ): Steps<void> {
   const old: DiskWrite[] = [{ kind: 'DeleteFile', store: 'manifest', file: SNAPSHOT_PAGE }];
-  old.push(...(yield* deleteAllFilesWrites(session, ['wal', 'sst'])));
-  const first = [...clusterPageWrites(page), headWrite(INITIAL_HEAD)];
+  old.push(...(yield* writesToDeleteAllFiles(session, ['wal', 'sst'])));
+  const first = [...clusterParameterWrites(page), headWrite(INITIAL_HEAD)];
   try {
     yield* wait(session.commit([...old, ...first]));
   } catch (thrown) {
@@ -73,7 +73,7 @@ export function* hasCompleteLog(
 
 /** Deletes the command log and the disk copies that it refers to. */
 export function* removeLog(session: DiskSession): Steps<void> {
-  const old = yield* deleteAllFilesWrites(session, ['wal', 'sst']);
+  const old = yield* writesToDeleteAllFiles(session, ['wal', 'sst']);
   if (old.length > 0) yield* wait(session.commit(old));
 }
 

@@ -10,7 +10,7 @@ import { memoryDisk } from '../../../storage/disk/memory-disk';
 import { expectSync, kill, put } from '../../testing/scripts';
 import type { LoggedCommand } from '../commands/command';
 import { Journal } from './journal';
-import { INITIAL_HEAD, readLog, readPages, resetJournal } from './journal-pages';
+import { INITIAL_HEAD, readJournalRecords, readLog, resetJournal } from './journal-pages';
 import { parseJournal } from './parse-journal';
 import { defaultSnapshot } from './resume';
 import { RetryingWriter } from './retrying-writer';
@@ -39,7 +39,7 @@ const journalOn = (disk: Disk, maxLogBytes?: number): Journal =>
 
 /** Reads the journal from disk, as the lab does after a page reload. */
 const pagesOf = (disk: Disk) => {
-  const stored = expectSync(runSteps(readPages(open(disk))));
+  const stored = expectSync(runSteps(readJournalRecords(open(disk))));
   return stored && parseJournal(stored);
 };
 const logOf = (disk: Disk) => expectSync(runSteps(readLog(open(disk))));

@@ -161,7 +161,7 @@ export class Journal {
     // Write the cluster parameters on the first flush, because a cluster migrated from format 1 lacks them. Write them
     // again after an error, because the browser may have cleared the disk.
     const isIntact = this.#sentSnapshot !== '' && this.writeError === undefined;
-    if (!isIntact) this.#writer.queueWrites(clusterPageWrites(this.#clusterPage));
+    if (!isIntact) this.#writer.queueWrites(clusterParameterWrites(this.#clusterPage));
     if (!isIntact || this.#snapshot !== this.#sentSnapshot) {
       const bytes = utf8(this.#snapshot);
       this.#writer.queueWrites(chunkWrites('manifest', SNAPSHOT_PAGE, 0, bytes));
@@ -173,7 +173,7 @@ export class Journal {
   }
 }
 
-export const clusterPageWrites = (first: ClusterPage): PutChunk[] =>
+export const clusterParameterWrites = (first: ClusterPage): PutChunk[] =>
   chunkWrites('manifest', CLUSTER_PAGE, 0, utf8(JSON.stringify({ format: FORMAT, ...first })));
 
 export const headWrite = (head: JournalHead): PutMeta => ({

@@ -21,13 +21,13 @@ export const UNREADABLE = 'unreadable';
 /** Throws LabError `unreadable` if the records are invalid. */
 export function parseJournal(stored: StoredPages): JournalPages {
   try {
-    return parsePages(stored);
+    return parseJournalRecords(stored);
   } catch (thrown) {
     throw new LabError(UNREADABLE, thrownMessage(thrown));
   }
 }
 
-function parsePages({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
+function parseJournalRecords({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
   const { format, executor, seed, settings, created } = JSON.parse(textOf(firstPage));
   if (format !== FORMAT) throw new Error(`its format is ${format}, but this version reads only ${FORMAT}`);
   const first = { settings: settingsFrom(settings, executor), seed, executor, created };

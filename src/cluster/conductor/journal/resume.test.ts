@@ -4,14 +4,14 @@ import { labTime, nodeId } from '../../../base/ids';
 import type { RingChange } from '../../../protocol/ring/configuration';
 import { settingsFrom } from '../../../protocol/settings';
 import type { DiskSummary } from '../../wire/disk-summary';
-import { newHost } from './cluster-snapshot';
+import { newHostSnapshot } from './cluster-snapshot';
 import { defaultSnapshot, inferSettings, reconcileSnapshot } from './resume';
 
 const SETTINGS = settingsFrom({ nodes: 3 });
 const SNAPSHOT = {
   ...defaultSnapshot(SETTINGS),
   at: labTime(1000),
-  hosts: SETTINGS.nodes.map(({ id }) => ({ ...newHost(id), incarnation: 4, hasStored: true })),
+  hosts: SETTINGS.nodes.map(({ id }) => ({ ...newHostSnapshot(id), incarnation: 4, hasStored: true })),
 };
 
 const disk = (node: string, more: Partial<DiskSummary> = {}): DiskSummary => ({

@@ -12,7 +12,7 @@ import {
 } from '../../../protocol/ring/configuration';
 import type { Settings } from '../../../protocol/settings';
 import type { DiskSummary } from '../../wire/disk-summary';
-import { type ClusterSnapshot, type HostSnapshot, newHost } from './cluster-snapshot';
+import { type ClusterSnapshot, type HostSnapshot, newHostSnapshot } from './cluster-snapshot';
 
 /**
  * Updates the snapshot with any newer state found on the disks. `fallbackIncarnation` is assumed for a node whose disk
@@ -75,7 +75,7 @@ function missingHosts(
   const seed = (ring ?? initialConfiguration(settings)).claimant;
   return asked.flatMap((change) => {
     const node = joiningNodeOf(change)?.id;
-    return node === undefined || known.has(node) ? [] : [newHost(node, { seed, change })];
+    return node === undefined || known.has(node) ? [] : [newHostSnapshot(node, { seed, change })];
   });
 }
 
@@ -92,7 +92,7 @@ function reconcileHost(host: HostSnapshot, disk: DiskSummary | undefined, fallba
 export const defaultSnapshot = ({ nodes }: Settings): ClusterSnapshot => ({
   session: 1,
   at: labTime(0),
-  hosts: nodes.map(({ id }) => ({ ...newHost(id), hasStored: true })),
+  hosts: nodes.map(({ id }) => ({ ...newHostSnapshot(id), hasStored: true })),
   links: [],
   ring: undefined,
   asked: [],

@@ -65,7 +65,7 @@ function initialDisks(first: ReplaySession | undefined): ReadonlyMap<NodeId, Cop
 /**
  * Returns a session's start-up events on these disks. They match the real trace if the disks were replayed correctly.
  */
-export function* openingEvents(
+export function* replayStartupEvents(
   { settings, seed }: { readonly settings: Settings; readonly seed: number },
   { standing }: ReplaySession,
   disks: ReadonlyMap<NodeId, CopyableDisk>,

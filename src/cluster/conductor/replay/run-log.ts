@@ -22,10 +22,10 @@ export function runLog(
   until: LabTime,
   sinks: RunSinks = {},
 ): MaybePromise<ClusterRun> {
-  return runSteps(replaySteps(new ClusterRun(options, executor, log), until, sinks));
+  return runSteps(replayUntil(new ClusterRun(options, executor, log), until, sinks));
 }
 
-function* replaySteps(run: ClusterRun, until: LabTime, sinks: RunSinks): Steps<ClusterRun> {
+function* replayUntil(run: ClusterRun, until: LabTime, sinks: RunSinks): Steps<ClusterRun> {
   yield* wait(run.open());
   for (let more = true; more; ) {
     more = yield* wait(run.advance(until));

@@ -28,7 +28,7 @@ export class ClientOrder {
     return this.#held.size + this.#due.length;
   }
 
-  isWaiting(request: RequestId): boolean {
+  isHeldBack(request: RequestId): boolean {
     return this.#held.has(request) || this.#due.some(({ command }) => command.request.request === request);
   }
 
@@ -64,7 +64,7 @@ export class ClientOrder {
     }
   }
 
-  takeNext(at: number): RequestCommand | undefined {
+  takeDueRequest(at: number): RequestCommand | undefined {
     return this.nextAt === at ? this.#due.shift()?.command : undefined;
   }
 }

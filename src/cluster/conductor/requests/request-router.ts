@@ -78,12 +78,12 @@ export class RequestRouter {
   }
 
   isOpen(request: RequestId): boolean {
-    return this.#open.has(request) || this.#order.isWaiting(request);
+    return this.#open.has(request) || this.#order.isHeldBack(request);
   }
 
   isAnswered(request: RequestId): boolean {
     const open = this.#open.get(request);
-    return open === undefined ? !this.#order.isWaiting(request) : open.answer !== undefined;
+    return open === undefined ? !this.#order.isHeldBack(request) : open.answer !== undefined;
   }
 
   /** When the next request that waited for an earlier response will be sent. */
@@ -116,15 +116,15 @@ export class RequestRouter {
   }
 
   /** Sends the next request that waited for an earlier response, if it is due at `at`. */
-  sendNext(at: LabTime): void {
-    const command = this.#order.takeNext(at);
+  sendNextHeldRequest(at: LabTime): void {
+    const command = this.#order.takeDueRequest(at);
     if (command !== undefined) this.#send(command, at);
   }
 
   #send({ request: original, via: wanted }: RequestCommand, at: LabTime): void {
     const request =
       original.op === 'get' ? original : { ...original, context: this.#contexts.resolveContext(original) };
-    const via = wanted ?? this.#firstAwakeNode(request.key);
+    const via = wanted ?? this.#firstAvailableNode(request.key);
     if (via !== undefined && this.#roster.isLive(via)) {
       this.#open.set(request.request, { request, via, received: false, answer: undefined });
       this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
@@ -132,7 +132,7 @@ export class RequestRouter {
     }
     const reason = via === undefined ? reasonFor('all-nodes-down') : reasonFor('node-down', via);
     this.#traceReceived(request, at);
-    this.#respondFromLab(request, nodeId(LAB), 'failed', reason, at);
+    this.#respondOnBehalfOfNode(request, nodeId(LAB), 'failed', reason, at);
   }
 
   /**
@@ -169,23 +169,23 @@ export class RequestRouter {
       if (via !== node) continue;
       if (!received) this.#traceReceived(request, at);
       if (!received && !undelivered.has(request.request)) probe('receipt-forgotten');
-      if (answer !== undefined) this.#close(request, answer, at);
+      if (answer !== undefined) this.#closeRequest(request, answer, at);
       else if (undelivered.has(request.request)) {
         probe('request-not-received');
-        this.#respondFromLab(request, node, 'failed', reasonFor('node-down-before-receipt', node), at);
+        this.#respondOnBehalfOfNode(request, node, 'failed', reasonFor('node-down-before-receipt', node), at);
       } else if (request.op === 'get') {
-        this.#respondFromLab(request, node, 'failed', reasonFor('node-down-during-read', node), at);
+        this.#respondOnBehalfOfNode(request, node, 'failed', reasonFor('node-down-during-read', node), at);
       } else {
-        this.#respondFromLab(request, node, 'unknown', reasonFor('node-down-during-write', node), at);
+        this.#respondOnBehalfOfNode(request, node, 'unknown', reasonFor('node-down-during-write', node), at);
       }
     }
   }
 
-  #firstAwakeNode(key: string): NodeId | undefined {
+  #firstAvailableNode(key: string): NodeId | undefined {
     const { ring } = this.#ring;
     const preference = ring.preference(ring.tokenOf(key), this.#settings.n);
-    const isAwake = (node: NodeId): boolean => this.#roster.isLive(node) && !this.#roster.isPaused(node);
-    return preference.find(isAwake) ?? ring.nodes.find(isAwake);
+    const isLiveAndUnpaused = (node: NodeId): boolean => this.#roster.isLive(node) && !this.#roster.isPaused(node);
+    return preference.find(isLiveAndUnpaused) ?? ring.nodes.find(isLiveAndUnpaused);
   }
 
   #traceReceived(request: ClientRequest, at: LabTime): void {
@@ -214,16 +214,22 @@ export class RequestRouter {
     this.#order.markAnswered(request, addTime(at, this.#links.lookaheadUs));
   }
 
-  #respondFromLab(original: ClientRequest, coordinator: NodeId, outcome: Outcome, reason: Reason, at: LabTime): void {
+  #respondOnBehalfOfNode(
+    original: ClientRequest,
+    coordinator: NodeId,
+    outcome: Outcome,
+    reason: Reason,
+    at: LabTime,
+  ): void {
     const reply = emptyReply(original.request, coordinator, { outcome, reason });
     const { op, quorum: given } = original;
     const quorum = given && resolveQuorum(this.#settings, op, given, this.#links.datacenterOf(coordinator));
     this.#recorder.recordLabEvent(at, responseEvent(original, reply, 0, quorumSizeFor(this.#settings, op, quorum)));
     this.#recordResponse(original, reply, at);
-    this.#close(original, reply, at);
+    this.#closeRequest(original, reply, at);
   }
 
-  #close({ request }: ClientRequest, answer: ClientReply, at: LabTime): void {
+  #closeRequest({ request }: ClientRequest, answer: ClientReply, at: LabTime): void {
     this.#removeOpenRequest(request);
     this.#recorder.recordLabEvent(at, { kind: 'RequestClosed', request, replicas: answer.replicas });
     this.#replies.push({ at, reply: { ...answer, closed: true } });

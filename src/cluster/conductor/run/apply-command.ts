@@ -118,7 +118,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
       resumeNode(state, state.roster.recordOf(command.node), at);
       return;
     case 'SetDisk':
-      setDisk(state, command.node, command.latency, at);
+      setDiskLatency(state, command.node, command.latency, at);
       return;
     case 'SetClock':
       setClock(state, command.node, command, at);
@@ -130,10 +130,10 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
       removeNode(state, command.node, at);
       return;
     case 'Cut':
-      for (const link of command.links) setCut(state, link, true, at);
+      for (const link of command.links) setLinkCut(state, link, true, at);
       return;
     case 'Heal':
-      for (const link of command.links) setCut(state, link, false, at);
+      for (const link of command.links) setLinkCut(state, link, false, at);
       return;
     case 'Message':
       applyMessageFault(state, command.id, command.fate, at);
@@ -169,7 +169,7 @@ function stopLoad({ roster, recorder, loads }: ClusterState, load: RequestId, at
   recorder.recordLabEvent(at, { kind: 'LoadStopped', load });
 }
 
-function setDisk(state: ClusterState, node: NodeId, latency: DiskLatency, at: LabTime): void {
+function setDiskLatency(state: ClusterState, node: NodeId, latency: DiskLatency, at: LabTime): void {
   state.diskLatencies.set(node, latency);
   state.roster.enqueue(state.roster.recordOf(node), { kind: 'Disk', latency });
   state.recorder.recordLabEvent(at, { kind: 'DiskChanged', subject: node, latency });
@@ -183,7 +183,7 @@ function setClock(state: ClusterState, node: NodeId, change: ClockChange, at: La
   state.recorder.recordLabEvent(at, { kind: 'NodeClockSet', subject: node, offsetMs, driftPpm });
 }
 
-function setCut(state: ClusterState, { from, to }: Link, cut: boolean, at: LabTime): void {
+function setLinkCut(state: ClusterState, { from, to }: Link, cut: boolean, at: LabTime): void {
   const change = state.links.setCut(from, to, cut);
   if (change === undefined) return;
   notifyEndpoints(state, change);
@@ -237,7 +237,7 @@ function applyMessageFault(state: ClusterState, id: MessageId, fate: MessageFate
   const arrives = !inFlight.isUndeliverable(message);
   const arrivals = traceFaultAndGetArrivals(state, message, fate, at);
   for (const arrival of arrivals) if (arrival !== message) inFlight.add(arrival, arrives);
-  if (arrives) redirectMessage(state, message, arrivals);
+  if (arrives) replaceQueuedMessage(state, message, arrivals);
 }
 
 /** Traces the fault. Returns the deliveries that result: none (drop), one (retimed) or two (duplicate). */
@@ -251,23 +251,23 @@ function traceFaultAndGetArrivals(
   const { id } = message;
   if (fate === 'drop') {
     inFlight.stopTracking(id);
-    recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageFields(message), because: 'hand' });
+    recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageEventFields(message), because: 'hand' });
     return [];
   }
   if (fate === 'duplicate') {
     const copy = { ...message, id: messageId(`${id}*${++state.manualDuplicates}`), copyOf: id };
     const { due, key, request } = copy;
-    recorder.recordLabEvent(at, { kind: 'MessageCopied', ...messageFields(copy), copyOf: id, due, key, request });
+    recorder.recordLabEvent(at, { kind: 'MessageCopied', ...messageEventFields(copy), copyOf: id, due, key, request });
     return [message, copy];
   }
   const due = fate === 'deliver' ? at : addTime(message.due < at ? at : message.due, usFromMs(fate.delayMs));
   inFlight.stopTracking(id);
-  recorder.recordLabEvent(at, { kind: 'MessageRetimed', ...messageFields(message), due });
+  recorder.recordLabEvent(at, { kind: 'MessageRetimed', ...messageEventFields(message), due });
   return [{ ...message, due }];
 }
 
 /** Instructs the receiver, which has already queued the message, to replace it with `arrivals`. */
-function redirectMessage(
+function replaceQueuedMessage(
   { roster, manualDuplicates }: ClusterState,
   { id, to }: InFlightMessage,
   arrivals: readonly InFlightMessage[],
@@ -276,7 +276,7 @@ function redirectMessage(
   roster.enqueue(roster.recordOf(to), { kind: 'Message', id, into, copies: manualDuplicates });
 }
 
-const messageFields = ({ id, node, to, type }: InFlightMessage) => ({
+const messageEventFields = ({ id, node, to, type }: InFlightMessage) => ({
   id,
   from: node as InFlightMessage['to'],
   to,

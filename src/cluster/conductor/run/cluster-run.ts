@@ -89,7 +89,7 @@ export class ClusterRun {
     return isIdle(this.#state);
   }
 
-  pendingWork(): readonly string[] {
+  pendingWorkDescriptions(): readonly string[] {
     return describePendingWork(this.#state);
   }
 
@@ -103,13 +103,13 @@ export class ClusterRun {
   get scene(): Scene {
     const { roster, inFlight, router, links, loads } = this.#state;
     if (!loads.isEmpty) return LOAD_SCENE;
-    const isAwake = (node: NodeId): boolean => !roster.isPaused(node);
+    const isUnpaused = (node: NodeId): boolean => !roster.isPaused(node);
     const latencies = inFlight
-      .messagesToFollow(isAwake, MAX_FOLLOWED_MESSAGES)
+      .messagesThatSlowPlayback(isUnpaused, MAX_FOLLOWED_MESSAGES)
       .map(({ node, to }) => links.meanLatencyMs(node as NodeId, to));
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
-      busy: inFlight.hasWorkFor(isAwake) || router.hasOpenRequestAt(isAwake),
+      busy: inFlight.hasPendingMessageTo(isUnpaused) || router.hasOpenRequestAt(isUnpaused),
       unsettled: links.someCut || roster.someUnavailable,
     };
   }
@@ -130,7 +130,10 @@ export class ClusterRun {
   /** The paused node, if any, that keeps a request or load from finishing. */
   blockingPausedNode(request: RequestId): NodeId | undefined {
     const { router, loads, roster } = this.#state;
-    return router.blockingPausedNode(request) ?? loads.waitsFor(request, this.#now, (node) => roster.isPaused(node));
+    return (
+      router.blockingPausedNode(request) ??
+      loads.pausedNodeBlockingLoad(request, this.#now, (node) => roster.isPaused(node))
+    );
   }
 
   /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */
@@ -152,7 +155,7 @@ export class ClusterRun {
    * Reads the journalled sessions. Returns undefined if the log is incomplete or exceeds `maxBytes`. Throws a LabError
    * with the reason if no log could be started.
    */
-  sessions(maxBytes: number): MaybePromise<readonly LoggedSession[] | undefined> {
+  readLoggedSessions(maxBytes: number): MaybePromise<readonly LoggedSession[] | undefined> {
     const { journal } = this.#state.options;
     if (journal?.noLogError !== undefined) throw journal.noLogError;
     return journal !== undefined && journal.logBytes <= maxBytes ? journal.read(readLog) : undefined;
@@ -266,7 +269,7 @@ export class ClusterRun {
     if (this.#isConductorActionDue(from)) return yield* this.#runConductorAction(from);
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, router.nextAt);
     const until = labTime(Math.min(from + links.lookaheadUs, barrier)); // no message sent in the window arrives in it
-    yield* runWindow(this.#state, roster.dueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
+    yield* runWindow(this.#state, roster.nodesDueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
     this.#advanceClockTo(until);
     return true;
   }
@@ -276,14 +279,14 @@ export class ClusterRun {
     const at = this.nextAt;
     if (at === Number.POSITIVE_INFINITY) return false;
     this.#advanceClockTo(at);
-    this.#state.emitLoadCounts(at);
+    this.#state.emitLoadMetrics(at);
     if (crashes[0]?.at === at) {
       this.#state.emitDueEvents(at, at);
       return true;
     }
     if (this.#isConductorActionDue(at)) return yield* this.#runConductorAction(at);
     this.#insideInstant = true;
-    if (this.#state.emitUndeliverable(at + 1)) return true;
+    if (this.#state.emitLossAtDeadNode(at + 1)) return true;
     const next = roster.nodeWithNextEvent();
     if (next !== undefined) {
       yield* runWindow(this.#state, [next], { from: at, until: addTime(at, 1), maxEvents: 1 }, this.#awaited);
@@ -291,7 +294,7 @@ export class ClusterRun {
     return true;
   }
 
-  *#replayNext(): Steps<void> {
+  *#replayNextCommand(): Steps<void> {
     const { at, command } = this.#log.takeNext();
     this.#state.logged++;
     this.#state.emitDueEvents(at, at);
@@ -309,7 +312,7 @@ export class ClusterRun {
 
   /** Runs one action that is due at `at`: a replayed command, else an automatic restart, else a held request. */
   *#runConductorAction(at: number): Steps<true> {
-    if (this.#log.nextAt === at) yield* this.#replayNext();
+    if (this.#log.nextAt === at) yield* this.#replayNextCommand();
     else if (this.#restartAt === at) yield* this.#runNextRestart();
     else this.#sendNextHeldRequest();
     return true;
@@ -329,7 +332,7 @@ export class ClusterRun {
     this.#state.emitDueEvents(at, at);
     this.#advanceClockTo(at);
     this.#insideInstant = true;
-    router.sendNext(at);
+    router.sendNextHeldRequest(at);
   }
 
   /** Time of the next event in the cluster, or Infinity if there is none. */

@@ -155,7 +155,7 @@ export class ClusterState {
         this.#isDirty = true;
         return;
       case 'DiskHasRoom':
-        if (event.node !== LAB) this.markHasStored(this.roster.recordOf(event.node));
+        if (event.node !== LAB) this.markDiskWritten(this.roster.recordOf(event.node));
         return;
       case 'RequestReceived':
       case 'RequestAnswered':
@@ -165,7 +165,7 @@ export class ClusterState {
     }
   }
 
-  markHasStored(record: NodeRecord): void {
+  markDiskWritten(record: NodeRecord): void {
     if (record.hasStored) return;
     record.hasStored = true;
     this.#isDirty = true;
@@ -184,7 +184,7 @@ export class ClusterState {
         (crash === undefined || countAt <= crash.at) &&
         countAt <= this.inFlight.nextUndeliverableAt
       ) {
-        this.loads.emitCounts(this.recorder);
+        this.loads.emitIntervalMetrics(this.recorder);
         continue;
       }
       if (crash !== undefined && crash.at <= time && crash.at <= this.inFlight.nextUndeliverableAt) {
@@ -192,17 +192,17 @@ export class ClusterState {
         this.#emitCrash(crash);
         continue;
       }
-      if (!this.emitUndeliverable(undeliverableBefore)) return;
+      if (!this.emitLossAtDeadNode(undeliverableBefore)) return;
     }
   }
 
   /** Emits load metrics for every reporting interval that ends by `time`. */
-  emitLoadCounts(time: number): void {
-    while (this.loads.nextAt <= time) this.loads.emitCounts(this.recorder);
+  emitLoadMetrics(time: number): void {
+    while (this.loads.nextAt <= time) this.loads.emitIntervalMetrics(this.recorder);
   }
 
   /** Emits the loss of one message due at a dead node before `time`. Returns false if there is none. */
-  emitUndeliverable(time: number): boolean {
+  emitLossAtDeadNode(time: number): boolean {
     const lost = this.inFlight.dropNextUndeliverable(time);
     if (lost !== undefined) this.#emitMessageLost(lost, lost.due);
     return lost !== undefined;
@@ -213,11 +213,11 @@ export class ClusterState {
     const undelivered = record.pending.flatMap((command) =>
       command.kind === 'Client' ? [command.request.request] : [],
     );
-    this.roster.markGone(record, 'down');
+    this.roster.markStopped(record, 'down');
     this.#isDirty = true;
     for (const message of this.inFlight.dropAllTo(record.node)) this.#emitMessageLost(message, at);
     this.router.closeRequestsOfDownNode(record.node, new Set(undelivered), at);
-    this.loads.markLost(record.node, at);
+    this.loads.countOpenRequestsAsLost(record.node, at);
     for (const command of record.pending) if (command.kind === 'ChangeRing') this.submitRingChange(command.change, at);
   }
 
@@ -228,11 +228,13 @@ export class ClusterState {
   submitRingChange(change: RingChange, at: LabTime): void {
     const { roster, ring } = this;
     const { nodes } = ring.ring;
-    const isAwake = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
-    const via = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes].find(isAwake);
+    const isLiveAndUnpaused = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
+    const via = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes].find(
+      isLiveAndUnpaused,
+    );
     if (via !== undefined) roster.enqueue(roster.recordOf(via), { kind: 'ChangeRing', at, change });
     else {
-      ring.dropRequest(change);
+      ring.dropRequestedChange(change);
       this.recorder.recordLabEvent(at, {
         kind: 'RingChangeRefused',
         change,
@@ -253,9 +255,9 @@ export class ClusterState {
     const { node, state, incarnation, hasStored, hasLostData, isAbandoned, disk, clock, joining } = host;
     const record = joining === undefined ? this.roster.recordOf(node) : this.roster.add(node, joining);
     Object.assign(record, { incarnation, hasStored });
-    if (state === 'left') this.roster.markGone(record, 'left');
+    if (state === 'left') this.roster.markStopped(record, 'left');
     if (hasLostData) this.dataLoss.recordDiskLoss(node);
-    if (isAbandoned) this.ring.abandon(node);
+    if (isAbandoned) this.ring.markAbandoned(node);
     if (disk !== undefined) this.diskLatencies.set(node, disk);
     if (clock !== undefined) this.clocks.set(node, clock);
   }
@@ -267,7 +269,7 @@ export class ClusterState {
     else this.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
     this.handleNodeDown(record, at);
     if (code !== LEFT) return;
-    this.roster.markGone(record, 'left');
+    this.roster.markStopped(record, 'left');
     this.links.removeLinksOf(subject);
     this.dataLoss.forgetHints(subject);
   }
@@ -285,7 +287,7 @@ function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
   return {
     session,
     at,
-    hosts: hosts.map((record) => captureHost(state, record)),
+    hosts: hosts.map((record) => captureHostSnapshot(state, record)),
     links: links.changes,
     ring: ring.known,
     asked: ring.asked,
@@ -293,7 +295,7 @@ function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
   };
 }
 
-function captureHost(
+function captureHostSnapshot(
   { restarts, dataLoss, ring, diskLatencies, clocks }: ClusterState,
   record: NodeRecord,
 ): HostSnapshot {

@@ -18,7 +18,7 @@ import {
   wipe,
 } from '../../testing/scripts';
 import { LAB, type LabEvent } from '../../wire/lab-event';
-import { newHost } from '../journal/cluster-snapshot';
+import { newHostSnapshot } from '../journal/cluster-snapshot';
 import { defaultSnapshot } from '../journal/resume';
 
 const SECOND = 1_000_000;
@@ -26,7 +26,7 @@ const SECOND = 1_000_000;
 describe('a node that was down in the previous session', () => {
   it('is not started when the run opens, and can be started later', () => {
     const options = runOptions();
-    const hosts = options.settings.nodes.map(({ id }) => newHost(id));
+    const hosts = options.settings.nodes.map(({ id }) => newHostSnapshot(id));
     const asleep = hosts.map((host) => (host.node === 'n2' ? { ...host, state: 'down' as const } : host));
     const run = openRun({ ...options, standing: { ...defaultSnapshot(options.settings), hosts: asleep } });
     runTo(run, 2 * SECOND);

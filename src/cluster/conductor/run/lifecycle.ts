@@ -28,7 +28,7 @@ export function* startNodes(
   at: LabTime,
   neededBytes?: number,
 ): Steps<void> {
-  const damaged = yield* tryToStart(state, records, at, neededBytes);
+  const damaged = yield* startAndFindCorruptDisks(state, records, at, neededBytes);
   if (damaged.length === 0) return;
   const { dataLoss, options, recorder } = state;
   for (const { record } of damaged) dataLoss.recordDiskLoss(record.node);
@@ -40,14 +40,14 @@ export function* startNodes(
       recorder.recordLabEvent(at, {
         kind: 'DiskKept',
         subject,
-        ...damageFields(damage),
+        ...corruptionEventFields(damage),
         lost: lost.filter((node) => node !== subject),
       });
     } else if (yield* quarantineCorruptDisk(state, subject, damage, at)) {
       replaced.push(record);
     }
   }
-  if (replaced.length > 0) yield* tryToStart(state, replaced, at);
+  if (replaced.length > 0) yield* startAndFindCorruptDisks(state, replaced, at);
 }
 
 interface CorruptNode {
@@ -55,9 +55,9 @@ interface CorruptNode {
   readonly damage: Reason;
 }
 
-const damageFields = (damage: Reason) => ({ damage: describeReason(damage), reasonData: damage });
+const corruptionEventFields = (damage: Reason) => ({ damage: describeReason(damage), reasonData: damage });
 
-function* tryToStart(
+function* startAndFindCorruptDisks(
   state: ClusterState,
   records: readonly NodeRecord[],
   at: LabTime,
@@ -85,7 +85,7 @@ function* quarantineCorruptDisk(state: ClusterState, subject: NodeId, damage: Re
     state.recorder.recordLabEvent(at, {
       kind: 'DiskPutAside',
       subject,
-      ...damageFields(damage),
+      ...corruptionEventFields(damage),
       files: files.length,
       bytes: totalFileBytes(files),
     });
@@ -169,7 +169,7 @@ export function* importDisk(state: ClusterState, record: NodeRecord, image: Disk
     emitCrash(state, subject, thrown, 'import-failed', at);
     return;
   }
-  state.markHasStored(record);
+  state.markDiskWritten(record);
   state.dataLoss.recordDiskLoss(subject);
   const { files, records } = image;
   state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
@@ -200,10 +200,10 @@ function* recordStart(state: ClusterState, record: NodeRecord, report: StartRepo
   record.incarnation = Math.max(record.incarnation, incarnation);
   if (failure === undefined)
     state.recorder.recordLabEvent(at, { kind: 'NodeStarted', subject, incarnation, freshDisk });
-  state.resurrections.recordStart(subject, record.starts);
-  state.hints.forget(subject); // reset the tracked hints; the start events list those still on disk
+  state.resurrections.recordNodeStart(subject, record.starts);
+  state.hints.clearCountsOf(subject); // reset the tracked hints; the start events list those still on disk
   for (const event of events) state.observe(event);
-  if (!events.some(({ kind }) => kind === 'DiskFull')) state.markHasStored(record);
+  if (!events.some(({ kind }) => kind === 'DiskFull')) state.markDiskWritten(record);
   record.nextSeq = (events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
   for (const reply of replies) state.router.forwardReply(reply);
   if (failure === undefined) return;
@@ -236,10 +236,10 @@ function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): S
     clock: state.clocks.get(record.node) ?? ACCURATE_CLOCK,
     lastNumbers: [...record.lastNumbers],
     source: record.source,
-    joining: joinSpecOf(state, record),
+    joining: joinSpecWithLiveSeed(state, record),
     loads: state.loads.loadsOn(record.node, at),
     contact: contactForRemovedNode(state, record),
-    otherContacts: otherContactsOf(state, record),
+    otherContacts: fallbackContactsForJoin(state, record),
     newestRing: state.ring.outline,
     ringRequests: state.ring.requests,
     finalMembers: state.ring.finalMembers,
@@ -248,17 +248,17 @@ function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): S
 }
 
 // Returns an added node's join request. If its seed node is down or has left, a live member becomes the seed.
-function joinSpecOf({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
+function joinSpecWithLiveSeed({ ring, roster }: ClusterState, { joining }: NodeRecord): JoinSpec | undefined {
   if (joining === undefined || roster.isLive(joining.seed)) return joining;
   return { ...joining, seed: ring.ring.nodes.find((member) => roster.isLive(member)) ?? joining.seed };
 }
 
-function otherContactsOf({ roster }: ClusterState, record: NodeRecord): NodeId[] {
+function fallbackContactsForJoin({ roster }: ClusterState, record: NodeRecord): NodeId[] {
   if (record.joining === undefined) return [];
   return roster.records.filter((other) => other !== record && other.state !== 'left').map(({ node }) => node);
 }
 
 // Returns a live member for a removed node to contact. If it was removed while down, it may know no current member.
 function contactForRemovedNode({ ring, roster }: ClusterState, { node }: NodeRecord): NodeId | undefined {
-  return ring.hasRemoved(node) ? ring.ring.nodes.find((member) => roster.isLive(member)) : undefined;
+  return ring.isRemovedFromRing(node) ? ring.ring.nodes.find((member) => roster.isLive(member)) : undefined;
 }

@@ -53,6 +53,11 @@ export function describePendingWork(state: ClusterState): readonly string[] {
  * owner as up, and the hint will be delivered.
  */
 function isDeliverable({ roster, links }: ClusterState, { holder, owner }: HintCount): boolean {
-  const isAwake = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
-  return isAwake(holder) && isAwake(owner) && links.canDeliver(holder, owner) && links.canDeliver(owner, holder);
+  const isLiveAndUnpaused = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
+  return (
+    isLiveAndUnpaused(holder) &&
+    isLiveAndUnpaused(owner) &&
+    links.canDeliver(holder, owner) &&
+    links.canDeliver(owner, holder)
+  );
 }

@@ -12,7 +12,7 @@ import { startNodes } from './lifecycle';
 /** Starts a new node on an empty disk. The node then joins the ring by itself. */
 export function* addNode(state: ClusterState, added: AddedNode, at: LabTime): Steps<void> {
   const change = ringChangeForAddedNode(added);
-  state.ring.recordRequest(change);
+  state.ring.recordRequestedChange(change);
   state.announceRingRequests();
   const joining = { seed: added.seed, change };
   const record = state.roster.add(added.member.id, joining);
@@ -46,15 +46,15 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
  */
 export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
   if (state.ring.isLeaving(node)) {
-    state.ring.abandon(node);
+    state.ring.markAbandoned(node);
     // Also abandon dead nodes that were removed earlier. Members that missed those removals would wait for them
     // forever.
     for (const { node: other } of state.roster.records)
-      if (state.ring.hasRemoved(other) && !state.roster.isLive(other)) state.ring.abandon(other);
+      if (state.ring.isRemovedFromRing(other) && !state.roster.isLive(other)) state.ring.markAbandoned(other);
     state.announceRingRequests();
     return;
   }
   const change: RingChange = { kind: 'remove', node };
-  state.ring.recordRequest(change);
+  state.ring.recordRequestedChange(change);
   state.submitRingChange(change, at);
 }

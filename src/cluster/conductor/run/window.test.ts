@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { visitInOrder } from './window';
+import { visitInTimeOrder } from './window';
 
-it('visitInOrder merges event lists by time, and breaks ties in favour of the earlier list', () => {
+it('visitInTimeOrder merges event lists by time, and breaks ties in favour of the earlier list', () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 })).map((list) => list.sort((a, b) => a - b));
   fc.assert(
     fc.property(fc.array(times, { maxLength: 60, size: 'max' }), (lists) => {
       const events = lists.map((list, host) => list.map((at, i) => ({ at, name: `${host}.${i}` })));
       const sorted = events.flat().sort((a, b) => a.at - b.at);
       const visited: unknown[] = [];
-      visitInOrder(events, (event) => visited.push(event));
+      visitInTimeOrder(events, (event) => visited.push(event));
       expect(visited).toEqual(sorted);
     }),
   );

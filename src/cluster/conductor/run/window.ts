@@ -61,11 +61,11 @@ function applyReport(
 }
 
 function traceReportsInOrder(state: ClusterState, reports: readonly HostReport[], { until, maxEvents }: Span): void {
-  visitInOrder<TimedReply>(
+  visitInTimeOrder<TimedReply>(
     reports.map(({ replies }) => replies),
     (reply) => state.router.forwardReply(reply),
   );
-  visitInOrder<LabEvent>(
+  visitInTimeOrder<LabEvent>(
     reports.map(({ events }) => events),
     (event) => {
       state.emitDueEvents(event.at, event.at + 1);
@@ -77,7 +77,7 @@ function traceReportsInOrder(state: ClusterState, reports: readonly HostReport[]
 }
 
 function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFailure): Steps<void> {
-  state.roster.markGone(record, 'failing');
+  state.roster.markStopped(record, 'failing');
   yield* wait(state.executor.kill(record.node));
   if (failure.code === LEFT) yield* wait(state.executor.wipe(record.node));
   const crash: Crash = { at: addTime(failure.at, 1), record, failure };
@@ -96,7 +96,7 @@ const MAX_LINEAR_SCAN_LISTS = 24;
  * Visits the items of all lists in time order. On a tie, the list with the lower index goes first. REQUIRES: each list
  * is sorted by time.
  */
-export function visitInOrder<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
+export function visitInTimeOrder<T extends Timed>(lists: readonly (readonly T[])[], visit: (item: T) => void): void {
   if (lists.length > MAX_LINEAR_SCAN_LISTS) mergeWithHeap(lists, visit);
   else mergeByScan(lists, visit);
 }

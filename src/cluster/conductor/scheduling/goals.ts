@@ -21,12 +21,12 @@ export class Goals {
     this.#goals.push(goal);
   }
 
-  someEnded(now: LabTime): boolean {
+  hasEndedGoal(now: LabTime): boolean {
     return this.#goals.some((goal) => now >= goal.limit || goal.isMet());
   }
 
   resolveEndedGoals(now: LabTime): void {
-    if (!this.someEnded(now)) return;
+    if (!this.hasEndedGoal(now)) return;
     for (const goal of this.#goals.splice(0)) {
       const met = goal.isMet();
       if (met || now >= goal.limit) goal.end(met);
@@ -35,7 +35,7 @@ export class Goals {
   }
 
   /** The earliest `limit` among the goals for which `drivesClock` is true. */
-  nearestClockLimit(): LabTime | undefined {
+  earliestClockDrivingLimit(): LabTime | undefined {
     let nearest: LabTime | undefined;
     for (const goal of this.#goals) {
       if (goal.drivesClock() && (nearest === undefined || goal.limit < nearest)) nearest = goal.limit;

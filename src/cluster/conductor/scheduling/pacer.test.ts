@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Pacer, paceOf, RepetitionSpeedup } from './pacer';
+import { labSecondsPerWallSecond, Pacer, RepetitionSpeedup } from './pacer';
 
 describe('playback pacing', () => {
   it('allows lab time to advance by the elapsed wall time multiplied by the pace', () => {
@@ -35,21 +35,30 @@ describe('playback pacing', () => {
 
   it("at 'auto' speed, shows each message for 1.5 s by default, and speeds up while the cluster reacts to a fault", () => {
     const flying = { ...calm, followedMs: 10, busy: true, unsettled: true };
-    expect(10 / 1000 / paceOf('auto', flying, 1)).toBeCloseTo(1.5);
-    expect(10 / 1000 / paceOf({ messageSeconds: 3 }, flying, 1)).toBeCloseTo(3);
-    expect(paceOf('auto', { ...calm, unsettled: true }, 1)).toBeGreaterThan(paceOf('auto', calm, 1));
-    expect(paceOf('auto', { ...calm, followedMs: 5000 }, 1)).toBeLessThanOrEqual(1);
-    expect([paceOf(7, flying, 1), paceOf('max', flying, 1)]).toEqual([7, Number.POSITIVE_INFINITY]);
+    expect(10 / 1000 / labSecondsPerWallSecond('auto', flying, 1)).toBeCloseTo(1.5);
+    expect(10 / 1000 / labSecondsPerWallSecond({ messageSeconds: 3 }, flying, 1)).toBeCloseTo(3);
+    expect(labSecondsPerWallSecond('auto', { ...calm, unsettled: true }, 1)).toBeGreaterThan(
+      labSecondsPerWallSecond('auto', calm, 1),
+    );
+    expect(labSecondsPerWallSecond('auto', { ...calm, followedMs: 5000 }, 1)).toBeLessThanOrEqual(1);
+    expect([labSecondsPerWallSecond(7, flying, 1), labSecondsPerWallSecond('max', flying, 1)]).toEqual([
+      7,
+      Number.POSITIVE_INFINITY,
+    ]);
   });
 
   it("at 'auto' speed, accelerates when many requests arrive in quick succession", () => {
     const flying = { ...calm, followedMs: 10 };
     const speedup = new RepetitionSpeedup();
-    const slowly = Array.from({ length: 5 }, (_, i) => paceOf('auto', flying, speedup.factor(10_000 * (i + 1), 1)));
+    const slowly = Array.from({ length: 5 }, (_, i) =>
+      labSecondsPerWallSecond('auto', flying, speedup.updateMultiplier(10_000 * (i + 1), 1)),
+    );
     expect(new Set(slowly).size).toBe(1);
-    const inARow = Array.from({ length: 12 }, (_, i) => paceOf('auto', flying, speedup.factor(100_000 + 100 * i, 1)));
+    const inARow = Array.from({ length: 12 }, (_, i) =>
+      labSecondsPerWallSecond('auto', flying, speedup.updateMultiplier(100_000 + 100 * i, 1)),
+    );
     expect(inARow[0]).toBe(slowly[0]);
     expect(inARow.at(-1)).toBe(0.5);
-    expect(paceOf('auto', flying, speedup.factor(200_000, 0))).toBe(slowly[0]);
+    expect(labSecondsPerWallSecond('auto', flying, speedup.updateMultiplier(200_000, 0))).toBe(slowly[0]);
   });
 });

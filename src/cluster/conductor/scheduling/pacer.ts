@@ -1,6 +1,6 @@
 // Paces lab time against the wall clock with a token bucket. The bucket holds at most 200 ms of wall-clock time, so
 // there is no catch-up burst after a hidden tab or a debugger pause.
-import { autoPace, MESSAGE_SECONDS, type Scene } from '../../wire/auto-speed';
+import { autoPlaybackSpeed, MESSAGE_SECONDS, type Scene } from '../../wire/auto-speed';
 
 /**
  * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity, and
@@ -23,7 +23,7 @@ export class RepetitionSpeedup {
   #lastMs = 0;
 
   /** Returns the pace multiplier. `answered` is the number of requests finished since the last call. */
-  factor(nowMs: number, answered: number): number {
+  updateMultiplier(nowMs: number, answered: number): number {
     this.#level = this.#level * 2 ** ((this.#lastMs - nowMs) / SPEEDUP_HALF_LIFE_MS) + answered;
     this.#lastMs = nowMs;
     return 2 ** Math.min(MAX_DOUBLINGS, Math.max(0, this.#level - REQUESTS_BEFORE_SPEEDUP));
@@ -31,10 +31,10 @@ export class RepetitionSpeedup {
 }
 
 /** Converts a speed setting to the current lab seconds per wall second; infinite for `max`. */
-export function paceOf(speed: Speed, scene: Scene, speedup: number): number {
+export function labSecondsPerWallSecond(speed: Speed, scene: Scene, speedup: number): number {
   if (typeof speed === 'number') return speed;
   if (speed === 'max') return Number.POSITIVE_INFINITY;
-  const pace = autoPace(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
+  const pace = autoPlaybackSpeed(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
   const showing = scene.followedMs !== undefined || scene.busy;
   return showing ? Math.min(Math.max(pace, MAX_SPEEDUP_PACE), pace * speedup) : pace;
 }

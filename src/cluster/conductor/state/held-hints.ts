@@ -20,7 +20,7 @@ interface Holder {
 export class HeldHints {
   readonly #holders = new Map<NodeId, Holder>();
 
-  forget(node: NodeId): void {
+  clearCountsOf(node: NodeId): void {
     this.#holders.delete(node);
   }
 
@@ -40,7 +40,7 @@ export class HeldHints {
         if (event.hintFor !== undefined) this.#adjustHintCount(this.#holderOf(node), event.hintFor, -1);
         return;
       case 'HintsRecovered':
-        this.forget(node);
+        this.clearCountsOf(node);
         for (const { owner } of event.hints) this.#adjustHintCount(this.#holderOf(node), owner, 1);
         return;
     }

@@ -2,7 +2,7 @@
 // goes down, messages in flight to it are lost at once. Messages sent to it afterwards are lost at their arrival time.
 import TinyQueue from 'tinyqueue';
 import type { MessageId, NodeId } from '../../../base/ids';
-import { isWorkMessage, slowsPlayback } from '../../wire/envelope';
+import { countsAsPendingWork, slowsPlayback } from '../../wire/envelope';
 import type { LabEvent } from '../../wire/lab-event';
 
 export type InFlightMessage = Extract<LabEvent, { readonly kind: 'MessageSent' }>;
@@ -29,7 +29,7 @@ export class InFlightMessages {
   /** True if Merkle hash comparisons are the only in-flight messages that count as `work`. */
   get hasOnlyMerkleWork(): boolean {
     return [...this.#messages.values()].every(
-      ({ type }) => !isWorkMessage(type) || type === 'CompareMerkle' || type === 'AnswerMerkle',
+      ({ type }) => !countsAsPendingWork(type) || type === 'CompareMerkle' || type === 'AnswerMerkle',
     );
   }
 
@@ -55,13 +55,13 @@ export class InFlightMessages {
     this.#adjustCounts(message, -1);
   }
 
-  hasWorkFor(isAwake: (node: NodeId) => boolean): boolean {
+  hasPendingMessageTo(isAwake: (node: NodeId) => boolean): boolean {
     for (const node of this.#workTo.keys()) if (isAwake(node)) return true;
     return false;
   }
 
   /** Returns up to `limit` messages that slow playback down, among those whose receiver satisfies `isAwake`. */
-  messagesToFollow(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
+  messagesThatSlowPlayback(isAwake: (node: NodeId) => boolean, limit: number): InFlightMessage[] {
     const found: InFlightMessage[] = [];
     if (this.#followed === 0) return found;
     for (const message of this.#messages.values()) {
@@ -94,7 +94,7 @@ export class InFlightMessages {
 
   #adjustCounts({ type, to }: InFlightMessage, by: 1 | -1): void {
     if (slowsPlayback(type)) this.#followed += by;
-    if (!isWorkMessage(type)) return;
+    if (!countsAsPendingWork(type)) return;
     this.#work += by;
     const left = (this.#workTo.get(to) ?? 0) + by;
     if (left === 0) this.#workTo.delete(to);

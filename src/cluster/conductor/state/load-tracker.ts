@@ -78,7 +78,7 @@ export class LoadTracker {
     for (const { load, count: number, asked, ok, refused, unknown, siblings, latencies } of tallies) {
       const running = this.#running.get(load);
       if (running === undefined) continue;
-      const count = intervalCountFor(running, number, node);
+      const count = intervalMetricsFor(running, number, node);
       count.asked += asked;
       count.ok += ok;
       count.refused += refused;
@@ -90,16 +90,16 @@ export class LoadTracker {
   }
 
   /** Counts the unanswered requests of a node that went down as lost. */
-  markLost(node: NodeId, at: LabTime): void {
+  countOpenRequestsAsLost(node: NodeId, at: LabTime): void {
     for (const running of this.#running.values()) {
       const lost = running.open.get(node) ?? 0;
-      if (lost > 0) intervalCountFor(running, reportingIntervalOf(at), node).lost += lost;
+      if (lost > 0) intervalMetricsFor(running, reportingIntervalOf(at), node).lost += lost;
       running.open.delete(node);
     }
   }
 
   /** Emits each load's metrics for the interval that ends at `nextAt`. REQUIRES: its tallies have all been added. */
-  emitCounts(recorder: TraceRecorder): void {
+  emitIntervalMetrics(recorder: TraceRecorder): void {
     const at = labTime(this.nextAt);
     const number = reportingIntervalOf(at) - 1;
     for (const [load, running] of this.#running) {
@@ -121,7 +121,7 @@ export class LoadTracker {
   }
 
   /** The paused node, if any, that keeps a load from finishing. */
-  waitsFor(load: RequestId, now: LabTime, isPaused: (node: NodeId) => boolean): NodeId | undefined {
+  pausedNodeBlockingLoad(load: RequestId, now: LabTime, isPaused: (node: NodeId) => boolean): NodeId | undefined {
     const running = this.#running.get(load);
     if (running === undefined || now < running.until) return undefined;
     const open = [...running.open].flatMap(([node, count]) => (count > 0 ? node : []));
@@ -129,7 +129,7 @@ export class LoadTracker {
   }
 }
 
-function intervalCountFor({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
+function intervalMetricsFor({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
   const nodes = getOrInsert(counts, number, () => new Map());
   return getOrInsert(nodes, node, () => ({
     asked: 0,

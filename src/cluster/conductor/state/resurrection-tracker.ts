@@ -40,7 +40,7 @@ export class ResurrectionTracker {
     this.#settings = settings;
   }
 
-  recordStart(node: string, starts: number): void {
+  recordNodeStart(node: string, starts: number): void {
     this.#starts.set(node, starts);
   }
 

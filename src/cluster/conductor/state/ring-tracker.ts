@@ -110,10 +110,10 @@ export class RingTracker {
 
   /** Whether the node's removal or replacement is requested and not complete. */
   isLeaving(node: NodeId): boolean {
-    return !this.hasRemoved(node) && this.#requested.some((change) => leavingNodeOf(change) === node);
+    return !this.isRemovedFromRing(node) && this.#requested.some((change) => leavingNodeOf(change) === node);
   }
 
-  abandon(node: NodeId): void {
+  markAbandoned(node: NodeId): void {
     this.#abandoned.add(node);
   }
 
@@ -125,7 +125,7 @@ export class RingTracker {
     return this.#ring;
   }
 
-  hasRemoved(node: NodeId): boolean {
+  isRemovedFromRing(node: NodeId): boolean {
     return this.#newest.changes.some((change) => leavingNodeOf(change) === node);
   }
 
@@ -154,15 +154,15 @@ export class RingTracker {
     }
     if (event.kind === 'ClaimantSought') this.#highestTerm = Math.max(this.#highestTerm, event.term);
     if (event.kind === 'RingChangeWaits') this.#blockedReason = event.reason;
-    if (event.kind === 'RingChangeRefused') this.dropRequest(event.change);
+    if (event.kind === 'RingChangeRefused') this.dropRequestedChange(event.change);
   }
 
-  recordRequest(change: RingChange): void {
+  recordRequestedChange(change: RingChange): void {
     this.#requested = [...this.#requested, change];
   }
 
   /** Drops a rejected change, so that it can be requested again. */
-  dropRequest(change: RingChange): void {
+  dropRequestedChange(change: RingChange): void {
     this.#requested = this.#requested.filter((one) => !sameChange(one, change));
   }
 

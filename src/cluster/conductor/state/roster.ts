@@ -113,7 +113,7 @@ export class Roster {
     return first;
   }
 
-  dueBefore(time: number): NodeRecord[] {
+  nodesDueBefore(time: number): NodeRecord[] {
     return this.#records.filter((record) => !record.paused && record.nextAt < time);
   }
 
@@ -129,7 +129,7 @@ export class Roster {
     record.pending = [];
   }
 
-  markGone(record: NodeRecord, state: 'down' | 'failing' | 'left'): void {
+  markStopped(record: NodeRecord, state: 'down' | 'failing' | 'left'): void {
     record.state = state;
     record.paused = false;
     record.nextAt = Number.POSITIVE_INFINITY;

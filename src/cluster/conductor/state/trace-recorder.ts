@@ -27,7 +27,7 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
 };
 
 /** Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash. */
-function hashedForm(event: LabEvent): object {
+function withFixedReasonText(event: LabEvent): object {
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
   const reason = 'reasonData' in event ? event.reasonData : undefined;
@@ -91,7 +91,7 @@ export class TraceRecorder {
     for (let start = 0; start < this.#unhashed.length; start += HASH_BATCH) {
       let lines = '';
       for (const event of this.#unhashed.slice(start, start + HASH_BATCH))
-        lines += `${JSON.stringify(hashedForm(event))}\n`;
+        lines += `${JSON.stringify(withFixedReasonText(event))}\n`;
       sha.update(lines);
     }
     this.#unhashed = [];

@@ -6,7 +6,7 @@ import type { StudentWork } from '../../grading/attempt';
 import { resultFileText } from '../../grading/result-file';
 import { type Assignment, emptyAssignment, type Item, itemKey, type TaskItem } from '../assignment';
 import { type Answer, pickAnswerFields, submissionText } from '../submission';
-import { solutionFor } from '../verify-assignment';
+import { knownSolutionFor } from '../verify-assignment';
 
 export const exerciseItem = (name: string, changes: object = {}): TaskItem => ({
   kind: 'exercise',
@@ -44,7 +44,7 @@ export function solvedSubmission(assignment: Assignment, name: string, id: strin
   const solve = (item: Item): Answer => {
     if (item.kind === 'lesson') return {};
     if (item.kind === 'code') return { source: findCodingExercise(item.name)?.solution };
-    return pickAnswerFields(JSON.parse(resultWithJitter(solutionFor(assignment, item, id), timing)));
+    return pickAnswerFields(JSON.parse(resultWithJitter(knownSolutionFor(assignment, item, id), timing)));
   };
   const work = Object.fromEntries(assignment.items.map((item) => [itemKey(item), { solution: solve(item) }]));
   return submissionText(assignment, { name, id }, work, 1000);

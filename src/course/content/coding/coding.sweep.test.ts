@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assert } from '../../../base/assert';
 import { sweep } from '../../../base/testing/sweep';
 import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
-import { parseRun, runText } from '../../../lab/runs/run-file';
+import { parseRun, serialiseRun } from '../../../lab/runs/run-file';
 import { checkCode, gradeCode } from '../../coding/check';
 import { buildCodingRun, type FaultRun, SEEDS } from '../../coding/fault-runs';
 import { CODING_EXERCISES } from './index';
@@ -24,7 +24,7 @@ describe.each(CODING_EXERCISES)('$name', (exercise) => {
     assert(failure !== undefined, 'a run shows the mistake');
     expect(failure.consequence.kind).toBe(consequence);
     expect(failure.run.commands.length).toBeLessThanOrEqual(8);
-    const saved = parseRun(runText(failure.run));
+    const saved = parseRun(serialiseRun(failure.run));
     expect(replaySync({ ...saved, until: failure.run.until })[(saved.shown?.index ?? 0) - 1]).toMatchObject({
       kind: 'CustomFunctionCalled',
       node: failure.node,

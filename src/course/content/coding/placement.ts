@@ -1,6 +1,6 @@
 // Coding exercises about choosing the nodes for a request.
 import type { CodingExercise } from '../../coding/coding-exercise';
-import { keysAroundRing, writesDuringOutage } from './scenarios';
+import { keysAroundRingScenario, writesDuringOutageScenario } from './scenarios';
 
 const RING = ['n1', 'n2', 'n2', 'n3'].map((node, i) => ({ token: 10 * (i + 1), node }));
 
@@ -34,7 +34,7 @@ export const PREFERENCE_LIST: CodingExercise<'preferenceList'> = {
   return [...new Set(nodes)].slice(0, n);
 }`,
   settings: { nodes: 4, tokensPerNode: 3 },
-  scenario: keysAroundRing,
+  scenario: keysAroundRingScenario,
 };
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -78,5 +78,5 @@ export const SLOPPY_TARGETS: CodingExercise<'sloppyTargets'> = {
   return [...homes.filter(isUp).map((node) => ({ node })), ...fallbacks.map((node, i) => ({ node, hintFor: absent[i] }))];
 }`,
   settings: { nodes: 6, readRepair: false },
-  scenario: writesDuringOutage,
+  scenario: writesDuringOutageScenario,
 };

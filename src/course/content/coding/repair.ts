@@ -1,6 +1,6 @@
 // Coding exercises about repairing replicas.
 import type { CodingExercise } from '../../coding/coding-exercise';
-import { divergingReplicas, missedWrites } from './scenarios';
+import { divergingReplicasScenario, missedWritesScenario } from './scenarios';
 
 const exampleResponse = (node: string, clock: Record<string, number> | null) => ({
   node,
@@ -54,7 +54,7 @@ export const READ_REPAIR_TARGETS: CodingExercise<'readRepairTargets'> = {
   return responses.filter((r) => !r.isFallback && !r.timedOut && isBehind(r.clock)).map((r) => r.node);
 }`,
   settings: { nodes: 4 },
-  scenario: missedWrites,
+  scenario: missedWritesScenario,
 };
 
 export const MERKLE_DIFF: CodingExercise<'merkleDiff'> = {
@@ -106,5 +106,5 @@ export const MERKLE_DIFF: CodingExercise<'merkleDiff'> = {
   return isLeafLevel ? differing : differing.flatMap((index) => [2 * index, 2 * index + 1]);
 }`,
   settings: { nodes: 3, antiEntropy: true, antiEntropyIntervalMs: 1000, merkleBuckets: 8, hintedHandoff: false },
-  scenario: divergingReplicas,
+  scenario: divergingReplicasScenario,
 };

@@ -19,7 +19,7 @@ const withDelays = (steps: readonly Step[], firstMs = REQUEST_MS): Scenario =>
   steps.map((step, i) => [i === 0 ? firstMs : REQUEST_MS, step]);
 
 /** Clients read, write and delete one key on both sides of changing partitions. */
-export function partitionedWrites(random: RandomStream, settings: Settings): Scenario {
+export function partitionedWritesScenario(random: RandomStream, settings: Settings): Scenario {
   const nodes = nodeNames(settings);
   let count = 0;
   const randomRequest = (): Step => {
@@ -44,7 +44,7 @@ export function partitionedWrites(random: RandomStream, settings: Settings): Sce
 }
 
 /** Writes keys all around the ring, including one exactly on a token and one after the last token, then kills a node. */
-export function keysAroundRing(random: RandomStream, settings: Settings): Scenario {
+export function keysAroundRingScenario(random: RandomStream, settings: Settings): Scenario {
   const { token } = pick(random, createRing(settings).tokens);
   const onToken = `0x${BigInt.asUintN(64, token).toString(16).padStart(16, '0')}`;
   const keys = ['0x7fffffffffffffff', onToken, ...generateList(4, () => `user:${random.integer(1, 999)}`)];
@@ -57,7 +57,7 @@ export function keysAroundRing(random: RandomStream, settings: Settings): Scenar
 }
 
 /** Writes while up to four nodes are known to be down, and reads after they have returned. */
-export function writesDuringOutage(random: RandomStream, settings: Settings): Scenario {
+export function writesDuringOutageScenario(random: RandomStream, settings: Settings): Scenario {
   const [via, ...victims] = random.sample(nodeNames(settings), random.integer(2, 5));
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   return [
@@ -78,7 +78,7 @@ export function writesDuringOutage(random: RandomStream, settings: Settings): Sc
  * A home replica misses a write. Its fallback then crashes with the hint, so only read repair can update the replica.
  * REQUIRES: the cluster has N + 1 nodes.
  */
-export function missedWrites(random: RandomStream, settings: Settings): Scenario {
+export function missedWritesScenario(random: RandomStream, settings: Settings): Scenario {
   const ring = createRing(settings);
   const [victim = '', fallback = '', ...healthy] = random.sample(nodeNames(settings), settings.n + 1);
   const keys = generateList(100, (i) => `user:${i}`)
@@ -99,7 +99,7 @@ export function missedWrites(random: RandomStream, settings: Settings): Scenario
 }
 
 /** A node is down while keys are created and overwritten. No client reads them, so only anti-entropy can repair it. */
-export function divergingReplicas(random: RandomStream, settings: Settings): Scenario {
+export function divergingReplicasScenario(random: RandomStream, settings: Settings): Scenario {
   const [victim = '', via] = random.sample(nodeNames(settings), 2);
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
   const write = (count: number, value: string) =>
@@ -108,7 +108,7 @@ export function divergingReplicas(random: RandomStream, settings: Settings): Sce
 }
 
 /** Two clients edit the same carts on opposite sides of a partition. */
-export function concurrentCartEdits(random: RandomStream): Scenario {
+export function concurrentCartEditsScenario(random: RandomStream): Scenario {
   const editCart = (cart: Readonly<Record<string, number>>): Record<string, number> =>
     Object.fromEntries(
       ['cup', 'ink', 'pen']

@@ -1,6 +1,6 @@
 // Coding exercises about versions and conflicts.
 import type { CodingExercise } from '../../coding/coding-exercise';
-import { concurrentCartEdits, partitionedWrites } from './scenarios';
+import { concurrentCartEditsScenario, partitionedWritesScenario } from './scenarios';
 
 export const COMPARE_CLOCKS: CodingExercise<'compareClocks'> = {
   name: 'compare-clocks',
@@ -54,7 +54,7 @@ export const COMPARE_CLOCKS: CodingExercise<'compareClocks'> = {
   return isAhead(b, a) ? 'before' : 'equal';
 }`,
   settings: { nodes: 3, w: 1, versioning: 'plain' },
-  scenario: partitionedWrites,
+  scenario: partitionedWritesScenario,
 };
 
 const PEN = { node: 'n1', counter: 1, value: 'pen' };
@@ -98,7 +98,7 @@ export const RECONCILE: CodingExercise<'reconcile'> = {
   ];
 }`,
   settings: { nodes: 3, w: 1 },
-  scenario: partitionedWrites,
+  scenario: partitionedWritesScenario,
 };
 
 export const MERGE_CARTS: CodingExercise<'mergeCarts'> = {
@@ -134,5 +134,5 @@ export const MERGE_CARTS: CodingExercise<'mergeCarts'> = {
   return cart;
 }`,
   settings: { nodes: 3, w: 1, conflicts: 'merge' },
-  scenario: concurrentCartEdits,
+  scenario: concurrentCartEditsScenario,
 };

@@ -3,10 +3,10 @@
 import { put, scheduleSteps } from '../../exercises/commands';
 import type { Exercise } from '../../exercises/exercise';
 import {
+  hasRecoveredSSTable,
   isFalselyMarkedDown,
   isHintDelivered,
   isKeyResurrected,
-  recoversFromTableAndLog,
 } from '../../exercises/goals/failures';
 import { hintTarget, markedDownTarget, restartedNodeTarget } from '../../exercises/targets';
 
@@ -86,6 +86,6 @@ export const CRASH_RECOVERY: Exercise = {
   ],
   explains:
     'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log.',
-  goalOf: recoversFromTableAndLog,
+  goalOf: hasRecoveredSSTable,
   variation: { key: 'cart:alice', target: restartedNodeTarget('n4') },
 };

@@ -66,8 +66,14 @@ export const isKeyResurrected: Goal = (attempt) => {
 export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   for (const [believer, beliefs] of view.membership) {
     for (const [subject, belief] of beliefs) {
-      if (belief.status !== 'down' || !isUp(view, subject) || !isUp(view, believer) || subject === believer) continue;
-      const friend = nodesWithStatus(view, subject, 'up').find((node) => node !== subject && node !== believer);
+      if (
+        belief.status !== 'down' ||
+        !isNodeRunning(view, subject) ||
+        !isNodeRunning(view, believer) ||
+        subject === believer
+      )
+        continue;
+      const friend = peersThatSeeStatus(view, subject, 'up').find((node) => node !== subject && node !== believer);
       if (friend === undefined) continue;
       return goalReached(
         `${believer} marked ${subject} down at ${timeText(belief.statusSince)}, but ${subject} is running and ${friend} considers it up.`,
@@ -77,7 +83,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   }
   const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
   const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
-  if (killed?.kind === 'NodeKilled' && !isUp(view, killed.subject))
+  if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject))
     return goalMissed(
       `${killed.subject} was killed at ${timeText(killed.at)}. The node that is marked down must still be running.`,
       {
@@ -89,7 +95,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   const { believer, subject, confirmed, denied, since, verdict } = suspicion;
   const where = { at: since, node: subject };
   if (verdict !== undefined) {
-    const all = nodesWithStatus(view, subject, 'down');
+    const all = peersThatSeeStatus(view, subject, 'down');
     return goalMissed(`${joinWithAnd(all)} marked ${subject} down, and no other node considers it up.`, where);
   }
   const no = denied.length === 0 ? '' : `, and ${joinWithAnd(denied.map(({ by }) => by))} had heard from it`;
@@ -99,11 +105,15 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   );
 };
 
-const isUp = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.state === 'live';
+const isNodeRunning = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.state === 'live';
 
-const nodesWithStatus = (view: ClusterView, subject: NodeId, status: MemberStatusView['status']): readonly NodeId[] =>
+const peersThatSeeStatus = (
+  view: ClusterView,
+  subject: NodeId,
+  status: MemberStatusView['status'],
+): readonly NodeId[] =>
   [...view.membership].flatMap(([node, beliefs]) =>
-    node !== subject && isUp(view, node) && beliefs.get(subject)?.status === status ? [node] : [],
+    node !== subject && isNodeRunning(view, node) && beliefs.get(subject)?.status === status ? [node] : [],
   );
 
 function whyNoSuspicion({ links }: ClusterView): string {
@@ -189,7 +199,7 @@ export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
  * Met when a restarted node recovered at least one SSTable. The write-ahead log needs no check: the write that triggers
  * a flush always leaves a record to replay.
  */
-export const recoversFromTableAndLog: Goal = ({ events, begins }) => {
+export const hasRecoveredSSTable: Goal = ({ events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(
     (event) => event.kind === 'EngineRecovered',
   );

@@ -179,7 +179,7 @@ export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
   const gets = successfulGets(attempt);
   const results = gets.flatMap((get, i) => {
     const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
-    return get.needed === 2 && next?.needed === 3 ? [compareReads(attempt, get, next)] : [];
+    return get.needed === 2 && next?.needed === 3 ? [checkStaleThenFreshRead(attempt, get, next)] : [];
   });
   return (
     results.find(({ holds }) => holds) ??
@@ -188,7 +188,7 @@ export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
   );
 };
 
-function compareReads(attempt: Attempt, first: SuccessfulRequest, second: SuccessfulRequest): GoalResult {
+function checkStaleThenFreshRead(attempt: Attempt, first: SuccessfulRequest, second: SuccessfulRequest): GoalResult {
   const responders = joinWithAnd(acknowledgedBy(first, first.answeredAt));
   if (first.missed === undefined)
     return goalMissed(

@@ -56,15 +56,15 @@ export function trackFocus(): () => void {
   });
   changes.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] });
   document.addEventListener('focusin', onFocus, on);
-  document.addEventListener('pointerdown', () => setPointerActive(true), on);
-  document.addEventListener('keydown', () => setPointerActive(false), on);
+  document.addEventListener('pointerdown', () => recordInputDevice(true), on);
+  document.addEventListener('keydown', () => recordInputDevice(false), on);
   document.addEventListener('click', blurClickedTabOrRadio, { signal: listening.signal });
   return () => {
     changes.disconnect();
     listening.abort();
   };
 
-  function setPointerActive(isDown: boolean): void {
+  function recordInputDevice(isDown: boolean): void {
     pointer = isDown;
     if (isDown) focusedByPointer = true;
   }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { pressedKey } from './pressed-key';
+import { normalizedKey } from './pressed-key';
 
 it('shortcuts use the typed character for Latin letters and the physical key otherwise', () => {
-  const pressed = (key: string, code: string, shiftKey = false) => pressedKey({ key, code, shiftKey });
+  const pressed = (key: string, code: string, shiftKey = false) => normalizedKey({ key, code, shiftKey });
   expect(pressed('k', 'KeyK')).toBe('k');
   expect(pressed('л', 'KeyK')).toBe('k'); // Russian
   expect(pressed('&', 'Digit1')).toBe('1'); // French layout, where digits need Shift

@@ -5,12 +5,12 @@ import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
-import { leavePresentation, lessonShortcut } from '../../features/lessons/lesson-shortcuts';
+import { leavePresentation, lessonShortcutHandler } from '../../features/lessons/lesson-shortcuts';
 import { focusClientForm } from '../../state/clients';
 import { isLessonFinished, shownLesson } from '../../state/lesson-player';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { leaveField, shouldSpaceActivate, trackFocus } from './focus';
-import { pressedKey } from './pressed-key';
+import { normalizedKey } from './pressed-key';
 
 const WIDGETS_WITH_ARROWS =
   '[role=tab],[role=slider],[role=separator],[role=radio],[role=menuitem],[role=menuitemcheckbox],[role=option],[role=treeitem]';
@@ -40,7 +40,7 @@ function allowsRepeat(key: string): boolean {
 
 function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actions): (() => void) | undefined {
   const { dialog, choose } = useUiStore.getState();
-  const key = pressedKey(event);
+  const key = normalizedKey(event);
   if ((event.ctrlKey || event.metaKey) && key === 'k') {
     return () => choose({ dialog: dialog === 'palette' ? undefined : 'palette' });
   }
@@ -62,7 +62,7 @@ function plainKeyAction(
   const { select, selectedNode } = useUiStore.getState();
   const hasArrows = target?.closest(WIDGETS_WITH_ARROWS) != null;
   const isWidgetKey = key === ' ' ? shouldSpaceActivate(target) : hasArrows && /^(Arrow|Page)/.test(key);
-  const lessonAction = isWidgetKey ? undefined : lessonShortcut(key);
+  const lessonAction = isWidgetKey ? undefined : lessonShortcutHandler(key);
   if (lessonAction !== undefined) return lessonAction;
   switch (key) {
     case ' ':

@@ -44,17 +44,17 @@ export function ResizablePanel({
   const saveSize = (size: number | undefined) =>
     writeStored(storageKey, { ...readStored(storageKey, sizesSchema), [name]: size });
 
-  const measureLength = (element: Element | null | undefined): number =>
+  const sizeAlongResizeAxis = (element: Element | null | undefined): number =>
     element?.getBoundingClientRect()[isHorizontal ? 'height' : 'width'] ?? 0;
-  const containerSize = () => measureLength(panel.current?.parentElement);
+  const containerSize = () => sizeAlongResizeAxis(panel.current?.parentElement);
   const [percent, setPercent] = useState(0);
-  const updatePercent = () => setPercent(Math.round((100 * measureLength(panel.current)) / containerSize()));
+  const updatePercent = () => setPercent(Math.round((100 * sizeAlongResizeAxis(panel.current)) / containerSize()));
   useEffect(updatePercent);
 
   /** Pointer position and panel size at the start of the drag. */
   const dragStart = useRef({ at: 0, size: 0 });
   const startResize = (at: number) => {
-    dragStart.current = { at, size: measureLength(panel.current) };
+    dragStart.current = { at, size: sizeAlongResizeAxis(panel.current) };
   };
   const resize = (size: string) => {
     if (panel.current !== null) panel.current.style.flexBasis = size;
@@ -65,7 +65,7 @@ export function ResizablePanel({
     resize(`${Math.max(0, dragStart.current.size + (edge === 'right' ? moved : -moved))}px`);
   };
   const endResize = () => {
-    const size = measureLength(panel.current); // measure again: CSS may have clamped the dragged size
+    const size = sizeAlongResizeAxis(panel.current); // measure again: CSS may have clamped the dragged size
     if (size === dragStart.current.size) return;
     resize(`${size}px`);
     saveSize(size);

@@ -19,7 +19,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const choose = useUiStore((ui) => ui.choose);
   const canAct = useCanAct();
   const lastFault = useLastFault(lab);
-  const dialogOpener = (dialog: Dialog) => () => choose({ dialog });
+  const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = compact ? (
     <IconButton icon={EllipsisVertical} label="Menu" framed />
   ) : (
@@ -32,14 +32,14 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
       <div className="gap-x-2 sm:columns-2">
         <MenuGroup label="Add data">
           <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
-          <MenuItem onSelect={dialogOpener('data')}>Import data…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('data')}>Import data…</MenuItem>
           <MenuItem onSelect={() => showTab('load')}>Generate load…</MenuItem>
         </MenuGroup>
         <MenuGroup label="Break and repair">
-          <ClusterActionMenuItem onSelect={dialogOpener('cut')} hint="c">
+          <ClusterActionMenuItem onSelect={createDialogOpener('cut')} hint="c">
             Cut a link…
           </ClusterActionMenuItem>
-          <ClusterActionMenuItem onSelect={dialogOpener('partition')} hint="p">
+          <ClusterActionMenuItem onSelect={createDialogOpener('partition')} hint="p">
             Make a partition…
           </ClusterActionMenuItem>
           <ClusterActionMenuItem onSelect={() => void healAll()}>Heal every link</ClusterActionMenuItem>
@@ -48,40 +48,40 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           </MenuItem>
         </MenuGroup>
         <MenuGroup label="Configure">
-          <ClusterActionMenuItem onSelect={dialogOpener('add-node')}>Add a node…</ClusterActionMenuItem>
-          <MenuItem onSelect={dialogOpener('new-cluster')}>New cluster…</MenuItem>
+          <ClusterActionMenuItem onSelect={createDialogOpener('add-node')}>Add a node…</ClusterActionMenuItem>
+          <MenuItem onSelect={createDialogOpener('new-cluster')}>New cluster…</MenuItem>
           <MenuItem onSelect={() => choose({ dialog: 'switch-executor', showsExecutor: true })}>
             Workers or Simulation…
           </MenuItem>
-          <MenuItem onSelect={dialogOpener('settings')}>All settings</MenuItem>
+          <MenuItem onSelect={createDialogOpener('settings')}>All settings</MenuItem>
         </MenuGroup>
         <MenuGroup label="Investigate">
-          <MenuItem onSelect={dialogOpener('debug-conflict')}>Debug a conflict…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('debug-conflict')}>Debug a conflict…</MenuItem>
           <MenuItem onSelect={() => void branchHere()} hint="b">
             Branch from here
           </MenuItem>
-          <MenuItem onSelect={dialogOpener('branch')}>Rerun with other settings…</MenuItem>
-          <MenuItem onSelect={dialogOpener('find-seed')}>Find a seed in which …</MenuItem>
-          <MenuItem onSelect={dialogOpener('what-if')}>What if …</MenuItem>
-          <MenuItem onSelect={dialogOpener('placement')}>Compare placement strategies</MenuItem>
+          <MenuItem onSelect={createDialogOpener('branch')}>Rerun with other settings…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('find-seed')}>Find a seed in which …</MenuItem>
+          <MenuItem onSelect={createDialogOpener('what-if')}>What if …</MenuItem>
+          <MenuItem onSelect={createDialogOpener('placement')}>Compare placement strategies</MenuItem>
         </MenuGroup>
         <MenuGroup label="Save and open">
-          <MenuItem onSelect={dialogOpener('share')}>Share…</MenuItem>
-          <MenuItem onSelect={dialogOpener('save-image')}>Save a diagram…</MenuItem>
-          <MenuItem onSelect={dialogOpener('runs')}>Open a run…</MenuItem>
-          <MenuItem onSelect={dialogOpener('make-lesson')}>Create a lesson from this run…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('share')}>Share…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('save-image')}>Save a diagram…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('runs')}>Open a run…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('make-lesson')}>Create a lesson from this run…</MenuItem>
         </MenuGroup>
       </div>
       <hr className="my-1 border-line" />
       {compact && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
-      <MenuItem onSelect={dialogOpener('palette')} hint="Ctrl K">
+      <MenuItem onSelect={createDialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>
       {compact && (
         <>
           <hr className="my-1 border-line" />
           <AppearanceItems />
-          <MenuItem onSelect={dialogOpener('help')}>Help</MenuItem>
+          <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>
         </>
       )}
     </Menu>

@@ -78,7 +78,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         onBlur={() => name.trim() === '' && renameRun(id, id)}
         className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-2/3 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
-      <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">{originText(fork)} Your own cluster is not affected.</p>
+      <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">{runOriginText(fork)} Your own cluster is not affected.</p>
       <Button
         title="Replay the run slowly enough to follow each message"
         className={SECOND_LINE}
@@ -106,7 +106,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   );
 }
 
-function originText(fork: Fork | undefined): string {
+function runOriginText(fork: Fork | undefined): string {
   if (fork === undefined) return 'Replayed from the beginning.';
   return fork.at === 0 ? 'The same commands, rerun from the beginning.' : `A branch at ${clockText(fork.at)}.`;
 }

@@ -81,14 +81,14 @@ function allCrashedReason(view: ClusterView): string | undefined {
 function AllNodesCrashedBanner({ reason }: { readonly reason: string }) {
   const lab = useLab();
   const { create } = usePage();
-  const runInMemory = () =>
+  const recreateAsSimulation = () =>
     create({ ...lab.config, nodes: [...lab.config.nodes] }, { seed: lab.seed, executor: 'in-process' }).catch(
       showError,
     );
   const advice = 'A Simulation still works: the same cluster with its disks in memory.';
   return (
     <ErrorBanner title="Every node has crashed" problem={reason} advice={advice}>
-      <Button look="primary" onClick={() => void runInMemory()}>
+      <Button look="primary" onClick={() => void recreateAsSimulation()}>
         Run as Simulation
       </Button>
       <Button onClick={() => location.reload()}>Reload</Button>

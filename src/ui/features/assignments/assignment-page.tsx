@@ -25,7 +25,7 @@ import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { collectWork, enrol, restoreSubmission } from './student-work';
 import { openTextFile, saveTextFile } from './text-files';
 
-function parseAssignmentAddress(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
+function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
   const link = hash.startsWith(prefix) ? findEnrolment(hash.slice(prefix.length))?.link : hash;
   if (link === undefined)
@@ -40,7 +40,7 @@ function parseAssignmentAddress(hash: string): { readonly assignment?: Assignmen
 }
 
 export function AssignmentPage({ hash }: { readonly hash: string }) {
-  const [{ assignment, error }, setOpened] = useState(() => parseAssignmentAddress(hash));
+  const [{ assignment, error }, setOpened] = useState(() => findAssignmentForHash(hash));
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
   useEffect(reportIfFormsBlocked, []);
@@ -48,7 +48,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
     void openTextFile(files, async (text) => {
       const id = await restoreSubmission(text, assignment);
       window.location.replace(assignmentRoute(id));
-      setOpened(parseAssignmentAddress(assignmentRoute(id)));
+      setOpened(findAssignmentForHash(assignmentRoute(id)));
       setStudent(findEnrolment(id)?.student);
       setEditing(false);
     });

@@ -17,7 +17,7 @@ import {
 } from '../../../course/assignments/assignment';
 import { getExercise } from '../../../course/content/exercises';
 import { settingsOf } from '../../../course/grading/task';
-import { revealElement } from '../../browser/reveal';
+import { scrollIntoViewRef } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { Checkbox, FileButton, Input, Select } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
@@ -121,7 +121,7 @@ interface ItemRowProps {
   readonly onChange: (item: Item | undefined) => void;
 }
 
-function variantNote(item: Item): string {
+function itemGradingNote(item: Item): string {
   if (item.kind === 'lesson') return 'Completion is self-reported';
   const varies =
     item.kind === 'custom' ? item.definition.variantKey : item.kind === 'exercise' && getExercise(item.name).variation;
@@ -148,7 +148,7 @@ function ItemRow({ item, onChange }: ItemRowProps) {
   return (
     <li aria-label={title} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 py-2">
       <p className="min-w-60 flex-1 font-medium">
-        {title} <span className="block text-xs font-normal text-ink-2">{variantNote(item)}</span>
+        {title} <span className="block text-xs font-normal text-ink-2">{itemGradingNote(item)}</span>
       </p>
       {item.kind === 'exercise' &&
         getExercise(item.name).choices === undefined &&
@@ -183,12 +183,12 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         </Button>
         {isIncomplete && <p className="text-ink-2">Enter a title and choose at least one lesson or exercise.</p>}
         <p role="alert" className="text-warn">
-          {error !== '' && <span ref={revealElement}>{error}</span>}
+          {error !== '' && <span ref={scrollIntoViewRef}>{error}</span>}
         </p>
       </section>
     );
   return (
-    <section ref={revealElement} className={PANEL_CLASS}>
+    <section ref={scrollIntoViewRef} className={PANEL_CLASS}>
       <p role="status">
         Give students the link. Keep the file private: it has your recorded solutions, and you need it to{' '}
         <a href={GRADING_ROUTE} className={LINK_CLASS}>

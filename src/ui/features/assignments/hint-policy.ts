@@ -20,7 +20,7 @@ function withoutHintPolicy(link: string): string {
 }
 
 /** Applies the stored assignment's hint policy to an assigned task. If no stored item matches, removes all hints. */
-export function assignedTask(task: Task): Task {
+export function applyAssignedHintPolicy(task: Task): Task {
   if (task.assignment === undefined && task.personal === undefined) return task;
   const stored = storedAssignment(task.assignment ?? '');
   const link = stored?.assignment.items
@@ -31,7 +31,7 @@ export function assignedTask(task: Task): Task {
 }
 
 /** Returns which hints the assignment at this URL fragment hides. An unknown assignment hides all hints. */
-export function hintPolicyFor(fragment: string): string | null {
+export function hiddenHintsFor(fragment: string): string | null {
   const stored = storedAssignment(`#${fragment}`.replace(assignmentRoute(''), ''));
   return stored === undefined ? 'hints' : new URLSearchParams(hintParameter(stored.assignment)).get('hide');
 }

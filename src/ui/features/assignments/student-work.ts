@@ -21,7 +21,14 @@ import { countCommands } from '../../../course/grading/attempt';
 import { parseResultFile } from '../../../course/grading/result-file';
 import { markLessonDone, useProgress } from '../../state/course-progress';
 import { findEnrolment, saveEnrolment } from '../../state/enrolments';
-import { readAttempt, readCode, readSolutions, updateCode, writeAttempt, writeSolution } from '../../state/work-store';
+import {
+  readAttempt,
+  readSavedCode,
+  readSolutions,
+  updateSavedCode,
+  writeAttempt,
+  writeSolution,
+} from '../../state/work-store';
 
 type ItemWork = Work[string];
 
@@ -37,7 +44,7 @@ async function readItemWork(assignment: Assignment, item: Item, studentId: strin
   if (item.kind === 'lesson')
     return useProgress.getState().lessons.includes(currentItemName(item)) ? { solution: {} } : {};
   if (item.kind === 'code') {
-    const code = await readCode(item.name);
+    const code = await readSavedCode(item.name);
     if (code === undefined) return {};
     return {
       attempt: { source: code.source },
@@ -121,9 +128,9 @@ async function storeWork(
  * is unsolved and the file has a solution.
  */
 async function storeCode(name: string, { solution, attempt = solution, hints = 0 }: ItemWork): Promise<void> {
-  const local = await readCode(name);
+  const local = await readSavedCode(name);
   if (typeof attempt?.source !== 'string' || local?.solution !== undefined) return;
   if (typeof solution?.source === 'string')
-    await updateCode(name, { source: attempt.source, solution: solution.source, hints });
-  else if (local === undefined) await updateCode(name, { source: attempt.source, hints });
+    await updateSavedCode(name, { source: attempt.source, solution: solution.source, hints });
+  else if (local === undefined) await updateSavedCode(name, { source: attempt.source, hints });
 }

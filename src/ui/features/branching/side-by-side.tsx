@@ -6,7 +6,7 @@ import { LabProvider, useLab, useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { summarizeSettings } from '../../format/settings-summary';
 import { useShownLesson } from '../../state/lesson-player';
-import { compareRuns, firstDifferingResponseAt } from '../../state/run-differences';
+import { firstDifferingResponseAt, firstTraceDifference } from '../../state/run-differences';
 import { comparedRunIds, labOf, runName, showRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
@@ -85,7 +85,7 @@ function DivergenceLinks({ id, first }: RunColumnProps) {
   const goTo = useUiStore((ui) => ui.goTo);
   const name = useRuns((runs) => runName(runs, first));
   if (id === first) return <p className="text-ink-2">Baseline: the other runs are compared with this one.</p>;
-  const difference = compareRuns(first, id);
+  const difference = firstTraceDifference(first, id);
   if (difference === undefined) return <p className="text-ink-2">Identical to {name} so far.</p>;
   const { at, one, other } = difference;
   const answeredAt = firstDifferingResponseAt(first, id);

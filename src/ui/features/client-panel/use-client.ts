@@ -22,7 +22,7 @@ export function useClient() {
     form: isViaNodeKnown(lab, form) ? form : { ...form, via: 'auto' },
     known,
     edit: (change: Partial<ClientForm>) => changeForm(name, (before) => applyEdit(before, change)),
-    ...clientRequests(lab, actions, name, form),
+    ...clientRequestHandlers(lab, actions, name, form),
   };
 }
 
@@ -31,7 +31,7 @@ const isViaNodeKnown = (lab: ObservableLab, { via }: ClientForm): boolean =>
   currentNodes(lab).some((node) => node === via);
 
 /** Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. */
-export function clientRequests(lab: ObservableLab, actions: Actions, name: string, form: ClientForm) {
+export function clientRequestHandlers(lab: ObservableLab, actions: Actions, name: string, form: ClientForm) {
   const { key, blind, quorum } = form;
   const read = parseValueInput(form.text, form.type);
   const via = isViaNodeKnown(lab, form) ? { via: form.via } : {};

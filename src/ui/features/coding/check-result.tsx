@@ -56,7 +56,7 @@ function FailureDetails({ exercise, failure }: { readonly exercise: CodingExerci
         {wrongCalls === 1 ? 'The wrong decision' : `The first of ${wrongCalls} wrong decisions`} was on {node} at{' '}
         {clockText(at)}:
       </p>
-      <CallDetails parameters={exercise.parameters} call={call} />
+      <FunctionCallDetails parameters={exercise.parameters} call={call} />
       <details className="text-ink-2">
         <summary className="cursor-pointer">{countText(run.commands.length, 'command')} in this run</summary>
         <ol>
@@ -77,7 +77,7 @@ interface CallDetailsProps {
 }
 
 /** Shows one call of the student's function: the arguments, the expected result and any wrong result or error. */
-export function CallDetails({
+export function FunctionCallDetails({
   parameters,
   call: { args, expected, output, error, isCorrect, logs = [] },
 }: CallDetailsProps) {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../course/content/coding/index';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
-import { hintPolicyFor } from '../assignments/hint-policy';
+import { hiddenHintsFor } from '../assignments/hint-policy';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
 import { CodingWorkspace } from './coding-workspace';
 
@@ -19,7 +19,7 @@ export function CodingPage({ hash, dialogs }: CodingPageProps) {
   const fields = new URLSearchParams(hash.slice(1));
   const name = fields.get('code') ?? '';
   const back = fields.get('back');
-  const hide = back === null ? fields.get('hide') : hintPolicyFor(back);
+  const hide = back === null ? fields.get('hide') : hiddenHintsFor(back);
   const exercise = findCodingExercise(name);
   return (
     <div className="flex h-full flex-col bg-panel">

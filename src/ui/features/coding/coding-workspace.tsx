@@ -12,14 +12,14 @@ import { LabProvider } from '../../context/lab-context';
 import { markExerciseSolved } from '../../state/course-progress';
 import { shownRun, useRuns } from '../../state/runs';
 import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../state/ui-store';
-import { isCodeUnsaved, readCode, type StoredCode, updateCode } from '../../state/work-store';
+import { isCodeUnsaved, readSavedCode, type StoredCode, updateSavedCode } from '../../state/work-store';
 import { StageView } from '../../views/stage-view';
 import { HandInForm } from '../exercises/hand-in-form';
 import { EventsTab } from '../inspector-panel/events-tab/events-tab';
 import { CodeEditor } from '../merging/code-editor';
 import { LabClock } from '../playback/lab-clock';
 import { PlaybackControls } from '../playback/playback-controls';
-import { CallDetails, CheckResult } from './check-result';
+import { CheckResult, FunctionCallDetails } from './check-result';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
 
 const NAMES = { ...STAGE_NAMES, events: 'Events' };
@@ -182,7 +182,7 @@ function ExampleList({
               {results[i]?.isCorrect === true && <span className="text-ok">Passed</span>}
               {results[i]?.isCorrect === false && <span className="text-bad">Failed</span>}
             </p>
-            <CallDetails parameters={exercise.parameters} call={results[i] ?? example} />
+            <FunctionCallDetails parameters={exercise.parameters} call={results[i] ?? example} />
           </li>
         ))}
       </ol>
@@ -197,7 +197,7 @@ function useSavedCode(exercise: CodingExercise) {
   const [isSaved, setSaved] = useState(true);
   const latest = useRef<StoredCode>({ source: starterCode(exercise), hints: 0 });
   useEffect(() => {
-    void readCode(name).then((stored) => {
+    void readSavedCode(name).then((stored) => {
       latest.current = { hints: 0, ...stored, source: stored?.source || latest.current.source };
       setCode(latest.current);
       setSaved(!isCodeUnsaved(name));
@@ -207,7 +207,7 @@ function useSavedCode(exercise: CodingExercise) {
     latest.current = { ...latest.current, ...change };
     setCode(latest.current);
     setSaved(
-      await updateCode(name, change).then(
+      await updateSavedCode(name, change).then(
         () => true,
         () => false,
       ),

@@ -14,10 +14,10 @@ import { activateClient, addClient, focusClientForm } from '../../state/clients'
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
 import { INSPECTOR_TABS, openDialog, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
-import { clientRequests } from '../client-panel/use-client';
+import { clientRequestHandlers } from '../client-panel/use-client';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 import { nodeItems } from './node-items';
-import { keysToOffer, type PaletteContext, type PaletteItem } from './palette-item';
+import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
 
 const MAX_KEYS = 50;
 const MAX_CHARACTERS = 24;
@@ -169,7 +169,7 @@ const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selec
 function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const { client, clients, forms } = useUiStore.getState();
   const form = forms.get(client) ?? DEFAULT_FORM;
-  const { put, get, remove, read } = clientRequests(lab, actions, client, form);
+  const { put, get, remove, read } = clientRequestHandlers(lab, actions, client, form);
   const disabled = !canAct || form.key === '';
   const key = shortLabel(form.key);
   const name = isolateRtl(client);
@@ -199,7 +199,7 @@ function clientItems({ lab, actions, canAct }: PaletteContext): readonly Palette
 const CONFLICT_KEYWORDS = ['conflict', 'siblings', 'merge'];
 
 const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly PaletteItem[] =>
-  keysToOffer([...view.versions.keys()], search).flatMap((key) => {
+  keysForSearch([...view.versions.keys()], search).flatMap((key) => {
     const disabled = !canAct;
     const count = summarizeKey(view, key).siblings.length;
     const { client } = useUiStore.getState();

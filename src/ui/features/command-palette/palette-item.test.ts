@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keysToOffer, paletteMatchScore } from './palette-item';
+import { keysForSearch, paletteMatchScore } from './palette-item';
 
 it('palette search matches words in any order, but not scattered letters', () => {
   expect(paletteMatchScore('Glossary Meaning of hint', 'hint')).toBe(1);
@@ -14,8 +14,8 @@ it('palette search matches words in any order, but not scattered letters', () =>
 
 it('the palette lists matching keys first and then the newest keys, however many keys exist', () => {
   const keys = ['cart:alice', ...Array.from({ length: 300 }, (_, i) => `user:${i}`)];
-  expect(keysToOffer(keys, '')).toEqual(keys.slice(-50));
-  expect(keysToOffer(keys, 'select Cart')[0]).toBe('cart:alice');
-  expect(keysToOffer(keys, 'get user:1')[0]).toBe('user:1');
-  expect(keysToOffer(keys, 'user:1')).toHaveLength(50);
+  expect(keysForSearch(keys, '')).toEqual(keys.slice(-50));
+  expect(keysForSearch(keys, 'select Cart')[0]).toBe('cart:alice');
+  expect(keysForSearch(keys, 'get user:1')[0]).toBe('user:1');
+  expect(keysForSearch(keys, 'user:1')).toHaveLength(50);
 });

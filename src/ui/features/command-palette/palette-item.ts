@@ -44,7 +44,7 @@ export function paletteMatchScore(line: string, query: string, words: readonly s
 const MAX_KEYS = 50;
 
 /** Returns up to MAX_KEYS keys: those that match the search, shortest first, then the newest ones. */
-export function keysToOffer(keys: readonly string[], search: string): readonly string[] {
+export function keysForSearch(keys: readonly string[], search: string): readonly string[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const matching = keys.filter((key) => words.some((word) => key.toLowerCase().includes(word)));
   matching.sort((a, b) => a.length - b.length);

@@ -19,7 +19,7 @@ import {
 } from '../../state/course-progress';
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
 import { openDialog } from '../../state/ui-store';
-import { readCode, readSolutions } from '../../state/work-store';
+import { readSavedCode, readSolutions } from '../../state/work-store';
 import { BUILT_IN_LESSONS as lessons } from '../lessons/built-in-lessons';
 import {
   BUILDER_ROUTE,
@@ -44,7 +44,9 @@ export function CoursePage() {
       for (const solution of solutions) markExerciseSolved(solution.name, solution);
     });
     for (const { name } of CODING_EXERCISES)
-      void readCode(name).then((code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }));
+      void readSavedCode(name).then(
+        (code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }),
+      );
   }, []);
   const done = useProgress((progress) => progress.lessons);
   const exercises = useProgress((progress) => progress.exercises);

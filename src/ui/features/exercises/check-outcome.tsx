@@ -10,8 +10,8 @@ import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import type { Check, OpenExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
-import { captureWork } from './check-work';
-import { SubmissionForm } from './submission-form';
+import { captureStudentWork } from './check-work';
+import { HandInOrReturnLink } from './submission-form';
 
 interface CheckOutcomeProps {
   readonly open: OpenExercise;
@@ -22,7 +22,7 @@ interface CheckOutcomeProps {
 
 export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
   const lab = useLab();
-  const commands = useViewSelector(() => captureWork(lab, open).commands.length);
+  const commands = useViewSelector(() => captureStudentWork(lab, open).commands.length);
   const isFailure = check.is === 'missed' || (check.is === 'graded' && !isPassed(check.grade));
   // Hide a failed check's feedback once the student has run another command, because it may no longer be true.
   if (isFailure && commands > check.work.commands.length) return null;
@@ -56,7 +56,7 @@ export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
         <>
           <GoalFeedback isGood title="Solved." finding={check.finding} />
           {!isBrief && <p>{open.task.exercise.explains}</p>}
-          {!isBrief && <SubmissionForm work={check.work} grade={check.grade} />}
+          {!isBrief && <HandInOrReturnLink work={check.work} grade={check.grade} />}
         </>
       )}
       {check.is === 'graded' && !isPassed(check.grade) && (

@@ -11,7 +11,7 @@ import { type Check, changeExercise, type OpenExercise, useExercise } from '../.
 import { labOf, waitUntilNoRunOpening } from '../../state/runs';
 import { saveSolution } from './saved-work';
 
-export function captureWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
+export function captureStudentWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
   const commands = lab.commandLog().filter(({ at }) => at >= begins);
   return { task, choice, variant, commands, until: lab.now() };
 }
@@ -53,7 +53,7 @@ function pendingRequest(lab: ObservableLab, { commands }: StudentWork) {
 async function checkAndGradeAttempt(lab: ObservableLab, open: OpenExercise): Promise<void> {
   const { run, task } = open;
   grading?.abort();
-  const work = captureWork(lab, open);
+  const work = captureStudentWork(lab, open);
   const finding = checkAttemptLimits(work) ?? checkGoal(lab.trace, work);
   if (!finding.holds) {
     const pending = pendingRequest(lab, work);

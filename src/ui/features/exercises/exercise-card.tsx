@@ -14,9 +14,9 @@ import { assignmentRoute } from '../../state/enrolments';
 import { changeExercise, type OpenExercise, type Solution, useShownExercise } from '../../state/exercise-state';
 import { closeRun, useRuns } from '../../state/runs';
 import { CheckOutcome } from './check-outcome';
-import { captureWork, checkExercise } from './check-work';
+import { captureStudentWork, checkExercise } from './check-work';
 import { restartExercise, saveWork } from './open-exercise';
-import { SubmissionForm } from './submission-form';
+import { HandInOrReturnLink } from './submission-form';
 
 export function ExerciseCard() {
   const open = useShownExercise();
@@ -66,7 +66,7 @@ function CardHeader({ open }: OpenExerciseProps) {
   const { task, run, variant, choice, pendingChoice = choice } = open;
   const { title, par } = task.exercise;
   const lab = useLab();
-  const count = useViewSelector(() => countCommands(captureWork(lab, open)));
+  const count = useViewSelector(() => countCommands(captureStudentWork(lab, open)));
   const leaveExercise = () => {
     useRuns.getState().opening?.cancel();
     closeRun(run);
@@ -168,7 +168,7 @@ function SavedSolution({ work, grade }: Solution) {
           Open solution
         </Button>
       </p>
-      <SubmissionForm work={work} grade={grade} />
+      <HandInOrReturnLink work={work} grade={grade} />
     </section>
   );
 }

@@ -3,17 +3,17 @@ import { forbiddenReason } from '../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, type StartedTask, type StudentWork } from '../../../course/grading/attempt';
 import type { Task } from '../../../course/grading/task';
 import type { ObservableLab } from '../../../lab/api/lab-api';
-import { inspectKey } from '../../state/clients';
+import { selectKeyAndFillForm } from '../../state/clients';
 import { changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
 import { labOf, openRuns, showRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
-import { assignedTask } from '../assignments/hint-policy';
-import { captureWork, recheckAfterResponses } from './check-work';
+import { applyAssignedHintPolicy } from '../assignments/hint-policy';
+import { captureStudentWork, recheckAfterResponses } from './check-work';
 import { loadAttempt, loadSolution, saveAttempt } from './saved-work';
 
 /** Switches to the exercise if it is already open; otherwise replays the saved attempt. Settles like `openRun`. */
 export async function openExercise(linked: Task): Promise<boolean> {
-  const task = assignedTask(linked);
+  const task = applyAssignedHintPolicy(linked);
   const { open } = useExercise.getState();
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
@@ -71,7 +71,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
       };
       useExercise.setState({ open });
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
-      if (task.personal?.key !== undefined) inspectKey(task.personal.key);
+      if (task.personal?.key !== undefined) selectKeyAndFillForm(task.personal.key);
       // If no attempt was loaded, do not save yet: that could overwrite a stored attempt that failed to parse.
       if (attempt !== undefined) saveWork(lab, open);
       autosaveWork(lab, run);
@@ -96,4 +96,4 @@ function autosaveWork(lab: ObservableLab, run: string): void {
 }
 
 export const saveWork = (lab: ObservableLab, open: OpenExercise): void =>
-  saveAttempt(captureWork(lab, open), open.hints);
+  saveAttempt(captureStudentWork(lab, open), open.hints);

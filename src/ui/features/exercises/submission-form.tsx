@@ -8,7 +8,7 @@ import { IS_EMBED } from '../../browser/embedding';
 import { assignmentRoute } from '../../state/enrolments';
 import { HandInForm } from './hand-in-form';
 
-export function SubmissionForm({ work, grade }: { readonly work: StudentWork; readonly grade: Grade }) {
+export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork; readonly grade: Grade }) {
   const { name } = work.task.exercise;
   const next = EXERCISES[EXERCISES.findIndex((each) => each.name === name) + 1];
   if (work.task.assignment !== undefined)

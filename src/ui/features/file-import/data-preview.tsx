@@ -21,7 +21,7 @@ import { useLab } from '../../context/lab-context';
 import { useCanAct, usePage } from '../../context/page-context';
 import { truncateMiddle } from '../../format/truncate';
 import { toValueInput } from '../../format/values';
-import { inspectKey } from '../../state/clients';
+import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { FormatField } from './format-field';
 
@@ -263,7 +263,7 @@ function useBulkPut(client: string, onStored: () => void) {
       const [first] = entries;
       if (report.stored > 0 && first !== undefined) {
         useUiStore.getState().select({ selectedRequest: undefined });
-        inspectKey(first.key);
+        selectKeyAndFillForm(first.key);
       }
       if (report.rejected.length > 0)
         setRejected({

@@ -1,5 +1,5 @@
 // Recursively reads the files of a dropped folder.
-import { checkSize } from '../../../interop/data/data-file';
+import { checkFileSize } from '../../../interop/data/data-file';
 import type { DroppedItems } from './dropped-items';
 
 type NamedFile = [path: string, bytes: Uint8Array];
@@ -10,7 +10,7 @@ export async function readDroppedFiles(dropped: DroppedItems): Promise<NamedFile
   let size = 0;
   const addFile = async (path: string, file: File): Promise<void> => {
     size += file.size;
-    checkSize(size);
+    checkFileSize(size);
     files.push([path, new Uint8Array(await file.arrayBuffer())]);
   };
   const pending = [...dropped];

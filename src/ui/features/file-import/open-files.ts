@@ -1,7 +1,7 @@
 // Opens a file according to its detected type. Runs, lessons and exercise results open alongside the main cluster; data
 // opens in the import dialog. Errors appear as toasts and leave the page unchanged.
 import { LabError, thrownMessage } from '../../../base/lab-error';
-import { checkSize } from '../../../interop/data/data-file';
+import { checkFileSize } from '../../../interop/data/data-file';
 import type { FileContent } from '../../../interop/files/detect-file';
 import { openFileInWorker, terminateFileWorker } from '../../../interop/files/files-client';
 import type { OpenOptions } from '../../../interop/files/input-formats';
@@ -49,7 +49,7 @@ function showInDialog(file: SelectedFile): void {
 async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
   const [only, second] = dropped;
   if (only instanceof File && second === undefined) {
-    checkSize(only.size);
+    checkFileSize(only.size);
     return new Uint8Array(await only.arrayBuffer());
   }
   const files = await readDroppedFiles(dropped);

@@ -17,7 +17,7 @@ import {
   changeGradingInputs,
   chooseAssignment,
   chooseGradeSheet,
-  loadDroppedInputs,
+  loadDroppedGradingFiles,
   useGrading,
 } from './grading-state';
 
@@ -26,7 +26,7 @@ export function GradingPage() {
   return (
     <PageFrame
       title="Grade submissions"
-      onDrop={(data) => void loadDroppedInputs(getDroppedItems(data)).catch(showError)}
+      onDrop={(data) => void loadDroppedGradingFiles(getDroppedItems(data)).catch(showError)}
     >
       <section className={PANEL_CLASS}>
         <p>Drop the files on this page or choose them. Grading runs in this browser, and nothing is uploaded.</p>

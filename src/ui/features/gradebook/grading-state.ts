@@ -5,7 +5,7 @@ import { formatOf } from '../../../base/text/parse-file';
 import { type Assignment, parseAssignment } from '../../../course/assignments/assignment';
 import type { Gradebook } from '../../../interop/gradebook/gradebook';
 import { gradeInWorkers, type NamedBlobs } from '../../../interop/gradebook/gradebook-client';
-import { participantOf } from '../../../interop/gradebook/participant';
+import { participantFromPath } from '../../../interop/gradebook/participant';
 import { checkSheetSize, parseSheet, type Sheet } from '../../../interop/gradebook/sheet';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
@@ -64,14 +64,14 @@ async function loadGradeSheet(file: File): Promise<void> {
  * Sorts dropped files into the assignment, the grade sheet and student uploads. A file with a Canvas or Moodle upload
  * name is always a student upload.
  */
-export async function loadDroppedInputs(dropped: DroppedItems): Promise<void> {
+export async function loadDroppedGradingFiles(dropped: DroppedItems): Promise<void> {
   const uploads: NamedBlobs[number][] = [];
   for (const item of dropped) {
     if (!(item instanceof File)) {
       for (const [path, bytes] of await readDroppedFiles([item])) uploads.push([path, new Blob([bytes.slice()])]);
       continue;
     }
-    const mayBeTeachers = dropped.length <= 3 && participantOf(item.name) === undefined;
+    const mayBeTeachers = dropped.length <= 3 && participantFromPath(item.name) === undefined;
     if (mayBeTeachers && /\.csv$/i.test(item.name)) chooseGradeSheet([item]);
     else if (mayBeTeachers && (await isAssignmentFile(item))) chooseAssignment([item]);
     else uploads.push([item.name, item]);

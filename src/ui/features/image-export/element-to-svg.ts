@@ -1,7 +1,7 @@
 // Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
 import { lastDrawingOf } from '../../views/common/canvas';
 import { toHexColour } from './colours';
-import { fontRules } from './fonts';
+import { embeddedFontRules } from './fonts';
 import { SVG, SvgContext, svgElement } from './svg-context';
 
 const COPIED = [
@@ -48,7 +48,7 @@ export async function elementToSvg(part: Element): Promise<SvgImage> {
   root.append(svgElement('rect', { width, height, fill: backgroundOf(part) }));
   new DomConverter(box.left - MARGIN, box.top - MARGIN).convertElement(part, root);
   const style = document.createElementNS(SVG, 'style');
-  style.textContent = await fontRules(root);
+  style.textContent = await embeddedFontRules(root);
   root.prepend(style);
   return { svg: replaceControlCharacters(new XMLSerializer().serializeToString(root)), width, height };
 }

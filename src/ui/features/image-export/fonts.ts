@@ -1,7 +1,7 @@
 // Embeds the page's fonts in an exported SVG, limited to the families and Unicode subsets it uses.
 import { getOrInsert } from '../../../base/collections';
 
-export async function fontRules(drawing: Element): Promise<string> {
+export async function embeddedFontRules(drawing: Element): Promise<string> {
   const used = charactersByFamily(drawing);
   const rules = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])

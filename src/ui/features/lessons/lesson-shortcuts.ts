@@ -14,7 +14,7 @@ import { lessonAfter, loadLessons } from './lesson-catalogue';
 import { lessonRoute } from './lesson-routes';
 
 /** Returns the key's handler, or undefined if the lesson does not override the key. */
-export function lessonShortcut(key: string): (() => void) | undefined {
+export function lessonShortcutHandler(key: string): (() => void) | undefined {
   const { active, isPresenting } = useLessonPlayer.getState();
   if (active === undefined || active.run !== useRuns.getState().shown) return undefined;
   if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return goToPreviousStep;

@@ -11,7 +11,7 @@ import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
 import { MovedKeys } from './moved-keys';
 import { RequestHistory } from './request-history';
-import { RequestTiming } from './request-timing';
+import { LessonWaterfall } from './request-timing';
 
 interface LessonStageProps {
   readonly lesson: ActiveLesson;
@@ -66,7 +66,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                     look={isNarrow ? 'list' : 'lanes'}
                   />
                 )}
-                {stage === 'waterfall' && <RequestTiming />}
+                {stage === 'waterfall' && <LessonWaterfall />}
                 {stage !== 'history' && stage !== 'waterfall' && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>
                     <StageView stage={stage} />

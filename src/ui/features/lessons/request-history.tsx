@@ -80,7 +80,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
           {shown.map((request, i) => {
             const verdict = outcomeLabel(request, all, anomalyOf(request, view)?.label);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
-            const [verb, ...value] = valueText(request).split(' ');
+            const [verb, ...value] = requestValueText(request).split(' ');
             const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
             return (
               <li
@@ -123,7 +123,7 @@ const LatencyBar = ({ ms, fullMs }: { readonly ms: number; readonly fullMs: numb
 );
 
 /** What a put wrote or a get returned. */
-export function valueText({ op, value, outcome, siblings = [], merged }: RequestView): string {
+export function requestValueText({ op, value, outcome, siblings = [], merged }: RequestView): string {
   if (op !== 'get') return op === 'put' ? `= ${valuePreviewText(value)}` : '';
   const found = (merged === undefined ? siblings : [merged]).flatMap((sibling) => sibling.value ?? []);
   if (outcome !== 'ok' || found.length === 0) return '';

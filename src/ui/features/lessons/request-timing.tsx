@@ -6,12 +6,12 @@ import { verdictOf } from '../../selectors/request-summary';
 import { useUiStore } from '../../state/ui-store';
 import { RequestWaterfall } from '../request-details/request-waterfall';
 import { TONE_CLASSES } from '../request-details/tone-classes';
-import { useIsHighlighted, valueText } from './request-history';
+import { requestValueText, useIsHighlighted } from './request-history';
 
 /** The height of the title, legend and padding, in px. */
 const TEXT_HEIGHT = 80;
 
-export function RequestTiming() {
+export function LessonWaterfall() {
   const { recent } = useView().view.requests;
   const [frame, { height } = { height: 0 }] = useSize<HTMLDivElement>();
   const id = useUiStore((ui) => ui.selectedRequest);
@@ -28,7 +28,7 @@ export function RequestTiming() {
           <div key={request.request} className="my-auto px-3.5 py-2 @2xl:px-6">
             <h3 className="mb-1 font-semibold wrap-anywhere @2xl:text-xl">
               {request.client ?? 'client'}: {request.op} <span className="font-mono">{request.key}</span>
-              {quorumOptionsText(request.quorum)} <span className="font-mono">{valueText(request)}</span> ·{' '}
+              {quorumOptionsText(request.quorum)} <span className="font-mono">{requestValueText(request)}</span> ·{' '}
               <span className={TONE_CLASSES[tone]}>{text}</span>
             </h3>
             <RequestWaterfall request={request} room={room} />

@@ -15,10 +15,10 @@ import { type ActiveLesson, replayStep, useShownLesson } from '../../state/lesso
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
 import { COURSE_ROUTE } from '../lessons/lesson-routes';
-import { endClass, leaveClass, openClass } from './class-session';
+import { connectToClass, endClass, leaveClass } from './class-session';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { JoinDialog } from './join-dialog';
-import { lessonActivity, publishedPoll, revealPoll } from './lesson-activity';
+import { buildLessonActivity, publishedPoll, revealPoll } from './lesson-activity';
 import { freezeAndDrain, openCart } from './shared-cluster';
 
 export function ClassBar() {
@@ -97,7 +97,7 @@ function ClosedClassBar({ reason }: { readonly reason: Rejection }) {
         {REJECTIONS[reason === 'malformed' ? 'bad-key' : reason]}
         {reason === 'ended' && ' To start another, open the teacher link that the server printed.'}
       </p>
-      {reason === 'replaced' && <Button onClick={() => openClass()}>Continue here</Button>}
+      {reason === 'replaced' && <Button onClick={() => connectToClass()}>Continue here</Button>}
       <Button onClick={leaveClass}>Dismiss</Button>
     </ClassBarFrame>
   );
@@ -209,7 +209,7 @@ function LessonControls({ live, lesson }: LessonProps) {
           <Button
             look="primary"
             onClick={() =>
-              showErrorOnFailure(teacher.publish({ activity: lessonActivity(lesson, teacher), isFrozen: false }))
+              showErrorOnFailure(teacher.publish({ activity: buildLessonActivity(lesson, teacher), isFrozen: false }))
             }
           >
             Bring everyone to this step

@@ -4,9 +4,9 @@ import { TeacherClient } from '../../../classroom/client/teacher-client';
 import { shownLesson } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
-import { lessonActivity } from './lesson-activity';
-import { claimRequest, classSecret, forgetClass } from './saved-class';
-import { cartActivity, executeOnMainCluster, setRealTimeSpeedOnce } from './shared-cluster';
+import { buildLessonActivity } from './lesson-activity';
+import { claimRequest, forgetClass, getOrCreateClassSecret } from './saved-class';
+import { buildCartActivity, executeOnMainCluster, setRealTimeSpeedOnce } from './shared-cluster';
 
 /** Batches updates, so that a burst of 300 votes causes a few renders instead of 300. */
 const REFRESH_MS = 50;
@@ -15,7 +15,7 @@ const FOLLOW_MS = 250;
 let stop: (() => void) | undefined;
 
 /** Reconnects to the class saved in this browser. If that class is gone, a teacher link's `key` opens a new one. */
-export function openClass(key?: string): void {
+export function connectToClass(key?: string): void {
   stop?.();
   let refreshTimer: ReturnType<typeof setTimeout> | undefined;
   let isStopped = false;
@@ -41,8 +41,8 @@ export function openClass(key?: string): void {
   });
   const teacher: TeacherClient = new TeacherClient(
     window.location.href,
-    { secret: classSecret(), key },
-    { onChange: scheduleRefresh, onParticipant: (student) => requests.enqueueRequestOf(student) },
+    { secret: getOrCreateClassSecret(), key },
+    { onChange: scheduleRefresh, onParticipant: (student) => requests.enqueueStudentRequest(student) },
   );
   const followTimer = setInterval(() => publishCurrentActivity(teacher), FOLLOW_MS);
   stop = () => {
@@ -63,7 +63,8 @@ function publishCurrentActivity(teacher: TeacherClient): void {
   if (state === undefined || status !== 'connected') return;
   const { kind } = state.activity;
   if (kind === 'cart') showErrorOnFailure(setRealTimeSpeedOnce());
-  const activity = kind === 'cart' ? cartActivity() : kind === 'lesson' && lesson && lessonActivity(lesson, teacher);
+  const activity =
+    kind === 'cart' ? buildCartActivity() : kind === 'lesson' && lesson && buildLessonActivity(lesson, teacher);
   if (activity) showErrorOnFailure(teacher.publish({ activity }));
 }
 

@@ -4,7 +4,7 @@ import type { Activity, Poll } from '../../../classroom/wire/schemas';
 import type { ActiveLesson } from '../../state/lesson-player';
 import { lessonRoute } from '../lessons/lesson-routes';
 
-export function lessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Activity {
+export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Activity {
   const { story, step, phase, hash } = lesson;
   const { ask, say = story.takeaway ?? '' } = story.steps[step] ?? {};
   const narration = ask === undefined ? say : phase === 'finished' ? `${ask.because} ${say}` : '';

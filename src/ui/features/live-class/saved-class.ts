@@ -17,7 +17,7 @@ const schema = z.object({
 });
 
 /** Returns the secret of this browser's class, creating one if there is none. */
-export function classSecret(): string {
+export function getOrCreateClassSecret(): string {
   const saved = readStored(STORAGE_KEY, schema) ?? { version: 1, secret: randomSecret(), started: {} };
   writeStored(STORAGE_KEY, saved);
   return saved.secret;

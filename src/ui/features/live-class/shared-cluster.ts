@@ -41,7 +41,7 @@ function studentPartitionSides(lab: ObservableLab): Side[] {
     .map(({ name, nodes }) => ({ name, nodes: nodes.slice(0, MAX_NODES_PER_SIDE) }));
 }
 
-export function cartActivity(): Activity | undefined {
+export function buildCartActivity(): Activity | undefined {
   const { mainLab } = useRuns.getState();
   return mainLab && { kind: 'cart', sides: studentPartitionSides(mainLab) };
 }

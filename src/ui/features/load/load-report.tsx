@@ -2,8 +2,8 @@
 
 import type { LabTime } from '../../../base/ids';
 import {
+  computeLoadResult,
   type LoadFigures,
-  loadResultOf,
   metricsCompleteUntil,
   recentMetrics,
 } from '../../../trace/projections/load-metrics';
@@ -30,7 +30,7 @@ interface LoadReportProps {
 
 export function LoadReport({ load, loads, at, names, onChoose }: LoadReportProps) {
   const { plan, startedAt } = load;
-  const result = loadResultOf(loads, plan.load, at);
+  const result = computeLoadResult(loads, plan.load, at);
   if (result === undefined) return null;
   const isRunning = isLoadRunning(load);
   const shown = (isRunning ? recentMetrics(load, at) : undefined) ?? result;

@@ -29,13 +29,13 @@ export const useConflictForm = create<ConflictForm>()(() => ({
 /** The word that the user types in place of a deleted sibling's JSON. */
 const DELETED = 'deleted';
 
-const valueFields = (base: unknown, siblings: readonly unknown[]) => ({
+const toBaseAndSiblingFields = (base: unknown, siblings: readonly unknown[]) => ({
   base: JSON.stringify(base) ?? '',
   siblings: siblings.map((sibling) => JSON.stringify(sibling) ?? DELETED),
 });
 
 export const formFromExample = ({ base, siblings, model, mergeFunction }: ConflictExample): ConflictForm => ({
-  ...valueFields(base, siblings),
+  ...toBaseAndSiblingFields(base, siblings),
   model: Object.keys(model).length === 0 ? '' : JSON.stringify(model, undefined, 2),
   code: mergeFunction || undefined,
   note: '',
@@ -93,5 +93,5 @@ export function importConflict(text: string): Partial<ConflictForm> | undefined 
     ...notes,
     ...(base === undefined ? ['Add the base if you have it.'] : []),
   ];
-  return { ...valueFields(base, siblings), model: '', note: note.join(' ') };
+  return { ...toBaseAndSiblingFields(base, siblings), model: '', note: note.join(' ') };
 }

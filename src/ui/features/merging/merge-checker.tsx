@@ -47,13 +47,13 @@ export function MergeChecker({
   const startCheck = () => {
     running.current = new AbortController();
     const { signal } = running.current;
-    const update = (next: Status) => !signal.aborted && setStatus(next);
-    update({ progress: 0 });
+    const setStatusUnlessAborted = (next: Status) => !signal.aborted && setStatus(next);
+    setStatusUnlessAborted({ progress: 0 });
     checkInWorker({ ...conflict, model, mergeFunction: text }, signal, (progress) => {
       if (!signal.aborted) setStatus((current) => (current && 'progress' in current ? { progress } : current));
     }).then(
-      (report) => update({ report }),
-      (thrown: unknown) => update({ error: thrownMessage(thrown) }),
+      (report) => setStatusUnlessAborted({ report }),
+      (thrown: unknown) => setStatusUnlessAborted({ error: thrownMessage(thrown) }),
     );
   };
   const isRunning = status !== undefined && 'progress' in status;

@@ -12,7 +12,7 @@ import {
   verdictHeadline,
 } from '../../../analysis/merging/checker/report';
 import { parseRun } from '../../../lab/runs/run-file';
-import { revealElement } from '../../browser/reveal';
+import { scrollIntoViewRef } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { usePage } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
@@ -35,7 +35,7 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
     if (await openRun(run)) select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
   };
   return (
-    <div ref={revealElement} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
+    <div ref={scrollIntoViewRef} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
       <p className={`text-sm font-medium ${COLOURS[verdict]}`}>{verdictHeadline(report)}</p>
       {questions.map((question) => (
         <p key={question}>{question}</p>

@@ -20,7 +20,7 @@ const WINNERS = ['local', 'remote'] as const;
 
 export function ModelEditor({ state }: { readonly state: ModelState }) {
   const { text, setText, model, root, error, conflict } = state;
-  const update = (change: ModelSpec) => setText(JSON.stringify({ ...model, ...change }, undefined, 2));
+  const updateModel = (change: ModelSpec) => setText(JSON.stringify({ ...model, ...change }, undefined, 2));
   const setType = (field: Field, spec: FieldSpec) => {
     // When a container's type changes, drop the types set on its inner fields, which may no longer apply.
     const keepsInner = field.spec.type === spec.type;
@@ -29,7 +29,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
       const path = normalisePath(given);
       return path !== own && (keepsInner || (own !== '' && !path.startsWith(`${own}.`)));
     });
-    update({ fields: { ...Object.fromEntries(kept), [field.path]: spec } });
+    updateModel({ fields: { ...Object.fromEntries(kept), [field.path]: spec } });
   };
   const flags = [
     ['deletes', 'Clients delete the key', conflict.siblings.includes(undefined)],
@@ -49,7 +49,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
             key={name}
             className="min-h-6 gap-1.5"
             checked={Boolean(model[name] ?? inferred)}
-            onChange={(isOn) => update({ [name]: isOn })}
+            onChange={(isOn) => updateModel({ [name]: isOn })}
           >
             {label}
           </Checkbox>
@@ -59,7 +59,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
           <Select
             value={model.winner ?? ''}
             options={[['', 'no fixed side'], ...WINNERS.map((one, i) => [one, `${one} (sibling ${i + 1})`] as const)]}
-            onChange={(side) => update({ winner: WINNERS.find((one) => one === side) })}
+            onChange={(side) => updateModel({ winner: WINNERS.find((one) => one === side) })}
             className="h-7 w-auto"
           />
         </label>
@@ -92,7 +92,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
 
 function FieldRow({ field, onChange }: { readonly field: Field; readonly onChange: (spec: FieldSpec) => void }) {
   const { path, spec, source, candidates } = field;
-  const choices = new Map([...candidates, ...typesFor(field)].map((one) => [specText(one), one]));
+  const choices = new Map([...candidates, ...mergeTypeChoicesFor(field)].map((one) => [specText(one), one]));
   const name = path === '$' ? '$ (whole value)' : path.endsWith('[]') ? `${path} (each item)` : path;
   return (
     <li className="grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_4.25rem] items-center gap-2 text-xs">
@@ -118,7 +118,7 @@ function FieldRow({ field, onChange }: { readonly field: Field; readonly onChang
 }
 
 /** Returns the merge types to offer for a field, judging by its first sample value. */
-function typesFor({ samples: [sample], samples }: Field): readonly FieldSpec[] {
+function mergeTypeChoicesFor({ samples: [sample], samples }: Field): readonly FieldSpec[] {
   const withBasicTypes = (...types: readonly FieldSpec['type'][]) =>
     [...types, 'register', 'constant', 'ignore'].map((type) => ({ type }) as FieldSpec);
   if (isArray(sample)) {

@@ -54,11 +54,11 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
   const value = parseValueInput(merged.text, merged.type);
 
   const context = response?.context === undefined ? {} : { context: response.context };
-  const put = (chosen: PlainValue) => {
+  const closeAndPut = (chosen: PlainValue) => {
     onClose();
     void actions.put(name, keyName, chosen, context);
   };
-  const remove = () => {
+  const closeAndDeleteKey = () => {
     onClose();
     void actions.remove(name, keyName, context);
   };
@@ -74,10 +74,10 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
           <Button onClick={onClose}>Close</Button>
         ) : (
           <>
-            <Button disabled={!canAct} onClick={remove}>
+            <Button disabled={!canAct} onClick={closeAndDeleteKey}>
               Delete the key
             </Button>
-            <Button look="primary" disabled={!canAct || !value.ok} onClick={() => value.ok && put(value.value)}>
+            <Button look="primary" disabled={!canAct || !value.ok} onClick={() => value.ok && closeAndPut(value.value)}>
               Put merged value
             </Button>
           </>
@@ -102,7 +102,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 base={ancestry?.base}
                 disabled={!canAct}
                 onEdit={(sibling) => setEdited(toValueInput(sibling))}
-                onKeep={put}
+                onKeep={closeAndPut}
               />
               <MergedValueEditor
                 value={merged}

@@ -3,7 +3,7 @@ import { useId } from 'react';
 import type { PlacementComparison, PlacementStats } from '../../../analysis/placement/compare-placements';
 import { nodeColour } from '../../format/node-colours';
 import { PlacementRing } from './placement-ring';
-import { balanceText, placementTitle } from './placement-text';
+import { movementAndBalanceText, placementTitle } from './placement-text';
 
 interface PlacementCardProps {
   readonly facts: PlacementStats;
@@ -25,7 +25,7 @@ export function PlacementCard({ facts, comparison }: PlacementCardProps) {
         {title}
       </h3>
       <p className="mt-1 text-xl font-semibold @md:text-2xl tracking-tight tabular-nums">{facts.moved} moved</p>
-      <p className="min-h-[2.8em] text-xs text-ink-2">{balanceText(facts)}</p>
+      <p className="min-h-[2.8em] text-xs text-ink-2">{movementAndBalanceText(facts)}</p>
       <div className="mx-auto my-2.5 w-full max-w-[max(9rem,min(15rem,29dvh))]">
         <PlacementRing facts={facts} everyNode={everyNode} label={`${title}: ${facts.moved} keys moved`} />
       </div>

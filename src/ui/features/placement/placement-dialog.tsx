@@ -14,7 +14,7 @@ import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { initialComparison } from './initial-comparison';
 import { PlacementCard } from './placement-card';
 import { PlacementControls } from './placement-controls';
-import { describeStep } from './placement-text';
+import { describePlacementChange } from './placement-text';
 
 const SYNTHETIC_KEYS = 600;
 
@@ -87,7 +87,7 @@ function PlacementBoard({ start, initialSteps }: PlacementBoardProps) {
         onUndo={() => setSteps(steps.slice(0, -1))}
       />
       <p aria-live="polite" className="my-3 text-ink-2">
-        {describeStep(steps.at(-1), comparison)}
+        {describePlacementChange(steps.at(-1), comparison)}
       </p>
       <div data-diagram="placement" className="grid grid-cols-2 gap-2 @md:gap-3 @4xl:grid-cols-4">
         {comparison.placements.map((facts) => (

@@ -5,7 +5,7 @@ import type { PlacedKey, PlacementStats } from '../../../analysis/placement/comp
 import type { NodeId } from '../../../base/ids';
 import { nodeColour } from '../../format/node-colours';
 import { RingBand } from '../../views/ring/ring-band';
-import { angleOf, polar, type RingLayout, rangeArcs } from '../../views/ring/ring-geometry';
+import { angleOf, pointAtAngle, type RingLayout, rangeArcs } from '../../views/ring/ring-geometry';
 
 const SIDE = 240;
 const CENTRE = { x: SIDE / 2, y: SIDE / 2 };
@@ -30,7 +30,7 @@ interface PlacementRingProps {
 
 export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
   const { ring, keys } = facts;
-  const indexOf = (node: NodeId) => everyNode.indexOf(node);
+  const colourIndexOfNode = (node: NodeId) => everyNode.indexOf(node);
   return (
     <svg role="img" aria-label={label} viewBox={`0 0 ${SIDE} ${SIDE}`} className="block w-full">
       {ring.slotOf === undefined ? (
@@ -38,7 +38,7 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
           layout={LAYOUT}
           arcs={rangeArcs(ring.tokens)}
           nodes={ring.nodes}
-          indexOf={indexOf}
+          indexOf={colourIndexOfNode}
           faded=""
           highlighted={undefined}
         />
@@ -47,7 +47,7 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
           <path
             key={node}
             d={ticksPath(keys.filter(({ owner }) => owner === node))}
-            stroke={nodeColour(indexOf(node))}
+            stroke={nodeColour(colourIndexOfNode(node))}
             strokeWidth="1.2"
           />
         ))
@@ -82,6 +82,6 @@ const ticksPath = (keys: readonly PlacedKey[]): string =>
   keys.map(({ token }) => `M${pointText(token, LAYOUT.inner)}L${pointText(token, LAYOUT.outer)}`).join('');
 
 function pointText(token: bigint, radius: number): string {
-  const { x, y } = polar(CENTRE, radius, angleOf(token));
+  const { x, y } = pointAtAngle(CENTRE, radius, angleOf(token));
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }

@@ -17,7 +17,7 @@ export function placementTitle({ placement, ring }: PlacementStats, { cluster }:
 }
 
 /** Describes the most recent change, for the caption above the rings. */
-export function describeStep(step: PlacementStep | undefined, { cluster }: PlacementComparison): string {
+export function describePlacementChange(step: PlacementStep | undefined, { cluster }: PlacementComparison): string {
   switch (step?.do) {
     case undefined:
       return 'Add or remove a node, or change its capacity, to see which keys move.';
@@ -35,7 +35,7 @@ export function describeStep(step: PlacementStep | undefined, { cluster }: Place
 }
 
 /** Returns text such as `81 % of the keys · busiest node 1.12× the mean`. */
-export function balanceText({ moved, peak, loads, keys }: PlacementStats): string {
+export function movementAndBalanceText({ moved, peak, loads, keys }: PlacementStats): string {
   const share = keys.length === 0 ? 0 : Math.round((100 * moved) / keys.length);
   const isWeighted = loads.some(({ capacity }) => capacity > 1);
   const busiest = isWeighted ? 'highest load per capacity' : 'busiest node';

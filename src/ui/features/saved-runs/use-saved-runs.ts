@@ -1,7 +1,7 @@
 // The list of saved runs, reloaded after each change.
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
-import { parseRun, runText } from '../../../lab/runs/run-file';
+import { parseRun, serialiseRun } from '../../../lab/runs/run-file';
 import {
   deleteSavedRun,
   listSavedRuns,
@@ -64,7 +64,7 @@ export function useSavedRuns() {
 
 function withRunName(text: string, name: string): string {
   try {
-    return runText({ ...parseRun(text), name });
+    return serialiseRun({ ...parseRun(text), name });
   } catch {
     return text;
   }

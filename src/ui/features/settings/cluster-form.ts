@@ -16,7 +16,7 @@ export interface NodeFormValues {
   readonly dc?: string | undefined;
 }
 
-const settingsFor = (datacenters: readonly string[]) =>
+const settingsForDatacenters = (datacenters: readonly string[]) =>
   settingGroupsFor(datacenters).flatMap((group) => group.settings);
 
 export const datacentersInForm = (values: FormValues): readonly string[] =>
@@ -26,14 +26,14 @@ export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],
     ['mergeFunction', settings.mergeFunction ?? ''],
-    ...settingsFor(datacenterNames(settings)).map(({ name }) => {
+    ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
       const value = settingValue(settings, name);
       return [name, typeof value === 'boolean' ? value : String(value)];
     }),
   ]);
 }
 
-export const nodeFormValuesOf = (settings: Settings): readonly NodeFormValues[] =>
+export const toNodeFormValues = (settings: Settings): readonly NodeFormValues[] =>
   settings.nodes.map(({ id, capacity, rack, dc }) => ({ id, capacity: String(capacity), rack: rack ?? '', dc }));
 
 /** Truncates or extends the node list. Each new node gets the first unused name and joins the smallest datacenter. */
@@ -57,7 +57,7 @@ export function resizedNodes(
 export function configFromForm(values: FormValues, nodes: readonly NodeFormValues[]): ConfigInput {
   const count = parseNumberField(values.nodes);
   const config: Record<string, unknown> = { nodes: count };
-  for (const { kind, name } of settingsFor(datacentersInForm(values))) {
+  for (const { kind, name } of settingsForDatacenters(datacentersInForm(values))) {
     const value = values[name];
     if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? parseNumberField(value) : value);
   }

@@ -16,10 +16,10 @@ import {
   configFromForm,
   datacentersInForm,
   type NodeFormValues,
-  nodeFormValuesOf,
   parseNumberField,
   resizedNodes,
   toFormValues,
+  toNodeFormValues,
 } from './cluster-form';
 import { MergeFunctionField } from './merge-function-field';
 import { isInRange, type NumberSetting } from './setting';
@@ -46,7 +46,7 @@ const DEFAULT_SEED = '1';
 const MAX_CUSTOM_NODES = 128;
 const PRESETS = { 'One region': {}, 'Two regions': TWO_REGIONS, 'Three regions': THREE_REGIONS };
 
-const seedProblem = (typed: string): string | undefined =>
+const validateSeed = (typed: string): string | undefined =>
   isInRange(SEED, typed)
     ? undefined
     : `The seed must be a whole number, at most ${Number.MAX_SAFE_INTEGER.toLocaleString('en')}.`;
@@ -56,7 +56,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const { create } = usePage();
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const [values, setValues] = useState(() => toFormValues(lab.config));
-  const [nodes, setNodes] = useState(() => nodeFormValuesOf(lab.config));
+  const [nodes, setNodes] = useState(() => toNodeFormValues(lab.config));
   const [seed, setSeed] = useState(String(lab.seed));
   const [executor, setExecutor] = useState<ExecutorName>(lab.executor);
   const [problem, setProblem] = useState<string>();
@@ -76,7 +76,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     const settings = defaultSettings(preset);
     setProblem(undefined);
     setValues(toFormValues(settings));
-    setNodes(nodeFormValuesOf(settings));
+    setNodes(toNodeFormValues(settings));
   };
 
   const resetToDefaults = () => {
@@ -107,7 +107,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       onClose={onClose}
       footer={
         <>
-          <ValidationSummary check={check} problem={problem ?? seedProblem(seed)} />
+          <ValidationSummary check={check} problem={problem ?? validateSeed(seed)} />
           <Button className="mr-auto" onClick={resetToDefaults}>
             Defaults
           </Button>

@@ -28,7 +28,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
 
 function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
-  const copy = async () => {
+  const copySettingsJson = async () => {
     if (await copyText(JSON.stringify({ config: lab.config, seed: lab.seed }, undefined, 2))) {
       toast('Config and seed copied to the clipboard.');
     } else {
@@ -59,7 +59,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
           <span className="mr-auto flex items-center gap-1.5 text-ink-2">
             <Lock aria-hidden size="0.875rem" /> read-only
           </span>
-          <Button onClick={() => void copy()}>Copy as JSON</Button>
+          <Button onClick={() => void copySettingsJson()}>Copy as JSON</Button>
           <Button look="primary" onClick={() => openDialog('new-cluster')}>
             New cluster…
           </Button>

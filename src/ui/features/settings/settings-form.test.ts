@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { THREE_REGIONS, TWO_REGIONS } from '../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../lab/settings/validate-settings';
-import { configFromForm, nodeFormValuesOf, resizedNodes, toFormValues } from './cluster-form';
+import { configFromForm, resizedNodes, toFormValues, toNodeFormValues } from './cluster-form';
 import { isInRange, rangeText, settingValue, valueText } from './setting';
 import { SETTING_GROUPS } from './settings-catalogue';
 import { isErrorAboutSetting, withFormLabels } from './validation-text';
@@ -73,21 +73,21 @@ describe('the settings form', () => {
       link: { loss: 0.25 },
       placement: 'equal-partitions',
     });
-    expect(settingsFor(configFromForm(toFormValues(settings), nodeFormValuesOf(settings)))).toEqual(settings);
-    expect(settingsFor(configFromForm(toFormValues(defaultSettings()), nodeFormValuesOf(defaultSettings())))).toEqual(
+    expect(settingsFor(configFromForm(toFormValues(settings), toNodeFormValues(settings)))).toEqual(settings);
+    expect(settingsFor(configFromForm(toFormValues(defaultSettings()), toNodeFormValues(defaultSettings())))).toEqual(
       defaultSettings(),
     );
   });
 
   it('round-trips datacenters and spreads new nodes over them', () => {
     for (const settings of [TWO_REGIONS, THREE_REGIONS].map(settingsFor))
-      expect(settingsFor(configFromForm(toFormValues(settings), nodeFormValuesOf(settings)))).toEqual(settings);
-    const grown = resizedNodes(nodeFormValuesOf(settingsFor(TWO_REGIONS)), 10, ['east', 'west']);
+      expect(settingsFor(configFromForm(toFormValues(settings), toNodeFormValues(settings)))).toEqual(settings);
+    const grown = resizedNodes(toNodeFormValues(settingsFor(TWO_REGIONS)), 10, ['east', 'west']);
     expect(grown.slice(8).map(({ dc }) => dc)).toEqual(['east', 'west']);
   });
 
   it('preserves existing nodes when the count changes', () => {
-    const three = nodeFormValuesOf(settingsFor({ nodes: [{ id: 'n2', capacity: 3 }, { id: 'x' }, { id: 'n1' }] }));
+    const three = toNodeFormValues(settingsFor({ nodes: [{ id: 'n2', capacity: 3 }, { id: 'x' }, { id: 'n1' }] }));
     expect(resizedNodes(three, 5).map(({ id }) => id)).toEqual(['n2', 'x', 'n1', 'n3', 'n4']);
     expect(resizedNodes(three, 1)).toEqual([{ id: 'n2', capacity: '3', rack: '' }]);
   });

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../interop/data/key-export';
 import { EXPORTERS, type ExportFormat, exportTrace } from '../../../interop/exporters/exporters';
 import { exportKeysInWorker } from '../../../interop/files/files-client';
-import { type Run, runText } from '../../../lab/runs/run-file';
+import { type Run, serialiseRun } from '../../../lab/runs/run-file';
 import type { ThumbnailData } from '../../../lab/runs/run-thumbnail';
 import { saveRun } from '../../../lab/runs/saved-runs';
 import { withChunkRetry } from '../../browser/chunk-retry';
@@ -55,7 +55,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
   const [isSaving, setSaving] = useState(false);
   const name = typed.trim();
   const named = { ...run, name: name === '' ? defaultName : name };
-  const save = async () => {
+  const saveInBrowser = async () => {
     setSaving(true); // prevent a double click from saving twice
     await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
@@ -74,8 +74,8 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
           <p role="status" className="mr-auto text-xs text-ink-2">
             {saved !== undefined && 'To reopen it, choose “Open a run…” in the menu.'}
           </p>
-          <Button onClick={() => saveJson(runText(named), runFileName(named.name))}>Download file</Button>
-          <Button disabled={isSaving || saved === named.name} onClick={() => void save()}>
+          <Button onClick={() => saveJson(serialiseRun(named), runFileName(named.name))}>Download file</Button>
+          <Button disabled={isSaving || saved === named.name} onClick={() => void saveInBrowser()}>
             {saved === named.name ? 'Saved' : 'Save in this browser'}
           </Button>
         </>

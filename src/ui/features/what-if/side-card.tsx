@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Availability, KeyGroup, Side } from '../../../analysis/what-if/partition-availability';
 import { GlossaryText } from '../../components/glossary-text';
 import { truncateMiddle } from '../../format/truncate';
-import { availabilityText, percentText } from './what-if-text';
+import { percentText, responseCountText } from './what-if-text';
 
 const MAX_KEYS = 3;
 
@@ -98,7 +98,7 @@ function AvailabilityMark({ reach }: { readonly reach: Availability }) {
         <Icon aria-hidden size="0.875rem" />
         {word}
       </span>
-      <span className="block text-xs text-ink-2">{availabilityText(reach)}</span>
+      <span className="block text-xs text-ink-2">{responseCountText(reach)}</span>
     </>
   );
 }

@@ -28,7 +28,7 @@ export function explainQuorum({ n, r, w, consistency, hintedHandoff }: Settings)
 }
 
 /** Says how many responses a request needs and how many nodes, including fallbacks, would respond. */
-export function availabilityText({ through, answer }: Availability): string {
+export function responseCountText({ through, answer }: Availability): string {
   const { coordinator, needed, copies } = answer;
   if (coordinator === undefined) return 'no node on this side can coordinate the write';
   const fallbackCount = copies.filter(({ standsInFor }) => standsInFor !== undefined).length;

@@ -150,20 +150,24 @@ export function summarizeGossip(state: GossipState, focus: Focus): GossipSummary
   const { view, nodes } = state;
   const reached = nodesReachedBy(state, focus.subject);
   const unreached = nodes.filter((node) => isResponsive(view, node) && !reached.has(node));
-  const trouble = isolationText(state, focus, unreached) ?? suspicionText(state, focus, unreached);
+  const trouble = describeIsolation(state, focus, unreached) ?? describeFailureOrSuspicion(state, focus, unreached);
   if (trouble !== undefined) return { ...trouble, unreached, isQuiet: false };
   const isQuiet =
     view.links.cut.size === 0 &&
     nodes.every((node) => isResponsive(view, node)) &&
     suspectedSinceByNode(state).size === 0;
   const recovery = recoveryText(state, focus);
-  return { ...(recovery ?? healthyText(state, focus, isQuiet)), unreached, isQuiet: isQuiet && recovery === undefined };
+  return {
+    ...(recovery ?? describeHealthySubject(state, focus, isQuiet)),
+    unreached,
+    isQuiet: isQuiet && recovery === undefined,
+  };
 }
 
 type Sentences = Pick<GossipSummary, 'headline' | 'detail'>;
 
 /** Describes an observer or subject that receives no messages and therefore considers itself isolated. */
-function isolationText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
+function describeIsolation(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, settings } = state;
   if (!isResponsive(view, subject)) return undefined;
   const isSuspected = observer !== undefined && view.membership.get(observer)?.get(subject)?.status === 'suspected';
@@ -178,7 +182,7 @@ function isolationText(state: GossipState, { subject, observer }: Focus, unreach
 }
 
 /** Describes a subject that has failed, is unreachable or is believed to have failed. */
-function suspicionText(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
+function describeFailureOrSuspicion(state: GossipState, { subject, observer }: Focus, unreached: readonly NodeId[]) {
   const { view, at, settings } = state;
   const beliefs = peerEntriesFor(state, subject);
   const shown = view.nodes.get(subject);
@@ -254,7 +258,7 @@ export function recoveryReason({ view }: GossipState, suspicion: SuspicionView):
   return verdict !== undefined || (startedAt > from && startedAt <= (ended?.at ?? 0)) ? 'restarted' : 'heard';
 }
 
-function healthyText(
+function describeHealthySubject(
   { view, nodes, settings }: GossipState,
   { subject, observer }: Focus,
   isQuiet: boolean,

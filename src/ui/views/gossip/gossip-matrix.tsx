@@ -5,7 +5,7 @@ import type { NodeView } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
 import { type Focus, type GossipState, MAX_FULLY_MONITORED, peerEntriesFor } from './gossip-focus';
 import type { Exchange } from './heartbeat-history';
-import { ageText, CELL_SHAPES, type CellState, cellState, describeMembership } from './membership-text';
+import { ageText, CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
 
 /**
  * How much detail the membership matrix shows. 'words', 'numbers' and 'symbols' need progressively smaller cells.
@@ -16,11 +16,11 @@ export type MatrixDetail = 'words' | 'numbers' | 'symbols' | 'column';
 const MAX_MATRIX_NODES = 12;
 /** Minimum cell width for each level of detail, in px at the default font size. */
 const MIN_CELL_WIDTH = { words: 63, numbers: 44, symbols: 24 };
-const nameWidth = (nodes: readonly NodeId[]): number =>
+const nameColumnWidth = (nodes: readonly NodeId[]): number =>
   4 + 7.5 * Math.min(7, Math.max(3, ...nodes.map(({ length }) => length)));
 
 export function chooseMatrixDetail(nodes: readonly NodeId[], width: number): MatrixDetail {
-  const cellWidth = (width - nameWidth(nodes)) / nodes.length;
+  const cellWidth = (width - nameColumnWidth(nodes)) / nodes.length;
   if (nodes.length > MAX_MATRIX_NODES || cellWidth < MIN_CELL_WIDTH.symbols) return 'column';
   if (cellWidth < MIN_CELL_WIDTH.numbers) return 'symbols';
   return cellWidth < MIN_CELL_WIDTH.words ? 'numbers' : 'words';
@@ -47,7 +47,7 @@ const COLUMN_CELL_WIDTH = 46;
 
 export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus, onChoose }: GossipMatrixProps) {
   const { view, at, nodes, settings } = state;
-  const rows = detail === 'column' ? columnRows(state, focus, width) : matrixRows(nodes);
+  const rows = detail === 'column' ? singleSubjectRows(state, focus, width) : matrixRows(nodes);
   const isFocus = ([observer, subject]: Pair) => subject === focus.subject && observer === focus.observer;
   const tabStop = rows.flat().find(isFocus) ?? rows[0]?.[0];
   const chooseCell = (event: SyntheticEvent) => {
@@ -74,7 +74,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
         observer={believer}
         subject={subject}
         detail={detail}
-        kind={cellState({ believer, subject, belief })}
+        kind={membershipCellState({ believer, subject, belief })}
         isFrozen={believerState !== 'live'}
         heartbeat={belief?.heartbeat}
         silence={ageText(silenceUs)}
@@ -101,7 +101,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
       {detail !== 'column' && (
         <thead>
           <tr className="h-px">
-            <th scope="col" style={{ width: `${(nameWidth(nodes) - 4) / 12}em` }}>
+            <th scope="col" style={{ width: `${(nameColumnWidth(nodes) - 4) / 12}em` }}>
               <span className="sr-only">observer</span>
             </th>
             {nodes.map((node) => (
@@ -134,7 +134,7 @@ type Pair = readonly [observer: NodeId, subject: NodeId];
 const matrixRows = (nodes: readonly NodeId[]): readonly (readonly Pair[])[] =>
   nodes.map((observer) => nodes.map((subject) => [observer, subject]));
 
-function columnRows(state: GossipState, { subject }: Focus, width: number): readonly (readonly Pair[])[] {
+function singleSubjectRows(state: GossipState, { subject }: Focus, width: number): readonly (readonly Pair[])[] {
   const observers =
     state.nodes.length > MAX_FULLY_MONITORED
       ? peerEntriesFor(state, subject)
@@ -142,7 +142,7 @@ function columnRows(state: GossipState, { subject }: Focus, width: number): read
           .map(({ observer }) => observer)
       : state.nodes.filter((node) => node !== subject);
   const pairs = observers.slice(0, MAX_FULLY_MONITORED).map((observer): Pair => [observer, subject]);
-  const cellWidth = Math.max(COLUMN_CELL_WIDTH, nameWidth(observers) + 18);
+  const cellWidth = Math.max(COLUMN_CELL_WIDTH, nameColumnWidth(observers) + 18);
   const columns = Math.max(1, Math.min(Math.floor(width / cellWidth), Math.ceil(Math.sqrt(pairs.length))));
   return Array.from({ length: Math.ceil(pairs.length / columns) }, (_, i) =>
     pairs.slice(i * columns, (i + 1) * columns),

@@ -40,7 +40,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const { subject, observer } = focus;
   const [width, height] = [size.width / scale, size.height / scale];
   const periods = faultPeriodsOf(state, subject, history);
-  const [from, to] = timeRange(state, periods, history.since);
+  const [from, to] = chartTimeRange(state, periods, history.since);
   const series = heartbeatSeriesOf(state, focus, history, from);
   const values = series.flatMap(({ samples }) => samples.flatMap(({ heartbeat }) => heartbeat ?? []));
   const low = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
@@ -96,7 +96,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
           <path
             key={node}
             data-part={`heartbeat node:${node}`}
-            d={stepPath(samples, state.at, x, (heartbeat) => yOf(node, heartbeat))}
+            d={stepLinePath(samples, state.at, x, (heartbeat) => yOf(node, heartbeat))}
             fill="none"
             stroke={
               isMain || series.length <= MAX_COLOURED ? nodeColour(colourIndexOf(lab, node)) : 'var(--line-strong)'
@@ -144,7 +144,7 @@ function faultPeriodsOf(
   return [...missing.map((kind) => ({ kind, from: since, to: undefined })), ...periods];
 }
 
-function timeRange(
+function chartTimeRange(
   { at, settings }: GossipState,
   periods: readonly FaultPeriod[],
   since: number,
@@ -182,7 +182,7 @@ function heartbeatSeriesOf(
 
 type Scale = (value: number) => number;
 
-function stepPath(samples: readonly HeartbeatSample[], end: number, x: Scale, y: Scale): string {
+function stepLinePath(samples: readonly HeartbeatSample[], end: number, x: Scale, y: Scale): string {
   return samples
     .map(({ at, heartbeat }, i) => {
       if (heartbeat === undefined) return '';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labTime, nodeId } from '../../../base/ids';
 import type { MemberStatusView } from '../../../trace/views/views';
-import { cellState, describeMembership } from './membership-text';
+import { describeMembership, membershipCellState } from './membership-text';
 
 const belief = (change: Partial<MemberStatusView> = {}): MemberStatusView => ({
   incarnation: 1,
@@ -42,9 +42,9 @@ describe('the text of a membership table cell', () => {
   });
 
   it('has separate states for a node’s own entry and for a peer that it does not know', () => {
-    expect(cellState({ believer: 'n1', subject: 'n1', belief: belief() })).toBe('own');
+    expect(membershipCellState({ believer: 'n1', subject: 'n1', belief: belief() })).toBe('own');
     expect(describeMembership(cellFor(belief(), 'n1'))).toBe('n1 itself: heartbeat 42 of incarnation 1.');
-    expect(cellState(cellFor(undefined))).toBe('unknown');
+    expect(membershipCellState(cellFor(undefined))).toBe('unknown');
   });
 
   it('notes that a dead observer shows its last known view', () => {

@@ -28,7 +28,7 @@ export const CELL_COLOURS: Readonly<Record<CellState, string>> = {
   down: 'text-bad',
 };
 
-export function cellState({
+export function membershipCellState({
   believer,
   subject,
   belief,

@@ -7,7 +7,7 @@ import { useViewSelector } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
-import { relationText } from './merkle-text';
+import { describeKeyDifference } from './merkle-text';
 
 interface BucketKeysProps {
   /** Undefined if the view shows an anti-entropy round whose replicas could not be read. */
@@ -128,7 +128,9 @@ function DifferingKey({
         >
           {key}
         </button>
-        <span className="shrink-0 font-medium">{versions ? relationText(pair, versions) : 'a disk is unreadable'}</span>
+        <span className="shrink-0 font-medium">
+          {versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}
+        </span>
       </div>
       {versions && pair.map((node, side) => <HeldVersions key={node} node={node} name={key} held={versions[side]} />)}
     </div>

@@ -5,7 +5,7 @@ import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { useViewSelector } from '../../context/lab-context';
-import { rangeText, replicasOf, roundLabel } from './merkle-text';
+import { rangeReplicasText, replicasOfRange, roundLabel } from './merkle-text';
 
 /** Omitted fields are chosen automatically. */
 export interface MerkleChoice {
@@ -59,7 +59,7 @@ export function MerkleControls({ survey, round, choice, onChoose }: MerkleContro
 function PairPickers({ survey, onChoose }: { readonly survey: MerkleSurvey } & Pick<MerkleControlsProps, 'onChoose'>) {
   if (survey.comparison === undefined) return null;
   const { range, pair } = survey.comparison;
-  const replicas = replicasOf(range);
+  const replicas = replicasOfRange(range);
   const pairs = replicas.flatMap((a, i) =>
     replicas.slice(i + 1).map((b): Option => {
       const differs = survey.differing.some((one) => one.range === range && `${one.pair}` === `${a},${b}`);
@@ -75,10 +75,10 @@ function PairPickers({ survey, onChoose }: { readonly survey: MerkleSurvey } & P
       <Picker
         name="Range"
         value={range}
-        options={survey.ranges.map((one) => [one.range, `${rangeText(one.range)}${one.differs ? ' ≠' : ''}`])}
+        options={survey.ranges.map((one) => [one.range, `${rangeReplicasText(one.range)}${one.differs ? ' ≠' : ''}`])}
         onPick={(picked) => onChoose({ round: NOW, range: picked })}
       />
-      <Picker name="Pair" value={replicasOf(`${pair}`).join()} options={pairs} onPick={pickPair} />
+      <Picker name="Pair" value={replicasOfRange(`${pair}`).join()} options={pairs} onPick={pickPair} />
     </>
   );
 }

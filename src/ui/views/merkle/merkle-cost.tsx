@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
 import { countHashesCompared, sumBucketsUnder, type TreeScene } from './merkle-scene';
-import { hashesText } from './merkle-text';
+import { hashCountText } from './merkle-text';
 
 /** Shows a finished round's cost in bytes, or a running round's cost so far in keys. */
 export function RoundCost({
@@ -17,7 +17,7 @@ export function RoundCost({
 }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
-  const sent = `${hashesText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
+  const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
   if (sentBytes === 0) {
     const all = keys ?? Math.max(round.keysHere, keysDiffering);
     return <CostBars title={`${title} so far`} own={[keysDiffering, sent]} full={[all, countText(all, 'key')]} />;
@@ -38,7 +38,7 @@ export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   if (scene.counts === undefined) return null;
   const differing = sumBucketsUnder(scene.counts.differing, 1, scene.depth);
   const all = sumBucketsUnder(scene.counts.keys, 1, scene.depth);
-  const sent = `${hashesText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
+  const sent = `${hashCountText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
   return (
     <div data-optional="">
       <CostBars title="A round now would exchange" own={[differing, sent]} full={[all, countText(all, 'key')]} />

@@ -3,7 +3,7 @@ import { nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { layoutTree } from './merkle-layout';
 import { bucketsUnder, countHashesCompared, type TreeScene } from './merkle-scene';
-import { describeNode, shortHashes } from './merkle-text';
+import { describeTreeNode, shortHashes } from './merkle-text';
 
 /** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
 function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeScene {
@@ -24,14 +24,14 @@ const STAGE = { width: 620, height: 380 };
 
 describe('the Merkle layout', () => {
   it('omits the number of differing keys from a bucket’s description when `onlyTotals` is set', () => {
-    expect(describeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
+    expect(describeTreeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
       'bucket 3: n1 has aaaa, n2 has bbbb; 3 keys',
     );
   });
 
   it('descends to the differing bucket and collapses the matching subtrees', () => {
     const scene = sceneOf(4, [3]);
-    expect(layoutTree(scene, STAGE, 3, false).nodes.map(({ id }) => describeNode(scene, id))).toEqual([
+    expect(layoutTree(scene, STAGE, 3, false).nodes.map(({ id }) => describeTreeNode(scene, id))).toEqual([
       'root: n1 has aaaa, n2 has bbbb; 1 key differs',
       'buckets 0–1: both have aaaa; 6 keys skipped',
       'buckets 2–3: n1 has aaaa, n2 has bbbb; 1 key differs',

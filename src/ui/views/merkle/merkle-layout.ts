@@ -52,7 +52,7 @@ const COMPACT_OFFSET = 92;
 const PREVIEW_LEVELS = 2;
 
 /** Returns the number of tree levels to draw. The path to bucket `opened` is expanded even where the hashes match. */
-export function rowCount(scene: TreeScene, opened: number | undefined): number {
+export function countVisibleLevels(scene: TreeScene, opened: number | undefined): number {
   if (differsAt(scene, 1) || scene.pending.size > 0) return scene.depth + 1;
   if (!scene.hashes.has(2)) return 2;
   return opened === undefined ? Math.min(scene.depth, PREVIEW_LEVELS + 1) + 1 : scene.depth + 1;
@@ -63,7 +63,7 @@ export function rowCount(scene: TreeScene, opened: number | undefined): number {
  * (`isOpened`), the path is expanded even where the hashes match.
  */
 export function layoutTree(scene: TreeScene, space: Size, focus: number | undefined, isOpened: boolean): TreeLayout {
-  const count = rowCount(scene, isOpened ? focus : undefined);
+  const count = countVisibleLevels(scene, isOpened ? focus : undefined);
   const roomyRow = (space.height - ROOMY_BOX.height - CAPTION_HEIGHT) / (count - 1);
   const isRoomy = roomyRow >= MIN_ROW.roomy;
   const boxHeight = isRoomy ? ROOMY_BOX.height : COMPACT_BOX.height;
@@ -78,7 +78,7 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
       slots.flatMap(({ id }) => id ?? []),
     );
     const boxesWithCaptions = (length: 'long' | 'short') =>
-      slots.map(({ id }) => boxOf(plan, id, id === undefined || expanded.has(id) ? undefined : length));
+      slots.map(({ id }) => boxWidthAndCaption(plan, id, id === undefined || expanded.has(id) ? undefined : length));
     const wordy = boxesWithCaptions('long');
     const boxes = totalWidth(wordy) <= space.width + GAP ? wordy : boxesWithCaptions('short');
     const xs = spreadPositions(
@@ -125,7 +125,11 @@ type Box = Pick<PlacedNode, 'width' | 'caption'>;
 
 const totalWidth = (boxes: readonly Box[]): number => boxes.reduce((sum, { width }) => sum + width + GAP, 0);
 
-function boxOf({ scene, isRoomy }: Plan, id: number | undefined, length: 'long' | 'short' | undefined): Box {
+function boxWidthAndCaption(
+  { scene, isRoomy }: Plan,
+  id: number | undefined,
+  length: 'long' | 'short' | undefined,
+): Box {
   if (isRoomy || id === undefined) return { width: ROOMY_BOX.width, caption: '' };
   if (isEmptyAt(scene, id)) return { width: COMPACT_BOX.empty, caption: '' };
   if (length === undefined || scene.pending.has(id)) return { width: COMPACT_BOX.width, caption: '' };
@@ -151,7 +155,10 @@ function planRow(plan: Plan, ids: readonly number[]) {
   const triangleWidth = ROOMY_BOX.width + GAP;
   let free = plan.width + GAP - triangles.size * triangleWidth;
   for (const id of inner.filter(shouldExpand).sort((a, b) => Number(isOnPathToFocus(b)) - Number(isOnPathToFocus(a)))) {
-    const children = totalWidth([boxOf(plan, 2 * id, 'short'), boxOf(plan, 2 * id + 1, 'short')]);
+    const children = totalWidth([
+      boxWidthAndCaption(plan, 2 * id, 'short'),
+      boxWidthAndCaption(plan, 2 * id + 1, 'short'),
+    ]);
     const needed = children - (triangles.has(id) ? triangleWidth : 0);
     if (needed > free && expanded.size > 0) break;
     free -= needed;

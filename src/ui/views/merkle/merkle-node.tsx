@@ -5,7 +5,7 @@ import { nodeTextColour } from '../../format/node-colours';
 import { truncateMiddle } from '../../format/truncate';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
 import { isEmptyAt, levelOf, type NodeState, type TreeScene } from './merkle-scene';
-import { captionOf, describeNode, shortHashes, treeNodeName } from './merkle-text';
+import { captionOf, describeTreeNode, shortHashes, treeNodeName } from './merkle-text';
 
 export const STATE_COLOURS: Readonly<Record<NodeState, string>> = {
   differs: 'var(--warn)',
@@ -47,7 +47,7 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
   const { id, x, y, width, state, isExpanded } = node;
   const isBucket = levelOf(id) === scene.depth;
   const box = { x: -width / 2, y: -layout.boxHeight / 2, width, height: layout.boxHeight, rx: 6 };
-  const label = describeNode(scene, id);
+  const label = describeTreeNode(scene, id);
   return (
     <g
       role="treeitem"

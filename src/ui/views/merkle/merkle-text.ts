@@ -7,12 +7,12 @@ import { bucketsUnder, isEmptyAt, levelOf, sumBucketsUnder, type TreeScene, tree
 
 const numberText = (count: number): string => count.toLocaleString('en');
 
-export const hashesText = (count: number): string => `${numberText(count)} ${count === 1 ? 'hash' : 'hashes'}`;
+export const hashCountText = (count: number): string => `${numberText(count)} ${count === 1 ? 'hash' : 'hashes'}`;
 
-export const replicasOf = (range: string): string[] =>
+export const replicasOfRange = (range: string): string[] =>
   range.split(',').sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
-export const rangeText = (range: string): string => replicasOf(range).join(' ');
+export const rangeReplicasText = (range: string): string => replicasOfRange(range).join(' ');
 
 /** Abbreviates two hashes to four digits each: the first four, unless those would hide a difference. */
 export function shortHashes([a, b]: readonly [string, string]): readonly [string, string] {
@@ -64,7 +64,7 @@ export function roundHeadline(round: MerkleRoundView): string {
 }
 
 export function roundDetail({ node, peer, range, outcome, repairedHere, repairedThere }: MerkleRoundView): string {
-  const where = `the range stored on ${rangeText(range)}`;
+  const where = `the range stored on ${rangeReplicasText(range)}`;
   if (outcome === 'running')
     return `An anti-entropy round is in progress on ${where}. It descends only where the hashes differ.`;
   const repairs = [
@@ -117,7 +117,7 @@ export function inlineCaption(scene: TreeScene, id: number): { readonly long: st
 }
 
 /** A tree node's text alternative and tooltip. */
-export function describeNode(scene: TreeScene, id: number): string {
+export function describeTreeNode(scene: TreeScene, id: number): string {
   const name = treeNodeName(id, scene.depth);
   const hashes = scene.hashes.get(id);
   if (hashes === undefined) return `${name}: not compared yet`;
@@ -128,14 +128,15 @@ export function describeNode(scene: TreeScene, id: number): string {
 }
 
 /** Says why two replicas of a key differ, e.g. `n2 is stale` or `concurrent`. */
-export function relationText(
+export function describeKeyDifference(
   pair: readonly [NodeId, NodeId],
   versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined],
 ): string {
   const [a, b] = versions;
   if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
-  const covers = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
+  const descendsFrom = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
     other.clock.every(({ actor, counter }) => one.clock.some((own) => own.actor === actor && own.counter >= counter));
-  if (covers(a, b) === covers(b, a)) return covers(a, b) ? 'equal clocks, data differs' : 'concurrent';
-  return `${pair[covers(a, b) ? 1 : 0]} is stale`;
+  if (descendsFrom(a, b) === descendsFrom(b, a))
+    return descendsFrom(a, b) ? 'equal clocks, data differs' : 'concurrent';
+  return `${pair[descendsFrom(a, b) ? 1 : 0]} is stale`;
 }

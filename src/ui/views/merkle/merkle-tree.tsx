@@ -1,7 +1,14 @@
 // Draws one Merkle tree with both replicas' hashes at each node, above a strip of all buckets.
 import { type KeyboardEvent, useMemo, useState } from 'react';
 import { useSize } from '../../browser/use-size';
-import { CAPTION_HEIGHT, layoutTree, MIN_ROW, type PlacedNode, rowCount, type TreeLayout } from './merkle-layout';
+import {
+  CAPTION_HEIGHT,
+  countVisibleLevels,
+  layoutTree,
+  MIN_ROW,
+  type PlacedNode,
+  type TreeLayout,
+} from './merkle-layout';
 import { STATE_COLOURS, TreeNode } from './merkle-node';
 import { bucketsUnder, bucketToSelect, differsAt, levelOf, type TreeScene } from './merkle-scene';
 
@@ -26,7 +33,7 @@ interface MerkleTreeProps {
 
 export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) {
   const [ref, size] = useSize<HTMLDivElement>();
-  const rows = rowCount(scene, isOpened ? focus : undefined);
+  const rows = countVisibleLevels(scene, isOpened ? focus : undefined);
   const stripHeight = rows > ALWAYS_ROOMY_ROWS ? STRIP_HEIGHT : 0;
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
   const isNarrow = size !== undefined && size.width < NARROW_WIDTH * rem;

@@ -17,7 +17,7 @@ import { makeReplicasDiffer, replayRound, runUntilRepaired } from './merkle-acti
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { PredictedCost, RoundCost } from './merkle-cost';
 import { differsAt, type TreeScene } from './merkle-scene';
-import { comparisonHeadline, rangeText, roundDetail, roundHeadline, whyRoundCannotRun } from './merkle-text';
+import { comparisonHeadline, rangeReplicasText, roundDetail, roundHeadline, whyRoundCannotRun } from './merkle-text';
 import { MerkleTree } from './merkle-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
@@ -42,7 +42,7 @@ export function MerkleView() {
   const onlyTotals = hidden.includes('difference-count');
   const scene = useMemo(() => shown.scene && { ...shown.scene, onlyTotals }, [shown.scene, onlyTotals]);
   const detail = useDetailText(shown);
-  const [isBusy, run] = useExclusiveTask();
+  const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
   if (scene === undefined) {
     const isEmpty = survey !== undefined;
@@ -109,7 +109,7 @@ export function MerkleView() {
 }
 
 /** Returns a function that runs a task and shows its error as a toast. `isBusy` is true while the task runs. */
-function useExclusiveTask(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
+function useTaskRunner(): readonly [isBusy: boolean, run: (task: () => Promise<void>) => void] {
   const lab = useLab();
   const [isBusy, setBusy] = useState(false);
   const run = (task: () => Promise<void>): void => {
@@ -130,7 +130,7 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
   const others = survey.differingCount - Number(differsAt(scene, 1));
   return [
-    `The range stored on ${rangeText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
+    `The range stored on ${rangeReplicasText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
     !differsAt(scene, 1) && 'The root hashes match, so no other hash needs to be sent.',
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',

@@ -6,13 +6,13 @@ import {
   boxAround,
   boxesOverlap,
   countCollisions,
-  isInside,
-  nearestDistance,
+  distanceToBox,
+  isBoxInside,
   type Obstacles,
 } from './label-placement';
 import { distanceToSegment, isInsidePolygon } from './link-hits';
 import type { Region } from './region-geometry';
-import { clamp, distance, interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { clamp, distance, interpolatePoint, type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
 /** A label and the line that joins it to its node. */
 export interface Callout {
@@ -40,7 +40,7 @@ const inflateBox = ({ x, y, width, height }: Box, by: number): Box => ({
   height: height + 2 * by,
 });
 /** Points along the top and bottom edges of the box. */
-const edgePoints = ({ x, y, width, height }: Box): readonly Point[] =>
+const topAndBottomEdgePoints = ({ x, y, width, height }: Box): readonly Point[] =>
   [0, 0.25, 0.5, 0.75, 1].flatMap((across) => [y, y + height].map((edge) => ({ x: x + across * width, y: edge })));
 
 export class AnnotationPlacer {
@@ -69,14 +69,14 @@ export class AnnotationPlacer {
 
   placeInRegion({ labelAt, outline }: Region, size: Size): Box | undefined {
     return this.placeNear(labelAt, size, (box) =>
-      edgePoints(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
+      topAndBottomEdgePoints(inflateBox(box, 4)).every((at) => isInsidePolygon(at, outline)),
     );
   }
 
   /** Reserves and returns the free box nearest to a point, or undefined if none fits. */
   placeNear(at: Point, { width, height }: Size, isAllowed = (_: Box) => true): Box | undefined {
     for (let reach = 0; reach < this.layout.inner; reach += 8) {
-      const box = DIRECTIONS.map((angle) => boxAround(polar(at, reach, angle), width, height)).find(
+      const box = DIRECTIONS.map((angle) => boxAround(pointAtAngle(at, reach, angle), width, height)).find(
         (each) => this.isFree(each) && isAllowed(each),
       );
       if (box !== undefined) return this.reserve(box);
@@ -100,7 +100,7 @@ export class AnnotationPlacer {
     // Angular offsets to try, in radians. A long label can shift further and still be next to its token.
     const turns = [0, 0.06, -0.06, ...(width > 80 ? [0.16, -0.16] : [])];
     const box = [outer + 9 + half, outer + 17 + half, outer + 26 + half, inner - 5 - half]
-      .flatMap((radius) => turns.map((turn) => boxAround(polar(centre, radius, angle + turn), width, height)))
+      .flatMap((radius) => turns.map((turn) => boxAround(pointAtAngle(centre, radius, angle + turn), width, height)))
       .find((each) => this.isFree(each));
     return box && this.reserve(box);
   }
@@ -133,7 +133,7 @@ export class AnnotationPlacer {
 
   private calloutAt(at: Point, angle: number, gap: number, { width, height }: Size): Callout {
     const { layout } = this;
-    const tip = polar(at, layout.nodeRadius + gap, angle);
+    const tip = pointAtAngle(at, layout.nodeRadius + gap, angle);
     const anchorOffset = (component: number) => (clamp(2 * component, -1, 1) - 1) / 2;
     const x = clamp(tip.x + width * anchorOffset(Math.sin(angle)), 4, layout.width - 4 - width);
     const y = clamp(tip.y + height * anchorOffset(-Math.cos(angle)), 4, layout.height - 4 - height);
@@ -148,13 +148,13 @@ export class AnnotationPlacer {
   private isFree(box: Box): boolean {
     const { width, height } = this.layout;
     const padded = inflateBox(box, 2);
-    return isInside(padded, { x: 0, y: 0, width, height }) && countCollisions(padded, this.obstacles) === 0;
+    return isBoxInside(padded, { x: 0, y: 0, width, height }) && countCollisions(padded, this.obstacles) === 0;
   }
 
   private costOf(node: NodeId, callout: Callout, style: CalloutStyle): number {
     const { box, onNode, onBox } = callout;
     const { centre, inner, nodeRadius } = this.layout;
-    const samples = edgePoints(box);
+    const samples = topAndBottomEdgePoints(box);
     const others = [...this.points].flatMap(([other, at]) => (other === node ? [] : [at]));
     const line = boxesAlongLine(callout);
     const crossesNode = others.some((at) => distanceToSegment(at, onNode, onBox).distance < nodeRadius + 3);
@@ -169,7 +169,7 @@ export class AnnotationPlacer {
       (crossesNode ? OVER_NODE_COST : 0) +
       OVER_LABEL_COST * crossedLabels.length +
       (isOnOtherSide ? style.otherSideCost : 0) +
-      (others.some((at) => nearestDistance(box, at) < nodeRadius + 10) ? 20 : 0) +
+      (others.some((at) => distanceToBox(box, at) < nodeRadius + 10) ? 20 : 0) +
       style.overBandCost * countCollisions(box, { boxes: [], discs: [], band: this.layout }) +
       (samples.every((at) => distance(at, centre) < inner) ? style.insideRingCost : 0)
     );

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../base/ids';
 import type { Size } from '../../browser/use-size';
-import { type Box, nearestDistance } from './label-placement';
+import { type Box, distanceToBox } from './label-placement';
 import type { NodeGroup } from './node-groups';
 import { layoutRing, MIN_SIDE, type Point, type RingLayout, type RingStyle } from './ring-geometry';
 
@@ -25,8 +25,8 @@ export function layoutWithCards(
   const card = { width: Math.min(CARD.width * scale, (width - 3 * MARGIN) / 2), height: CARD.height * scale };
   const [left, right] = [MARGIN, width - MARGIN - card.width];
   const rowTop = (row: number) => MARGIN + row * (card.height + MARGIN);
-  const arrangeCards = (x: number, y: number, slots: readonly Box[]) => {
-    const reach = Math.min(width - x, height - y, ...slots.map((slot) => nearestDistance(slot, { x, y }) + MARGIN));
+  const fitRingAroundCards = (x: number, y: number, slots: readonly Box[]) => {
+    const reach = Math.min(width - x, height - y, ...slots.map((slot) => distanceToBox(slot, { x, y }) + MARGIN));
     return { centre: { x, y }, slots, side: 2 * reach };
   };
   // In a very wide or tall panel, move the corner cards inwards so that they stay near the ring.
@@ -38,9 +38,9 @@ export function layoutWithCards(
   const rows = Array.from({ length: count }, (_, i) => ({ ...card, x: i % 2 ? right : left, y: rowTop(i >> 1) }));
   const column = rows.map((_, i) => ({ ...card, x: left, y: rowTop(i) }));
   const { centre, slots, side } = [
-    arrangeCards(width / 2, height / 2, corners),
-    arrangeCards(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
-    ...(rowTop(count) <= height ? [arrangeCards((width + card.width) / 2, height / 2, column)] : []),
+    fitRingAroundCards(width / 2, height / 2, corners),
+    fitRingAroundCards(width / 2, (height + rowTop(Math.ceil(count / 2)) - 2 * MARGIN) / 2, rows),
+    ...(rowTop(count) <= height ? [fitRingAroundCards((width + card.width) / 2, height / 2, column)] : []),
   ].reduce((best, next) => (next.side > best.side * 1.15 ? next : best)); // prefer an earlier arrangement unless this one is 15 % larger
   if (count === 0 || side < MIN_SIDE || card.width < CARD.minWidth * scale)
     return { layout: layoutRing(width, height, nodeCount, style), slots: [] };
@@ -58,7 +58,7 @@ export function assignCardSlots(
     .slice(0, slots.length)
     .flatMap((group) =>
       slots.map((slot) => {
-        const total = group.nodes.reduce((sum, node) => sum + nearestDistance(slot, points.get(node) ?? slot), 0);
+        const total = group.nodes.reduce((sum, node) => sum + distanceToBox(slot, points.get(node) ?? slot), 0);
         return { group, slot, distance: total / group.nodes.length };
       }),
     );

@@ -2,7 +2,7 @@
 import type { Callout } from './annotation-placer';
 import type { ClientAnnotation } from './annotations';
 import { clamp } from './ring-geometry';
-import { fitText, textWidth } from './text-fit';
+import { textWidth, truncateToWidth } from './text-fit';
 
 interface ClientLabelProps {
   readonly client: ClientAnnotation;
@@ -28,7 +28,7 @@ const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
 
 /** Shortens a response to `room` px and keeps its numbers: `unknown · 1 ack (W=2)` becomes `unknown · 1 of 2`. */
 const fitResponse = (response: string, room: number): string =>
-  fitText(
+  truncateToWidth(
     textWidth(response) > room
       ? response.replace(/returns /, '').replace(/ \w+ \(P?[RW]=(\d+)\)$/, ' of $1')
       : response,
@@ -43,7 +43,7 @@ export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: 
   const degrees = (Math.atan2(onNode.y - onBox.y, onNode.x - onBox.x) * 180) / Math.PI;
   const requestArrow = `M2 -2.5H${length}l-6 -4`;
   const responseArrow = tone === 'running' ? '' : `M${length} 2.5H4l6 4`;
-  const via = ` via ${fitText(node, 34)}`;
+  const via = ` via ${truncateToWidth(node, 34)}`;
   return (
     <g data-ring-client={name} data-via={node} data-part="request">
       <g
@@ -59,11 +59,11 @@ export function ClientLabel({ client, callout: { box, onNode, onBox }, scale }: 
       <g transform={`translate(${box.x} ${box.y}) scale(${scale})`}>
         <rect {...size} rx="7" fill="var(--panel)" stroke="var(--line-strong)" />
         <text x="6" y="14.5">
-          <tspan fontWeight="700">{fitText(name, room - textWidth(via), 700)}</tspan>
+          <tspan fontWeight="700">{truncateToWidth(name, room - textWidth(via), 700)}</tspan>
           <tspan fill="var(--ink-2)">{via}</tspan>
         </text>
         <text x="6" y="28.5">
-          {textWidth(request + written) <= room ? request + written : fitText(request, room)}
+          {textWidth(request + written) <= room ? request + written : truncateToWidth(request, room)}
         </text>
         <text x="6" y="42.5" fill={COLOURS[tone]}>
           {fitResponse(response, room)}

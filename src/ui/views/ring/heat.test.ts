@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { computeHeatSlices, SHADES, SLICES, shadeOf, sliceAt } from './heat';
-import { layoutRing, polar, TURN } from './ring-geometry';
+import { layoutRing, pointAtAngle, TURN } from './ring-geometry';
 
 describe('the ring heat map', () => {
   it('counts keys and requests by token and finds the hottest key', async () => {
@@ -29,7 +29,7 @@ describe('the ring heat map', () => {
     const layout = layoutRing(800, 600, 300);
     const middle = (layout.inner + layout.outer) / 2;
     for (const index of [0, 31, SLICES - 1]) {
-      expect(sliceAt(layout, polar(layout.centre, middle, ((index + 0.5) * TURN) / SLICES))).toBe(index);
+      expect(sliceAt(layout, pointAtAngle(layout.centre, middle, ((index + 0.5) * TURN) / SLICES))).toBe(index);
     }
     expect(sliceAt(layout, layout.centre)).toBeUndefined();
   });

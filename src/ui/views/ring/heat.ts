@@ -45,7 +45,7 @@ export function computeHeatSlices(
     requests: 0,
     hottest: undefined as string | undefined,
   }));
-  const addKey = (key: string, keys: number, requests: number) => {
+  const addKeyToSlice = (key: string, keys: number, requests: number) => {
     const slice = slices[sliceOf(ring, key)];
     if (slice === undefined) return;
     slice.keys += keys;
@@ -53,8 +53,8 @@ export function computeHeatSlices(
     if (slice.hottest === undefined || (requestCounts.get(key) ?? 0) > (requestCounts.get(slice.hottest) ?? 0))
       slice.hottest = key;
   };
-  for (const key of versions.keys()) addKey(key, 1, 0);
-  for (const [key, times] of requestCounts) addKey(key, 0, times);
+  for (const key of versions.keys()) addKeyToSlice(key, 1, 0);
+  for (const [key, times] of requestCounts) addKeyToSlice(key, 0, times);
   return slices;
 }
 

@@ -27,7 +27,7 @@ const MARGIN = 4;
 /** Approximate width of the UI font's widest letters, relative to the font size. */
 const CHARACTER_WIDTH_EM = 0.61;
 
-export function placeLabel(
+export function placeKeyLabel(
   layout: RingLayout,
   { dot, walkStart }: { readonly dot: Point; readonly walkStart: number },
   badges: readonly Point[],

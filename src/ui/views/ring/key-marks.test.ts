@@ -4,7 +4,7 @@ import { truncateMiddle } from '../../format/truncate';
 import { BADGE_RADIUS } from './key-label';
 import { layoutKeyMarks } from './key-marks';
 import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
-import { boxAround, boxesOverlap, nearestDistance } from './label-placement';
+import { boxAround, boxesOverlap, distanceToBox } from './label-placement';
 import { layoutRing, TURN } from './ring-geometry';
 
 const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
@@ -82,7 +82,7 @@ describe("the selected key's label", () => {
         if (label === undefined) continue;
         const { box } = label;
         expect(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
-        expect(nearestDistance(box, layout.centre)).toBeGreaterThan(layout.outer);
+        expect(distanceToBox(box, layout.centre)).toBeGreaterThan(layout.outer);
         for (const badge of badges) {
           expect(boxesOverlap(box, boxAround(badge.at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS))).toBe(false);
         }

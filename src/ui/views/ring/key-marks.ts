@@ -1,10 +1,10 @@
 // Positions the selected key's dot and label, and the arc and numbered badges that show its preference list.
 import type { NodeId } from '../../../base/ids';
 import { arcPath } from './band-path';
-import { BADGE_RADIUS, GAPS, type KeyLabel, placeLabel } from './key-label';
+import { BADGE_RADIUS, GAPS, type KeyLabel, placeKeyLabel } from './key-label';
 import { type KeyWalk, spreadAnglesAfter } from './key-walk';
 import type { Box } from './label-placement';
-import { type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
 export interface KeyBadge {
   readonly node: NodeId;
@@ -37,20 +37,20 @@ export function layoutKeyMarks(
     walk.stops.map((stop) => stop.angle),
     badgeGap,
   );
-  const dot = polar(centre, outer + GAPS.dot, walk.start);
+  const dot = pointAtAngle(centre, outer + GAPS.dot, walk.start);
   const badges = walk.stops.map((stop, i) => ({
     node: stop.node,
     rank: stop.rank,
-    at: polar(centre, outer + GAPS.badge, angles[i] ?? stop.angle),
-    foot: polar(centre, outer, stop.angle),
+    at: pointAtAngle(centre, outer + GAPS.badge, angles[i] ?? stop.angle),
+    foot: pointAtAngle(centre, outer, stop.angle),
   }));
   const end = Math.min(walk.start + TURN, walk.stops.at(-1)?.angle ?? walk.start);
   return {
     dot,
-    foot: polar(centre, outer, walk.start),
+    foot: pointAtAngle(centre, outer, walk.start),
     walk: arcPath(outer + GAPS.walk, { start: walk.start, end }),
     badges,
-    label: placeLabel(
+    label: placeKeyLabel(
       layout,
       { dot, walkStart: walk.start },
       badges.map((badge) => badge.at),

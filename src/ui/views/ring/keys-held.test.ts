@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { foldOf } from '../../../trace/testing/plain-view';
 import { node, sibling, stored, TraceBuilder } from '../../../trace/testing/trace-builder';
-import { keysHeld } from './keys-held';
+import { listStoredKeys } from './keys-held';
 
-it('keysHeld lists keys stored in replicas or hints, and counts siblings that exist only in a hint', () => {
+it('listStoredKeys lists keys stored in replicas or hints, and counts siblings that exist only in a hint', () => {
   const trace = new TraceBuilder()
     .by('n1', stored('reaped', 'n1:1', [sibling('n1:1')]))
     .by('n1', stored('torn', 'n1:1', [sibling('n1:1', 'left')]))
     .by('n1', stored('whole', 'n1:1', [sibling('n1:1', 'v')]))
     .by('n1', { kind: 'TombstoneReaped', key: 'reaped', dots: [], because: 'confirmed' });
-  expect(keysHeld(foldOf(trace.events))).toEqual([
+  expect(listStoredKeys(foldOf(trace.events))).toEqual([
     { key: 'torn', siblings: false },
     { key: 'whole', siblings: false },
   ]);
@@ -26,5 +26,5 @@ it('keysHeld lists keys stored in replicas or hints, and counts siblings that ex
       replaced: [],
     })
     .by('n4', { kind: 'HintStored', key: 'torn', owner: node('n1'), siblings: [sibling('n4+1:1', 'right')], held: 1 });
-  expect(keysHeld(foldOf(trace.events))[0]).toEqual({ key: 'torn', siblings: true });
+  expect(listStoredKeys(foldOf(trace.events))[0]).toEqual({ key: 'torn', siblings: true });
 });

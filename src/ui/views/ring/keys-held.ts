@@ -8,7 +8,7 @@ export interface HeldKey {
 }
 
 /** Omits keys that were purged or lost from every replica. */
-export function keysHeld(view: ClusterView): readonly HeldKey[] {
+export function listStoredKeys(view: ClusterView): readonly HeldKey[] {
   const hinted = new Map<string, Set<string>>();
   for (const { key, holds } of view.hints.held.values()) {
     const ids = hinted.get(key) ?? new Set();

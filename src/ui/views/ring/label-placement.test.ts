@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
-import { boxAround, candidateBoxesAround, choosePosition, countCollisions, isInside } from './label-placement';
+import { boxAround, candidateBoxesAround, choosePosition, countCollisions, isBoxInside } from './label-placement';
 import { layoutRing, nodePoints } from './ring-geometry';
 
 const bounds = { x: 0, y: 0, width: 100, height: 100 };
@@ -37,7 +37,7 @@ describe('label placement on the ring', () => {
           { ...bounds, width: 735, height: 640 },
         );
         expect(found !== undefined && countCollisions(found.box, { ...nothing, discs })).toBe(0);
-        expect(found !== undefined && isInside(found.box, { x: 0, y: 0, width: 735, height: 640 })).toBe(true);
+        expect(found !== undefined && isBoxInside(found.box, { x: 0, y: 0, width: 735, height: 640 })).toBe(true);
       }
     }
   });

@@ -33,19 +33,19 @@ export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width
 export const boxesOverlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-export const isInside = (box: Box, bounds: Box): boolean =>
+export const isBoxInside = (box: Box, bounds: Box): boolean =>
   box.x >= bounds.x &&
   box.y >= bounds.y &&
   box.x + box.width <= bounds.x + bounds.width &&
   box.y + box.height <= bounds.y + bounds.height;
 
-export function nearestDistance(box: Box, point: Point): number {
+export function distanceToBox(box: Box, point: Point): number {
   const dx = Math.max(box.x - point.x, 0, point.x - (box.x + box.width));
   const dy = Math.max(box.y - point.y, 0, point.y - (box.y + box.height));
   return Math.hypot(dx, dy);
 }
 
-function farthestDistance(box: Box, point: Point): number {
+function distanceToFarthestCorner(box: Box, point: Point): number {
   const dx = Math.max(Math.abs(box.x - point.x), Math.abs(box.x + box.width - point.x));
   const dy = Math.max(Math.abs(box.y - point.y), Math.abs(box.y + box.height - point.y));
   return Math.hypot(dx, dy);
@@ -55,11 +55,11 @@ export function countCollisions(box: Box, obstacles: Obstacles): number {
   const band = obstacles.band;
   const overBand =
     band !== undefined &&
-    nearestDistance(box, band.centre) < band.outer &&
-    farthestDistance(box, band.centre) > band.inner;
+    distanceToBox(box, band.centre) < band.outer &&
+    distanceToFarthestCorner(box, band.centre) > band.inner;
   return (
     obstacles.boxes.filter((other) => boxesOverlap(box, other)).length +
-    obstacles.discs.filter((disc) => nearestDistance(box, disc.centre) < disc.radius).length +
+    obstacles.discs.filter((disc) => distanceToBox(box, disc.centre) < disc.radius).length +
     (overBand ? 1 : 0)
   );
 }
@@ -73,7 +73,7 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
   let best: Candidate | undefined;
   let fewest = Number.POSITIVE_INFINITY;
   for (const candidate of candidates) {
-    if (!isInside(candidate.box, bounds)) continue;
+    if (!isBoxInside(candidate.box, bounds)) continue;
     const touched = countCollisions(candidate.box, obstacles);
     if (touched === 0) return candidate;
     if (touched < fewest) {

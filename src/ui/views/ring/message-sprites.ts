@@ -36,7 +36,7 @@ const SLOTS_PER_LINK = 12;
 const PHASES: readonly MessageSprite['phase'][] = ['flying', 'arrived', 'lost'];
 
 export function spritesAt(messages: MessagesView, options: SpriteOptions): MessageSprite[] {
-  if (options.stepStart !== undefined) return frozenStepSprites(messages, options, options.stepStart);
+  if (options.stepStart !== undefined) return stillSpritesForLessonStep(messages, options, options.stepStart);
   const sprites: MessageSprite[] = [];
   for (const flight of messages.inFlight.values()) {
     const sprite = spriteOf(flight, options);
@@ -54,7 +54,7 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
 }
 
 /** Returns the lesson step's delivered hints and in-flight messages, without gossip or fading trails. */
-function frozenStepSprites(
+function stillSpritesForLessonStep(
   { inFlight, ended }: MessagesView,
   options: SpriteOptions,
   stepStart: number,
@@ -124,11 +124,11 @@ export function spriteOf(flight: MessageView, options: SpriteOptions): MessageSp
 }
 
 function inFlightSprite(flight: MessageView, reach: number, { at, steps }: SpriteOptions): MessageSprite {
-  const along = Math.min(fractionAt(flight, at), reach);
+  const along = Math.min(flightProgressAt(flight, at), reach);
   return { flight, along: steps ? snapToThirds(along) : along, phase: 'flying', strength: 1 };
 }
 
-function fractionAt(flight: MessageView, at: number): number {
+function flightProgressAt(flight: MessageView, at: number): number {
   const duration = flight.due - flight.sentAt;
   return duration <= 0 ? 1 : Math.min(1, Math.max(0, (at - flight.sentAt) / duration));
 }
@@ -139,11 +139,11 @@ function fractionAt(flight: MessageView, at: number): number {
  */
 function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
   const since = cutSince(flight.from, flight.to);
-  return since === undefined || since >= flight.due ? 1 : Math.max(CUT_MARK, fractionAt(flight, since));
+  return since === undefined || since >= flight.due ? 1 : Math.max(CUT_MARK, flightProgressAt(flight, since));
 }
 
 const snapToThirds = (along: number): number =>
   along < 1 / 3 ? 0.1 : along < 2 / 3 ? Math.min(along, 0.5) : Math.min(along, 0.9);
 
 /** Fade-out time in µs of lab time: about half a second of wall time, and 8 ms when paused. */
-export const fadeOutUsAtPace = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));
+export const fadeOutDurationUs = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));

@@ -3,7 +3,7 @@ import { nodeId } from '../../../base/ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { defaultSettings } from '../../../lab/settings/validate-settings';
 import { describeKeyMovement, movedKeyFraction } from '../../selectors/ring-change-summary';
-import { movesBetween, movingArcs } from './moving-arcs';
+import { arcsMovedByRingChange, arcsWithChangedOwner } from './moving-arcs';
 import { TURN } from './ring-geometry';
 
 const token = (turns: number, node: string) => ({
@@ -17,18 +17,18 @@ const add = { kind: 'add', member } as const;
 describe('ranges moved by a ring change', () => {
   it('end at each new token and move from their previous owner to the new node (rule 5)', () => {
     const before = [token(0.25, 'n1'), token(0.75, 'n2')];
-    const moves = movesBetween(before, [...before.slice(0, 1), token(0.5, 'n3'), ...before.slice(1)]);
+    const moves = arcsWithChangedOwner(before, [...before.slice(0, 1), token(0.5, 'n3'), ...before.slice(1)]);
     expect(moves).toHaveLength(1);
     expect(moves[0]).toMatchObject({ from: 'n2', to: 'n3' });
     expect(moves[0]?.start).toBeCloseTo(0.25 * TURN, 2);
     expect(moves[0]?.end).toBeCloseTo(0.5 * TURN, 2);
-    expect(movesBetween(before, before)).toEqual([]);
-    expect(movesBetween([], before)).toEqual([]);
+    expect(arcsWithChangedOwner(before, before)).toEqual([]);
+    expect(arcsWithChangedOwner([], before)).toEqual([]);
   });
 
   it('go only to the added node, and their share of the ring matches the share of keys moved (rule 5)', () => {
     const [before, after] = [ringOf(settings), ringOf(settings, [add])];
-    const moves = movingArcs(before, after);
+    const moves = arcsMovedByRingChange(before, after);
     expect(new Set(moves.map(({ to }) => to))).toEqual(new Set(['n6']));
     const share = moves.reduce((sum, { start, end }) => sum + (end - start), 0) / TURN;
     expect(share).toBeGreaterThan(0.08);
@@ -44,6 +44,6 @@ describe('ranges moved by a ring change', () => {
     expect(describeKeyMovement(modulo, [], add)).toMatch(
       /^[78]\d\s% of the keys .*: modulo placement moves nearly all keys\.$/,
     );
-    expect(movingArcs(ringOf(modulo), ringOf(modulo, [add]))).toEqual([]);
+    expect(arcsMovedByRingChange(ringOf(modulo), ringOf(modulo, [add]))).toEqual([]);
   });
 });

@@ -11,12 +11,12 @@ export interface MovingArc {
 }
 
 /** Returns no arcs for `modulo` placement, which has no token ranges. */
-export function movingArcs(before: Ring, after: Ring): readonly MovingArc[] {
+export function arcsMovedByRingChange(before: Ring, after: Ring): readonly MovingArc[] {
   if (before.slotOf !== undefined) return [];
-  return movesBetween(before.tokens, after.tokens);
+  return arcsWithChangedOwner(before.tokens, after.tokens);
 }
 
-export function movesBetween(before: readonly Token[], after: readonly Token[]): readonly MovingArc[] {
+export function arcsWithChangedOwner(before: readonly Token[], after: readonly Token[]): readonly MovingArc[] {
   const ends = [...new Set([...before, ...after].map(({ token }) => token))].sort((a, b) => (a < b ? -1 : 1));
   const last = ends.at(-1);
   if (last === undefined || before.length === 0 || after.length === 0) return [];

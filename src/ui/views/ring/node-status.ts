@@ -40,7 +40,7 @@ export interface NodeStatus {
 export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly NodeGroup[] = []): NodeStatus {
   const shown = view.nodes.get(node);
   const state = shown?.state ?? 'dead';
-  const peerView = peerViewOf(node, view, sides);
+  const peerView = summarizePeerSuspicions(node, view, sides);
   const conditions = shown === undefined ? [] : clockAndDiskLabels(shown);
   const waiting = describePendingHints(view.hints, node);
   const parts = [
@@ -90,7 +90,7 @@ interface PeerView extends Pick<NodeStatus, 'suspicion' | 'confirmed' | 'needed'
   readonly description: string;
 }
 
-function peerViewOf(
+function summarizePeerSuspicions(
   subject: NodeId,
   { membership, nodes, links: { cut } }: ClusterView,
   sides: readonly NodeGroup[],

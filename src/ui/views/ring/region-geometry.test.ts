@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { assignCardSlots, layoutWithCards } from './card-layout';
-import { boxesOverlap, isInside, nearestDistance } from './label-placement';
+import { boxesOverlap, distanceToBox, isBoxInside } from './label-placement';
 import { distanceToSegment, nodesInside } from './link-hits';
 import { orderByGroup } from './node-groups';
 import { regionsOf } from './region-geometry';
@@ -45,8 +45,8 @@ it.each(['AB', 'ABABB', 'ABCAC', 'ABCDE', 'AAAAAAAAAAAB', 'ABABBCABCCAB'])(
       const cards = [...assignCardSlots(groups, points, slots).values()];
       expect(cards).toHaveLength(Math.min(4, groups.length));
       for (const card of cards) {
-        expect(isInside(card, { x: 0, y: 0, ...size })).toBe(true);
-        expect(nearestDistance(card, layout.centre)).toBeGreaterThan(layout.outer);
+        expect(isBoxInside(card, { x: 0, y: 0, ...size })).toBe(true);
+        expect(distanceToBox(card, layout.centre)).toBeGreaterThan(layout.outer);
         expect(cards.filter((other) => boxesOverlap(card, other))).toEqual([card]);
       }
     }

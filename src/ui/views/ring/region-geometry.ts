@@ -1,7 +1,7 @@
 // Divides the inside of the ring into sectors by group of nodes.
 import type { NodeId } from '../../../base/ids';
 import type { NodeGroup } from './node-groups';
-import { interpolatePoint, type Point, polar, type RingLayout, TURN } from './ring-geometry';
+import { interpolatePoint, type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
 export interface Region {
   readonly group: NodeGroup;
@@ -60,25 +60,25 @@ export function regionsOf(
 ): readonly Region[] {
   const spans = adjacentNodeRuns(angles, groups);
   const shift = isAtTokens ? 0 : HUB_SHIFT; // nodes drawn at their tokens' angles can be too close together for a slanted border
-  const hub = spans.reduce((at, { start }) => polar(at, (shift * orbit) / spans.length, start), centre);
+  const hub = spans.reduce((at, { start }) => pointAtAngle(at, (shift * orbit) / spans.length, start), centre);
   const rim = inner - 3;
   /** A border runs from the hub through the nodes' circle at `angle`. Returns the angle at which it meets the rim. */
   const rimAngle = (angle: number) => {
-    const gap = polar(centre, orbit, angle);
+    const gap = pointAtAngle(centre, orbit, angle);
     const slant = Math.atan2(gap.x - hub.x, hub.y - gap.y) - angle;
     return angle + Math.asin(Math.sin(slant)) - Math.asin((orbit / rim) * Math.sin(slant));
   };
   return spans.map(({ group, start, sweep }) => {
     const [from, to] = [rimAngle(start), rimAngle(start + sweep)];
     const arc = Array.from({ length: ARC_STEPS + 1 }, (_, i) =>
-      polar(centre, rim, from + ((to - from) * i) / ARC_STEPS),
+      pointAtAngle(centre, rim, from + ((to - from) * i) / ARC_STEPS),
     );
     return {
       group,
       colour: COLOURS[groups.indexOf(group) % COLOURS.length] ?? 'none',
       outline: [hub, ...arc],
-      border: [hub, polar(centre, rim, from)],
-      labelAt: interpolatePoint(hub, polar(centre, orbit, start + sweep / 2), 0.36),
+      border: [hub, pointAtAngle(centre, rim, from)],
+      labelAt: interpolatePoint(hub, pointAtAngle(centre, orbit, start + sweep / 2), 0.36),
     };
   });
 }

@@ -3,7 +3,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { partitionSides } from './partition-sides';
-import { keyReplicas, ringHeadline } from './replica-labels';
+import { ringHeadline, summarizeKeyReplicas } from './replica-labels';
 import { layoutRing } from './ring-geometry';
 
 const KEY = 'cart:alice';
@@ -11,7 +11,7 @@ const KEY = 'cart:alice';
 function shown(lab: ObservableLab, key?: string) {
   const view = lab.trace.latest();
   const nodes = [...view.nodes.keys()];
-  const replicas = key === undefined ? undefined : keyReplicas(view, key, preferenceListOf(lab.config, key));
+  const replicas = key === undefined ? undefined : summarizeKeyReplicas(view, key, preferenceListOf(lab.config, key));
   const frame = { nodes, sides: partitionSides(nodes, view), datacenters: [], layout: layoutRing(600, 600, 5) };
   return [ringHeadline(view, frame, replicas), ...(replicas?.labels ?? []).map(({ node, text }) => `${node} ${text}`)];
 }
@@ -32,7 +32,7 @@ it('replica labels say which version each replica holds and whether it is curren
     'n4 empty, stale',
   ]);
 
-  const plain = keyReplicas(lab.trace.latest(), KEY, preferenceListOf(lab.config, KEY), 'value only');
+  const plain = summarizeKeyReplicas(lab.trace.latest(), KEY, preferenceListOf(lab.config, KEY), 'value only');
   expect(plain.labels.map(({ text, status }) => `${text} ${status}`)).toEqual([
     '"pen" stored',
     '"pen" stored',

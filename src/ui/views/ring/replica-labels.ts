@@ -51,7 +51,7 @@ const MAX_PAIR_CHARACTERS = 16;
  */
 type Naming = 'version' | 'value' | 'value only';
 
-export function keyReplicas(
+export function summarizeKeyReplicas(
   view: ClusterView,
   name: string,
   home: readonly NodeId[],

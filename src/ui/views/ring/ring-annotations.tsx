@@ -25,9 +25,9 @@ import { QUORUM_COLOURS } from './node-regions';
 import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
-import { angleOf, interpolatePoint, polar, type Token, TURN } from './ring-geometry';
+import { angleOf, interpolatePoint, pointAtAngle, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
-import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
+import { LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
 import { tokensToLabel } from './token-marks';
 import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
 import { useStableValue } from './use-stable-value';
@@ -240,14 +240,14 @@ function drawLabel(placer: AnnotationPlacer, { part, id = part, texts, fill, pla
 
 const captionLabel = (key: string, scale: number): TextLabel => ({
   part: 'key',
-  texts: [`Replicas of “${key}”`, `“${fitText(key, 90)}”`],
+  texts: [`Replicas of “${key}”`, `“${truncateToWidth(key, 90)}”`],
   fill: 'var(--ink)',
   place: (placer, size) => placer.reserveIfFree({ x: 14 * scale, y: 9 * scale, ...size }),
 });
 
 function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonly Token[], scale: number) {
   const labels = tokens.map(({ token, node }): TextLabel => {
-    const name = fitText(node, 80);
+    const name = truncateToWidth(node, 80);
     return {
       part: 'token',
       id: String(token),
@@ -260,7 +260,7 @@ function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonl
     part: 'wrap',
     texts: ['hash wraps around'],
     fill: 'var(--ink-2)',
-    place: (placer, size) => placer.placeNear(polar(layout.centre, layout.inner - 18 * scale, 0.16), size),
+    place: (placer, size) => placer.placeNear(pointAtAngle(layout.centre, layout.inner - 18 * scale, 0.16), size),
   };
   return isAtTokens && tokens.length > 0 ? [...labels, wrap] : labels;
 }
@@ -276,7 +276,10 @@ const moduloSlotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots
       place: (placer, size) =>
         hasBand
           ? placer.placeNearBand(((i + 0.5) * TURN) / slots.length, size)
-          : placer.placeNear(polar(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2), size),
+          : placer.placeNear(
+              pointAtAngle(points.get(node) ?? layout.centre, layout.nodeRadius + 10 * scale, TURN / 2),
+              size,
+            ),
     }),
   );
 
@@ -320,7 +323,7 @@ function placeReplicaLabel(placer: AnnotationPlacer, frame: RingFrame, replica: 
   const sizeOf = (text: string) => ({ width: (textWidth(text, 600) + 10) * scale, height: 17 * scale });
   const box = placer.placeOnRim(node, sizeOf(preferred));
   if (box !== undefined) return { text: preferred, box, callout: undefined };
-  const prefix = frame.layout.size === 'dot' && !frame.isCompact ? `${fitText(node, 60)}: ` : '';
+  const prefix = frame.layout.size === 'dot' && !frame.isCompact ? `${truncateToWidth(node, 60)}: ` : '';
   for (const text of [prefix + preferred, shortText]) {
     const callout = placer.placeBesideNode(node, sizeOf(text), REPLICA_STYLE);
     if (callout !== undefined) return { text, box: callout.box, callout };
@@ -367,7 +370,8 @@ interface HintLabelProps {
 }
 
 function hintText({ owners, count, areKept }: HintAnnotation): string {
-  const names = owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => fitText(owner, 60)).join(', ');
+  const names =
+    owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => truncateToWidth(owner, 60)).join(', ');
   return `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
 }
 

@@ -10,12 +10,12 @@ import { useSize } from '../../browser/use-size';
 import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { truncateEnd, truncateMiddle } from '../../format/truncate';
-import { inspectKey } from '../../state/clients';
+import { selectKeyAndFillForm } from '../../state/clients';
 import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
-import { fadeOutUsAtPace, type MessageSprite, spritesAt } from './message-sprites';
+import { fadeOutDurationUs, type MessageSprite, spritesAt } from './message-sprites';
 import { NodeContextMenu } from './node-context-menu';
 import { nodeStatus } from './node-status';
 import { ringHeadline } from './replica-labels';
@@ -136,7 +136,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         paths={paths}
         indexOf={frame.indexOf}
         theme={theme}
-        lingerUs={fadeOutUsAtPace(pace)}
+        lingerUs={fadeOutDurationUs(pace)}
         selected={selectedMessage}
         stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
@@ -173,7 +173,7 @@ function selectTarget(target: Target | undefined): void {
       select({ selectedNode: target.node });
       return;
     case 'key':
-      inspectKey(target.key);
+      selectKeyAndFillForm(target.key);
       choose({ explained: 'key' });
       return;
     case 'badge':
@@ -188,7 +188,7 @@ function selectTarget(target: Target | undefined): void {
       return;
     }
     case 'slice':
-      if (target.slice.hottest !== undefined) inspectKey(target.slice.hottest);
+      if (target.slice.hottest !== undefined) selectKeyAndFillForm(target.slice.hottest);
       return;
     case 'link':
       return;
@@ -202,7 +202,7 @@ function clickableMessages(view: ClusterView, pace: number): readonly MessageSpr
   if (pace > MAX_CLICKABLE_PACE) return [];
   return spritesAt(view.messages, {
     at: frameClock.now(),
-    lingerUs: fadeOutUsAtPace(pace),
+    lingerUs: fadeOutDurationUs(pace),
     steps: false,
     cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
   }).filter((sprite) => sprite.phase !== 'arrived');

@@ -134,7 +134,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
   const { config } = useLab();
-  const roleOf = (node: NodeId): string | undefined => {
+  const replicaRoleOf = (node: NodeId): string | undefined => {
     const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
     if (!home.includes(node)) return fallbacks.includes(node) ? 'fallback' : undefined;
     if (config.replication !== 'primary-secondary') return 'replica';
@@ -157,9 +157,11 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         scale={scale}
         capacity={view.nodes.get(node)?.capacity ?? 1}
         {...status}
-        label={node === frame.departed ? 'removed' : status.isPlain ? (roleOf(node) ?? status.label) : status.label}
+        label={
+          node === frame.departed ? 'removed' : status.isPlain ? (replicaRoleOf(node) ?? status.label) : status.label
+        }
         isNamed={named?.has(node) ?? true}
-        condition={status.condition ?? (!status.isPlain && roleOf(node) === 'primary' ? 'primary' : undefined)}
+        condition={status.condition ?? (!status.isPlain && replicaRoleOf(node) === 'primary' ? 'primary' : undefined)}
         rack={config.nodes.find(({ id }) => id === node)?.rack}
         selected={selectedNode === node}
         hovered={hoveredNode === node}

@@ -104,7 +104,7 @@ export function rangeAt(tokens: readonly Token[], angle: number): number {
   return low === tokens.length ? 0 : low;
 }
 
-export const polar = (centre: Point, radius: number, angle: number): Point => ({
+export const pointAtAngle = (centre: Point, radius: number, angle: number): Point => ({
   x: centre.x + radius * Math.sin(angle),
   y: centre.y - radius * Math.cos(angle),
 });
@@ -117,7 +117,8 @@ export const nodePoints = (
   { centre, orbit }: RingLayout,
   nodes: readonly NodeId[],
   angles = evenAngles(nodes),
-): ReadonlyMap<NodeId, Point> => new Map(nodes.map((node) => [node, polar(centre, orbit, angles.get(node) ?? 0)]));
+): ReadonlyMap<NodeId, Point> =>
+  new Map(nodes.map((node) => [node, pointAtAngle(centre, orbit, angles.get(node) ?? 0)]));
 
 /** Returns the owned arcs, merging adjacent ranges of one owner. The wrap-around arc starts at a negative angle. */
 export function rangeArcs(tokens: readonly Token[]): readonly RangeArc[] {

@@ -7,7 +7,7 @@ import { truncateEnd } from '../../format/truncate';
 import { type Box, boxAround, centreOf } from './label-placement';
 import type { NodeStatus, Participation } from './node-status';
 import type { NodeSize } from './ring-geometry';
-import { fitText, LABEL_FONT_PX, textWidth } from './text-fit';
+import { LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
 
 interface RingNodeProps extends NodeStatus {
   readonly node: NodeId;
@@ -234,7 +234,7 @@ function fitName(name: string, radius: number, preferredSize: number) {
   const fittingSize = (LABEL_FONT_PX * radius * 1.7) / textWidth(name, 650);
   const overflows = fittingSize < MIN_FONT_SIZE;
   return {
-    shown: overflows ? fitText(name, radius * MAX_NAME_RADII, 650) : name,
+    shown: overflows ? truncateToWidth(name, radius * MAX_NAME_RADII, 650) : name,
     size: Math.max(MIN_FONT_SIZE, Math.min(preferredSize, fittingSize)),
     overflows,
   };

@@ -25,7 +25,7 @@ export function interpretStroke(
   if (stroke.lasso || (splitsCluster && isLoop(stroke.path))) return interpretLasso(inside, links, points.size);
   const crossed = linksCrossed(stroke.path, links);
   const open = links.filter((link) => link.cut !== 'both' && crossed.includes(link));
-  const tooltip = open.length === 0 ? 'Drag across links to cut them' : `Release to cut ${linksText(open)}`;
+  const tooltip = open.length === 0 ? 'Drag across links to cut them' : `Release to cut ${linkNamesText(open)}`;
   return { kind: 'knife', links: open, tooltip };
 }
 
@@ -41,7 +41,7 @@ function interpretLasso(inside: readonly NodeId[], links: readonly ShownLink[], 
   return { kind: 'lasso', inside: useless ? [] : inside, links: useless ? [] : severed, tooltip };
 }
 
-function linksText(links: readonly ShownLink[]): string {
+function linkNamesText(links: readonly ShownLink[]): string {
   if (links.length > 3) return `${links.length} links`;
   return links.map(({ from, to }) => `${from}–${to}`).join(', ');
 }

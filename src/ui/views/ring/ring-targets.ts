@@ -86,7 +86,7 @@ function nearestToPoint<Item>(
   return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }
 
-export function sameTarget(a: Target | undefined, b: Target | undefined): boolean {
+export function isSameTarget(a: Target | undefined, b: Target | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   switch (a.kind) {
     case 'node':

@@ -4,7 +4,7 @@ import { describeSide } from './annotations';
 import type { Box } from './label-placement';
 import type { Region } from './region-geometry';
 import { availabilityLabel, type SideSummary, storedValuesText } from './side-summary';
-import { fitText, textWidth } from './text-fit';
+import { textWidth, truncateToWidth } from './text-fit';
 
 interface SideCardProps {
   readonly region: Region;
@@ -60,10 +60,10 @@ export function SideCard({ region: { group, colour }, summary, box, scale }: Sid
             );
           })}
           <text x={PADDING} y="51" fill="var(--ink-2)">
-            {siblings} {fitText(summary.key, room - textWidth(`${siblings} `))}
+            {siblings} {truncateToWidth(summary.key, room - textWidth(`${siblings} `))}
           </text>
           <text x={PADDING} y="65">
-            {fitText(storedValuesText(summary), room)}
+            {truncateToWidth(storedValuesText(summary), room)}
           </text>
         </>
       )}

@@ -13,7 +13,7 @@ export function textWidth(text: string, weight = 500): number {
   return context.measureText(text).width;
 }
 
-export function fitText(text: string, width: number, weight?: number): string {
+export function truncateToWidth(text: string, width: number, weight?: number): string {
   let length = Math.min(text.length, Math.ceil(width / 3));
   let shown = truncateMiddle(text, length);
   while (length > 2 && textWidth(shown, weight) > width) shown = truncateMiddle(shown, --length);

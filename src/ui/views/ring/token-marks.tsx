@@ -1,7 +1,7 @@
 // Marks the tokens on the ring if there are few. If each node has one token, a line joins the node to its token.
 import { memo } from 'react';
 import { nodeColour } from '../../format/node-colours';
-import { angleOf, polar, type Token, TURN } from './ring-geometry';
+import { angleOf, pointAtAngle, type Token, TURN } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
 
 const MAX_NAMED_TOKENS = 24;
@@ -16,12 +16,12 @@ export const TokenMarks = memo(function TokenMarks({ frame }: { readonly frame: 
   const { centre, inner, outer, orbit, nodeRadius } = layout;
   const marks = tokensToLabel(frame).map(({ token, node }) => {
     const angle = angleOf(token);
-    const mark = polar(centre, (inner + outer) / 2, angle);
+    const mark = pointAtAngle(centre, (inner + outer) / 2, angle);
     // If a node was moved to make room for a neighbour, its line to the token curves.
     const offset = (((angles.get(node) ?? angle) - angle + 1.5 * TURN) % TURN) - TURN / 2;
     const spoke = Array.from({ length: SPOKE_STEPS + 1 }, (_, i) => i / SPOKE_STEPS).map((along) => {
       const radius = inner + (orbit + nodeRadius - inner) * along;
-      const { x, y } = polar(centre, radius, angle + (offset * (1 - Math.cos(Math.PI * along))) / 2);
+      const { x, y } = pointAtAngle(centre, radius, angle + (offset * (1 - Math.cos(Math.PI * along))) / 2);
       return `L${x.toFixed(1)} ${y.toFixed(1)}`;
     });
     return (

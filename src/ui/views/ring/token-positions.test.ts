@@ -3,14 +3,14 @@ import { nodeId } from '../../../base/ids';
 import { nodesInside } from './link-hits';
 import { regionsOf } from './region-geometry';
 import { angleOf, layoutRing, nodePoints, TURN } from './ring-geometry';
-import { tokenAngles } from './token-positions';
+import { nodeAnglesAtTokens } from './token-positions';
 
 /** Places one node at each given fraction of the way around the ring. */
 function placed(fractions: readonly number[]) {
   const tokens = fractions.map((at, i) => ({ node: nodeId(`n${i + 1}`), token: BigInt((at - 0.5) * 2 ** 64) }));
   const nodes = tokens.map(({ node }) => node);
   const layout = layoutRing(600, 600, 1.5 * nodes.length);
-  const angles = tokenAngles(layout, nodes, { tokens, nodes });
+  const angles = nodeAnglesAtTokens(layout, nodes, { tokens, nodes });
   return { tokens, nodes, layout, angles, points: nodePoints(layout, nodes, angles) };
 }
 

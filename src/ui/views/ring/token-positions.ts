@@ -16,7 +16,7 @@ const MIN_SPACING = 2.5;
  * from the `next` ring, and a node without a token goes to the top. Under `modulo` placement, each node is centred on
  * its slice of the ring.
  */
-export function tokenAngles(
+export function nodeAnglesAtTokens(
   { nodeRadius, orbit }: RingLayout,
   nodes: readonly NodeId[],
   ring: Placement,

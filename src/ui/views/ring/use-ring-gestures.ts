@@ -4,7 +4,7 @@ import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 
 import { pointerPosition } from '../common/canvas';
 import type { Point } from './ring-geometry';
 import type { Stroke } from './ring-stroke';
-import { type Scene, sameTarget, type Target, targetAt } from './ring-targets';
+import { isSameTarget, type Scene, type Target, targetAt } from './ring-targets';
 
 interface Press {
   readonly pointer: number;
@@ -38,7 +38,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
   const drawing = stroke !== undefined;
 
   const updateHover = (next: Hovered) => {
-    if (sameTarget(hovered?.target, next?.target)) return;
+    if (isSameTarget(hovered?.target, next?.target)) return;
     setHovered(next);
     hover(next?.target);
   };

@@ -16,28 +16,28 @@ import { computeHeatSlices, type HeatSlice } from './heat';
 import type { KeyDot } from './key-dots';
 import { type KeyMarks, layoutKeyMarks } from './key-marks';
 import { shortToken, walkPreferenceList } from './key-walk';
-import { keysHeld } from './keys-held';
+import { listStoredKeys } from './keys-held';
 import type { Box } from './label-placement';
 import { linksToShow, type ShownLink } from './link-lines';
 import { createMessagePaths, type MessagePaths } from './message-paths';
-import { type MovingArc, movingArcs } from './moving-arcs';
+import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
 import { inDifferentGroups, type NodeGroup, orderByGroup } from './node-groups';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
 import { partitionSides } from './partition-sides';
-import { type KeyReplicas, keyReplicas } from './replica-labels';
+import { type KeyReplicas, summarizeKeyReplicas } from './replica-labels';
 import {
   angleOf,
   evenAngles,
   MAX_SINGLE_NODES,
   nodePoints,
   type Point,
-  polar,
+  pointAtAngle,
   type RangeArc,
   type RingLayout,
   rangeArcs,
 } from './ring-geometry';
 import { type SuspicionLine, suspicionLines } from './suspicion-lines';
-import { hasOneTokenPerNode, tokenAngles } from './token-positions';
+import { hasOneTokenPerNode, nodeAnglesAtTokens } from './token-positions';
 import { useStableValue } from './use-stable-value';
 
 type Ring = ReturnType<typeof ringOf>;
@@ -128,7 +128,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       ring,
       next,
       arcs: rangeArcs(ring.tokens),
-      moves: next === undefined ? [] : movingArcs(ring, next),
+      moves: next === undefined ? [] : arcsMovedByRingChange(ring, next),
       copies: config.n,
     };
   }, [config, changes, change]);
@@ -150,7 +150,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
     const isCompact = size.width < COMPACT.width * scale && size.height < COMPACT.height * scale;
     const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : cardCount, scale, { hasBand, nodeScale });
     const angles = isAtTokens
-      ? tokenAngles(layout, nodes, facts.ring, facts.next)
+      ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
     const groups = sides.length > 0 ? sides : datacenters;
     const points = nodePoints(layout, nodes, angles);
@@ -199,7 +199,7 @@ export function useRingScene(
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: frame.layout.size === 'heat' ? [] : visibleSuspicionLines(frame, view, focus),
     heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
-    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : keyDotsOf(frame, view),
+    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
     parts: new Map(
       [...participantsOf(request)].filter(
         ([, { state, standsInFor }]) => !showsQuorums || (state === 'acknowledged' && standsInFor !== undefined),
@@ -216,11 +216,11 @@ const visibleSuspicionLines = ({ points, layout, sides }: RingFrame, view: Clust
     ({ believer, subject }) => subject === focus || !inDifferentGroups(sides, believer, subject),
   );
 
-function keyDotsOf({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+function layoutKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
   if (view.versions.size > MAX_KEY_DOTS) return [];
-  return keysHeld(view).map(({ key, siblings }) => ({
+  return listStoredKeys(view).map(({ key, siblings }) => ({
     key,
-    at: polar(layout.centre, layout.inner - 6, angleOf(ring.placeOf(ring.tokenOf(key)))),
+    at: pointAtAngle(layout.centre, layout.inner - 6, angleOf(ring.placeOf(ring.tokenOf(key)))),
     siblings,
   }));
 }
@@ -251,7 +251,7 @@ function selectedKeyScene(
   return {
     name,
     token: tokenText(frame.ring, token),
-    replicas: keyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
+    replicas: summarizeKeyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
     marks: frame.hasBand ? layoutKeyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
   };
 }

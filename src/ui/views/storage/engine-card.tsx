@@ -5,9 +5,9 @@ import { Button } from '../../components/button';
 import { truncateMiddle } from '../../format/truncate';
 import { EntryList, type EntryListProps } from './entry-list';
 import type { FollowedRead, ReadStep } from './read-steps';
-import { rangeText, recordText } from './record-text';
+import { rangeText, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
-import { stepText } from './storage-text';
+import { readStepText } from './storage-text';
 
 interface EngineCardProps {
   readonly card: Card;
@@ -45,7 +45,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
   const isCompact = list.lines === 0;
   const keys = range && (
     <p
-      title={`Key range: ${range.map(recordText).join(' … ')}`}
+      title={`Key range: ${range.map(recordKeyLabel).join(' … ')}`}
       className={`truncate text-ink-2 ${isCompact ? 'flex-1 basis-[7.5em]' : 'w-full'}`}
     >
       {rangeText(...range)
@@ -104,7 +104,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
 
 function StepOutcome({ number, step }: { readonly number: number; readonly step: ReadStep }) {
   const { badge, text } = LOOKS[step.outcome];
-  const [outcome, reason] = stepText(step);
+  const [outcome, reason] = readStepText(step);
   return (
     <p
       data-part="read"

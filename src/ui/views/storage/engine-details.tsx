@@ -7,8 +7,8 @@ import { GlossaryText } from '../../components/glossary-text';
 import { bytesText, clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { readFromTrace, type TracedRead } from './read-steps';
-import { rangeText, recordText } from './record-text';
-import { placeText, stepText } from './storage-text';
+import { rangeText, recordKeyLabel } from './record-text';
+import { readLocationText, readStepText } from './storage-text';
 
 export function EngineDetails({ storage }: { readonly storage: StorageView }) {
   const { lastRead, lastMerge, lastFlush } = storage;
@@ -45,11 +45,11 @@ function LastRead({ read }: { readonly read: TracedRead }) {
   return (
     <section aria-label="Last read">
       last read <SeekLink at={read.at} />
-      {read.isOutdated && ', before the last write'}: <span className="font-mono">{recordText(read.key)}</span>
+      {read.isOutdated && ', before the last write'}: <span className="font-mono">{recordKeyLabel(read.key)}</span>
       <ol className="list-inside list-decimal">
         {readFromTrace(read).steps.map((step) => (
           <li key={step.place}>
-            {[placeText(step.place), ...stepText(step)].filter((part) => part !== '').join(': ')}
+            {[readLocationText(step.place), ...readStepText(step)].filter((part) => part !== '').join(': ')}
           </li>
         ))}
       </ol>
@@ -80,7 +80,10 @@ function TableList({ tables }: { readonly tables: StorageView['tables'] }) {
                 {entries ?? '–'}
               </td>
               <td>{bytesText(bytes)}</td>
-              <td className="w-full max-w-0 truncate" title={`${recordText(smallest)} … ${recordText(largest)}`}>
+              <td
+                className="w-full max-w-0 truncate"
+                title={`${recordKeyLabel(smallest)} … ${recordKeyLabel(largest)}`}
+              >
                 {rangeText(smallest, largest).join(' … ')}
               </td>
             </tr>

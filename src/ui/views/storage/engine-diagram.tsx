@@ -7,7 +7,7 @@ import { HiddenParts } from '../common/view-frame';
 import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
 import { type Entry, isClientTombstone } from './read-steps';
-import { type Card, entriesIn, type Level, type StoragePicture, type TableCard } from './storage-picture';
+import { allListedEntries, type Card, type Level, type StoragePicture, type TableCard } from './storage-picture';
 import { entriesText, isCompactionLatestChange } from './storage-text';
 import { useTableAnimation } from './use-table-motion';
 
@@ -157,7 +157,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">
-            {merge && level === trailBefore && <CompactionTrail merge={merge} />}
+            {merge && level === trailBefore && <CompactionSummary merge={merge} />}
             <LevelRow level={level} {...parts} />
           </div>
         ))}
@@ -249,7 +249,7 @@ const Placeholder = ({ text }: { readonly text: string }) => (
 function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly level: Level }) {
   const { columns, lesson } = props.layout;
   const isWide = props.layout.isWide && lesson === undefined;
-  const shown = shownTables(tables, props.picture, props.layout.isWide ? columns : props.picture.read ? 0 : 3);
+  const shown = selectTablesToShow(tables, props.picture, props.layout.isWide ? columns : props.picture.read ? 0 : 3);
   const omitted = tables.length - shown.length;
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
   return (
@@ -282,7 +282,11 @@ function LevelRow({ level: { level, tables }, ...props }: PartProps & { readonly
 }
 
 /** Returns every table that the read searched. If those are fewer than `count`, adds tables near the selected key. */
-function shownTables(tables: readonly TableCard[], { read, focus = '' }: StoragePicture, count: number): TableCard[] {
+function selectTablesToShow(
+  tables: readonly TableCard[],
+  { read, focus = '' }: StoragePicture,
+  count: number,
+): TableCard[] {
   const searched = tables.filter(({ table }) => read?.steps.some(({ place }) => place === table));
   const reaching = tables.findIndex(({ level, largest }) => level === 0 || largest >= focus);
   const start = Math.max(0, Math.min(tables.length - count, (reaching < 0 ? tables.length : reaching) - 1));
@@ -340,7 +344,7 @@ function RangeBar({
   );
 }
 
-function CompactionTrail({ merge }: { readonly merge: NonNullable<StorageView['lastMerge']> }) {
+function CompactionSummary({ merge }: { readonly merge: NonNullable<StorageView['lastMerge']> }) {
   const { inputs, outputLevel, droppedVersions, droppedTombstones } = merge;
   const shadowed = droppedVersions - droppedTombstones;
   const dropped = [
@@ -383,7 +387,9 @@ const TERMS: readonly (readonly [term: string, meaning: string, applies: (entry:
 
 function Legend({ picture, isCompact }: { readonly picture: StoragePicture; readonly isCompact: boolean }) {
   const { levels, read } = picture;
-  const entries = entriesIn(picture).filter(({ key, isShadowed }) => !isCompact || (key === read?.key && !isShadowed));
+  const entries = allListedEntries(picture).filter(
+    ({ key, isShadowed }) => !isCompact || (key === read?.key && !isShadowed),
+  );
   const terms = TERMS.filter(([, , applies]) => entries.some(applies));
   return (
     <p data-part="legend" className="flex flex-wrap gap-x-4 text-ink-2 empty:hidden">

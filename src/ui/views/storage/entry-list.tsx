@@ -4,7 +4,7 @@ import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { valuePreviewText } from '../../format/values';
 import { type Entry, isClientTombstone } from './read-steps';
-import { dataKeyOf, recordText } from './record-text';
+import { clientKeyOfRecord, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
 
 export interface EntryListProps {
@@ -91,7 +91,7 @@ interface EntryRowProps {
 
 // Clicking a row shows a read of its key. Keyboard and touch users can do the same through the key input field.
 function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
-  const [name, key] = [recordText(entry.key), dataKeyOf(entry.key)];
+  const [name, key] = [recordKeyLabel(entry.key), clientKeyOfRecord(entry.key)];
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
   const value = valueText(entry);
   const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';

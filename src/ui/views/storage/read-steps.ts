@@ -57,7 +57,7 @@ export function readFromTrace({ key, memtable, immutable, tables, found }: Trace
 export function simulateRead(contents: StorageContents, traced: TracedRead | undefined): FollowedRead {
   const steps: ReadStep[] = [];
   let entry: Entry | undefined;
-  for (const { step, entries } of candidateSteps(contents)) {
+  for (const { step, entries } of possibleReadSteps(contents)) {
     steps.push(step);
     entry = entries.find(({ key }) => key === contents.key);
     if (!PASSED.includes(step.outcome)) break;
@@ -78,7 +78,7 @@ const PASSED: readonly ReadStep['outcome'][] = ['miss', 'filtered', 'false-posit
 const stepsComparisonKey = (steps: readonly ReadStep[]): string =>
   steps.map(({ place, outcome }) => `${place} ${outcome === 'false-positive' ? 'miss' : outcome}`).join();
 
-function* candidateSteps(contents: StorageContents): Generator<{ step: ReadStep; entries: readonly Entry[] }> {
+function* possibleReadSteps(contents: StorageContents): Generator<{ step: ReadStep; entries: readonly Entry[] }> {
   for (const place of ['memtable', 'immutable'] as const) {
     const entries = contents[place]?.listing.entries;
     if (entries === undefined) continue;

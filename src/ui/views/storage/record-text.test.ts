@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rangeText, recordText } from './record-text';
+import { rangeText, recordKeyLabel } from './record-text';
 
 it.each([
   ['d/cart:alice', 'cart:alice'],
@@ -8,8 +8,8 @@ it.each([
   ['m/ring', 'metadata: ring'],
   ['m/forgotten', 'metadata: counter floor'],
   ['something else', 'something else'],
-])('recordText labels the storage key %s as “%s”', (key, label) => {
-  expect(recordText(key)).toBe(label);
+])('recordKeyLabel labels the storage key %s as “%s”', (key, label) => {
+  expect(recordKeyLabel(key)).toBe(label);
 });
 
 it.each([

@@ -1,7 +1,7 @@
 // Turns the storage engine's prefixed record keys (data, hints, metadata) into readable labels.
 
 /** Returns the client's key for a data record, with the engine's hex escapes undone. Undefined for other records. */
-export function dataKeyOf(key: string): string | undefined {
+export function clientKeyOfRecord(key: string): string | undefined {
   if (!key.startsWith('d/')) return undefined;
   const decodeHexEscapes = (escapes: string) =>
     new TextDecoder('utf-8', { ignoreBOM: true }).decode(
@@ -11,7 +11,7 @@ export function dataKeyOf(key: string): string | undefined {
 }
 
 /** Labels a record, e.g. `cart:alice` or `hint for n3: cart:alice`. */
-export function recordText(key: string): string {
+export function recordKeyLabel(key: string): string {
   const [prefix, rest] = [key.slice(0, 2), key.slice(2)];
   if (prefix === 'd/') return rest;
   if (key === 'm/forgotten') return 'metadata: counter floor';
@@ -24,6 +24,6 @@ export function recordText(key: string): string {
 /** Labels both ends of a key range. An end that is not a client's key is labelled just "hints" or "metadata". */
 export function rangeText(smallest: string, largest: string): readonly [string, string] {
   const boundLabel = (key: string) =>
-    key.startsWith('d/') ? recordText(key) : key.startsWith('h/') ? 'hints' : 'metadata';
+    key.startsWith('d/') ? recordKeyLabel(key) : key.startsWith('h/') ? 'hints' : 'metadata';
   return [boundLabel(smallest), boundLabel(largest)];
 }

@@ -4,7 +4,7 @@ import { type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
 import { buildStoragePicture, type Card, type StoragePicture } from './storage-picture';
-import { currentRead, pickNodeToShow } from './storage-subject';
+import { currentClientRead, pickNodeToShow } from './storage-subject';
 import { summarizeStorage } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
 
@@ -198,7 +198,7 @@ describe('the Storage view', () => {
   it('defaults to a replica that served the latest get, and ignores the internal read of a put', async () => {
     const lab = await create({ nodes: 4, n: 1, r: 1, w: 1 });
     for (const key of ['a', 'b', 'c', 'd\\\n']) await lab.put(key, 1);
-    expect(NODES.map((node) => currentRead(lab.trace.latest(), node))).toEqual(NODES.map(() => undefined));
+    expect(NODES.map((node) => currentClientRead(lab.trace.latest(), node))).toEqual(NODES.map(() => undefined));
     for (const key of ['a', 'b', 'c', 'd\\\n']) {
       await lab.get(key);
       const node = pickNodeToShow(lab.trace.latest(), NODES, undefined) ?? N1;

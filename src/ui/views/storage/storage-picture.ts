@@ -142,7 +142,7 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly str
   };
 }
 
-export const entriesIn = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
+export const allListedEntries = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
   [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap((card) =>
     card?.listing && 'entries' in card.listing ? card.listing.entries : [],
   );

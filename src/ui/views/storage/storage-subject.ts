@@ -2,13 +2,13 @@
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import type { TracedRead } from './read-steps';
-import { dataKeyOf } from './record-text';
+import { clientKeyOfRecord } from './record-text';
 
 /** Returns the node's last storage read, but only if it served a client's get and nothing was written since. */
-export function currentRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {
+export function currentClientRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {
   const { lastRead: read, isOpen } = storage.get(node) ?? {};
   if (read === undefined || read.isOutdated || !isOpen) return undefined;
-  const key = dataKeyOf(read.key);
+  const key = clientKeyOfRecord(read.key);
   for (const request of requests.recent.values()) {
     const wasOpen = request.startedAt <= read.at && read.at <= (request.closedAt ?? read.at);
     if (request.key === key && request.op === 'get' && wasOpen) return read;
@@ -30,8 +30,8 @@ export function pickNodeToShow(
   const holders = view.versions.get(key ?? latest?.key ?? '')?.holders;
   const scoreOf = (node: NodeId): number => {
     const took = latest?.op === 'get' && latest.replicas.some((replica) => replica.node === node);
-    const read = took ? currentRead(view, node) : undefined;
-    if (read !== undefined && dataKeyOf(read.key) === latest?.key) return 8 + read.tables.length;
+    const read = took ? currentClientRead(view, node) : undefined;
+    if (read !== undefined && clientKeyOfRecord(read.key) === latest?.key) return 8 + read.tables.length;
     const hasTables = (view.storage.get(node)?.tables.length ?? 0) > 0;
     return (holders?.has(node) ? 4 : 0) + (hasTables ? 2 : 0) + ((view.nodes.get(node)?.keys ?? 0) > 0 ? 1 : 0);
   };

@@ -4,7 +4,7 @@ import type { StorageView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import type { FollowedRead, ReadStep } from './read-steps';
-import { recordText } from './record-text';
+import { recordKeyLabel } from './record-text';
 import type { StoragePicture } from './storage-picture';
 
 export interface Summary {
@@ -15,7 +15,7 @@ export interface Summary {
 export const entriesText = (count: number, adjective = ''): string =>
   `${count.toLocaleString('en')} ${adjective}${count === 1 ? 'entry' : 'entries'}`;
 
-export const placeText = (place: ReadStep['place']): string =>
+export const readLocationText = (place: ReadStep['place']): string =>
   typeof place === 'number' ? `SSTable ${place}` : place === 'memtable' ? 'the memtable' : 'the immutable memtable';
 
 export function summarizeStorage(
@@ -23,7 +23,7 @@ export function summarizeStorage(
   storage: StorageView,
   { read, levels, memtable }: StoragePicture,
 ): Summary {
-  if (read) return readSummary(node, read);
+  if (read) return summarizeRead(node, read);
   const count = levels.reduce((sum, level) => sum + level.tables.length, 0);
   const tables = count === 0 ? 'no SSTables' : countText(count, 'SSTable');
   if (memtable === undefined) {
@@ -64,8 +64,8 @@ export function summarizeStorage(
 export const isCompactionLatestChange = ({ lastMerge, lastFlush }: StorageView): boolean =>
   lastMerge !== undefined && lastMerge.at >= (lastFlush?.at ?? 0);
 
-function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: FollowedRead): Summary {
-  const name = `“${truncateMiddle(recordText(key), 32)}”`;
+function summarizeRead(node: NodeId, { key, tookPlace, steps, isDeleted }: FollowedRead): Summary {
+  const name = `“${truncateMiddle(recordKeyLabel(key), 32)}”`;
   const countStepsWith = (outcome: ReadStep['outcome']) => steps.filter((step) => step.outcome === outcome).length;
   const blocks = steps.filter(({ outcome, block }) => block !== undefined && outcome !== 'filtered');
   const fromDisk = blocks.filter(({ cache }) => cache !== 'hit').length;
@@ -78,7 +78,7 @@ function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: Followe
       ? 'A read checks memory first, then SSTables from newest to oldest.'
       : `Bloom filters ruled out ${countText(filtered, 'SSTable')}: one 0 bit proves that the key is absent.`;
   const last = steps.at(-1);
-  const place = placeText(last?.place ?? 'memtable');
+  const place = readLocationText(last?.place ?? 'memtable');
   switch (last?.outcome) {
     case 'found': {
       const what = isDeleted ? `a tombstone for ${name}` : name;
@@ -99,7 +99,7 @@ function readSummary(node: NodeId, { key, tookPlace, steps, isDeleted }: Followe
 }
 
 /** Returns display text for one step of a read: the outcome, and the reason for it. */
-export function stepText({ place, outcome, block, cache, bloom }: ReadStep): readonly [string, string] {
+export function readStepText({ place, outcome, block, cache, bloom }: ReadStep): readonly [string, string] {
   const read = `block ${block} ${cache === undefined ? 'is read' : cache === 'hit' ? 'from the cache' : 'read from disk'}`;
   const match = bloom ? `Bloom bits ${bloom.probes.join(', ')} are 1` : 'Bloom filter match';
   switch (outcome) {

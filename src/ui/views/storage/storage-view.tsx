@@ -18,9 +18,9 @@ import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
-import { dataKeyOf } from './record-text';
-import { entriesIn, type StoragePicture } from './storage-picture';
-import { currentRead, pickNodeToShow } from './storage-subject';
+import { clientKeyOfRecord } from './record-text';
+import { allListedEntries, type StoragePicture } from './storage-picture';
+import { currentClientRead, pickNodeToShow } from './storage-subject';
 import { type Summary, summarizeStorage } from './storage-text';
 import { type EngineSnapshot, useEngineSnapshot } from './use-engine-snapshot';
 
@@ -54,11 +54,11 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const [choice, setChoice] = useState({ key: '', selectedKey });
   const chosen = choice.selectedKey === selectedKey ? choice.key : '';
   const followKey = (key: string) => setChoice({ key, selectedKey });
-  const readKey = useViewSelector(({ view }) => dataKeyOf(currentRead(view, node)?.key ?? ''));
+  const readKey = useViewSelector(({ view }) => clientKeyOfRecord(currentClientRead(view, node)?.key ?? ''));
   const key = chosen || (readKey ?? selectedKey ?? '');
   const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '' });
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
-  const { headline, detail } = headingOf(node, isLive, snapshot);
+  const { headline, detail } = storageHeading(node, isLive, snapshot);
   const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
   const { fillMemtables, loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
@@ -90,7 +90,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   );
 }
 
-function headingOf(wanted: NodeId, isLive: boolean, snapshot: EngineSnapshot | undefined): Summary {
+function storageHeading(wanted: NodeId, isLive: boolean, snapshot: EngineSnapshot | undefined): Summary {
   if (snapshot === undefined) return { headline: `Reading the storage of ${wanted}…`, detail: '' };
   const { node, engine } = snapshot;
   if (engine === undefined) {
@@ -114,7 +114,7 @@ interface ControlsProps extends Omit<NodeStorageProps, 'room'> {
 function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
   const select = useUiStore((ui) => ui.select);
   const list = useId();
-  const keys = new Set((picture ? entriesIn(picture) : []).flatMap(({ key }) => dataKeyOf(key) ?? []));
+  const keys = new Set((picture ? allListedEntries(picture) : []).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
   return (
     <div data-optional="" className="flex items-center gap-2">
       <PlainSelect
@@ -189,5 +189,7 @@ function pickKeyFromOldestTable({ levels }: StoragePicture): string | undefined 
   const tables = levels.flatMap((level) => level.tables).reverse();
   const listed = tables.flatMap(({ listing }) => (listing && 'entries' in listing ? listing.entries : []));
   const current = listed.filter(({ isShadowed, value }) => !isShadowed && value !== undefined).map(({ key }) => key);
-  return [...current, ...tables.map(({ smallest }) => smallest)].map(dataKeyOf).find((key) => key !== undefined);
+  return [...current, ...tables.map(({ smallest }) => smallest)]
+    .map(clientKeyOfRecord)
+    .find((key) => key !== undefined);
 }

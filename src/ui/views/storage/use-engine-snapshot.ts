@@ -7,9 +7,9 @@ import { useLab, useViewSelector, useViewSource } from '../../context/lab-contex
 import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
 import { HiddenParts } from '../common/view-frame';
-import { dataKeyOf } from './record-text';
+import { clientKeyOfRecord } from './record-text';
 import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
-import { currentRead } from './storage-subject';
+import { currentClientRead } from './storage-subject';
 
 /** During playback, the view switches to another read at most this often. */
 const FOLLOW_INTERVAL_MS = 1000;
@@ -61,8 +61,8 @@ export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot |
     const at = inspection.at ?? shown.at;
     const view = shown.live ? shown.view : lab.trace.at(at);
     const storage = view.storage.get(asked.node);
-    const read = currentRead(view, asked.node);
-    const isTraced = read !== undefined && dataKeyOf(read.key) === asked.key;
+    const read = currentClientRead(view, asked.node);
+    const isTraced = read !== undefined && clientKeyOfRecord(read.key) === asked.key;
     const follows = isTraced ? 'traced' : 'nothing';
     const whole = storage && buildStoragePicture(storage, result, asked.isChosen && result ? 'key' : follows);
     const picture = whole && hidden ? withoutHiddenParts(whole, hidden) : whole;

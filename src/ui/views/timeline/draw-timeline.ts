@@ -39,19 +39,19 @@ export function drawTimeline(
   const isSelected = ({ arrow }: DrawnArrow) => arrow.id === options.selectedMessage;
   const isOfSelectedRequest = ({ arrow }: DrawnArrow) =>
     options.selectedRequest !== undefined && arrow.request === options.selectedRequest;
-  clipLanes(context, options);
+  clipToLaneArea(context, options);
   composite('ground', (on) => drawBackground(on, scene, options), 1);
   composite(
     'messages',
     (on, alpha) => drawMessages(on, scene, options, alpha),
     options.selectedRequest === undefined ? 1 : 0.3,
   );
-  for (const drawn of scene.arrows) if (isOfSelectedRequest(drawn)) drawArrow(context, drawn, options);
+  for (const drawn of scene.arrows) if (isOfSelectedRequest(drawn)) drawMessageArrow(context, drawn, options);
   for (const drawn of scene.arrows)
-    if (isSelected(drawn) || drawn.arrow === options.hovered) drawArrow(context, drawn, options, true);
+    if (isSelected(drawn) || drawn.arrow === options.hovered) drawMessageArrow(context, drawn, options, true);
   for (const drawn of scene.spans)
     if (drawn.item.request === options.selectedRequest || drawn.item === options.hovered)
-      drawSpan(context, drawn, options, true);
+      drawRequestBar(context, drawn, options, true);
   drawCuts(context, scene, options);
   labelBursts(context, scene.bursts, options);
   drawReloads(context, scene, options);
@@ -59,7 +59,7 @@ export function drawTimeline(
   dimAfterPlayhead(context, options);
   context.restore();
   drawTicks(context, options);
-  drawLabels(context, options);
+  drawLaneLabels(context, options);
 }
 
 function drawBackground(context: Context, scene: TimelineScene, options: TimelineDrawOptions): void {
@@ -68,23 +68,23 @@ function drawBackground(context: Context, scene: TimelineScene, options: Timelin
   drawGossip(context, dedupeArrows(gossip, 0.5), options);
   drawDowntimes(context, scene, options);
   drawBursts(context, scene.bursts, options);
-  for (const drawn of [...scene.joined, ...scene.spans]) drawSpan(context, drawn, options, false);
+  for (const drawn of [...scene.joined, ...scene.spans]) drawRequestBar(context, drawn, options, false);
 }
 
 function drawMessages(context: Context, scene: TimelineScene, options: TimelineDrawOptions, alpha: number): void {
   const lostAt: { readonly x: number; readonly y: number }[] = [];
   const messages = scene.arrows.filter(({ muted }) => !muted);
   for (const drawn of dedupeArrows(messages, OVERLAP_TOLERANCE_PX)) {
-    drawLine(context, drawn, options, { alpha });
+    drawArrowShaft(context, drawn, options, { alpha });
     if (isLost(drawn)) lostAt.push({ x: drawn.x2, y: drawn.y2 });
-    else drawHead(context, drawn, options);
+    else drawArrowhead(context, drawn, options);
   }
   drawLostMarks(context, lostAt, 3, options.theme.bad, options.theme.bg);
   context.globalAlpha = 1;
 }
 
 /** The caller must call `context.restore()`. */
-function clipLanes(context: Context, { layout }: TimelineDrawOptions): void {
+function clipToLaneArea(context: Context, { layout }: TimelineDrawOptions): void {
   context.save();
   context.beginPath();
   context.rect(layout.plot.left - 4, 0, layout.width - layout.plot.left + 4, layout.height - AXIS);
@@ -184,7 +184,7 @@ function drawReloads(context: Context, { reloads }: TimelineScene, { theme, layo
 
 const OUTCOME_COLOURS = { ok: 'ok', failed: 'bad', unknown: 'warn', running: 'accent' } as const;
 
-function drawSpan(
+function drawRequestBar(
   context: Context,
   { item, x1, x2, y }: TimelineScene['spans'][number],
   { theme }: TimelineDrawOptions,
@@ -204,13 +204,13 @@ const isLost = ({ arrow, flying }: DrawnArrow): boolean => arrow.lost !== undefi
 const colourOf = ({ arrow, muted }: DrawnArrow, { theme, indexOf }: TimelineDrawOptions): string =>
   muted ? theme.ink2 : nodeFill(theme, indexOf(arrow.from));
 
-function drawArrow(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions, emphasised = false): void {
-  drawLine(context, drawn, options, { emphasised });
+function drawMessageArrow(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions, emphasised = false): void {
+  drawArrowShaft(context, drawn, options, { emphasised });
   if (isLost(drawn)) drawLostMarks(context, [{ x: drawn.x2, y: drawn.y2 }], 3, options.theme.bad, options.theme.bg);
-  else drawHead(context, drawn, options);
+  else drawArrowhead(context, drawn, options);
 }
 
-function drawLine(
+function drawArrowShaft(
   context: Context,
   drawn: DrawnArrow,
   options: TimelineDrawOptions,
@@ -223,7 +223,7 @@ function drawLine(
   context.setLineDash([]);
 }
 
-function drawHead(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions): void {
+function drawArrowhead(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions): void {
   const { shape } = MESSAGE_STYLES[drawn.arrow.type];
   const colour = colourOf(drawn, options);
   const drawHeadShape = (as: Shape, radius: number) =>
@@ -313,7 +313,7 @@ function drawTicks(context: Context, { layout, window, scroll, theme }: Timeline
   }
 }
 
-function drawLabels(context: Context, { layout, scroll, theme }: TimelineDrawOptions): void {
+function drawLaneLabels(context: Context, { layout, scroll, theme }: TimelineDrawOptions): void {
   context.fillStyle = theme.bg;
   context.fillRect(0, 0, layout.plot.left - 4, layout.axisY - AXIS / 2);
   context.textBaseline = 'middle';

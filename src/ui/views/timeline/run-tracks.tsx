@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../../components/icon-button';
-import { compareRuns } from '../../state/run-differences';
+import { firstTraceDifference } from '../../state/run-differences';
 import { closeRun, comparedRunIds, labOf, MAIN_RUN, showRun, useRuns } from '../../state/runs';
 import { type Plot, type TimeWindow, xAtTime } from './timeline-scale';
 
@@ -54,7 +54,7 @@ export function RunTracks({ drawer }: RunTracksProps) {
       const end = Math.min(right, place(labOf(id)?.now() ?? 0));
       const line = lines.current?.children[row];
       line?.setAttribute('d', trackPath(row, fork, { left, end, place }));
-      const divergence = first === undefined ? undefined : compareRuns(first, id);
+      const divergence = first === undefined ? undefined : firstTraceDifference(first, id);
       const x0 = divergence === undefined ? -1 : place(divergence.at);
       marks.current?.children[row]?.setAttribute('d', x0 < left || x0 > right ? '' : diamondPath(x0, row));
       const measured = labels[row];

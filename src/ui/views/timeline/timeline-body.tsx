@@ -44,13 +44,13 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
   const present = useNodes();
   const { everyNode } = lab.trace.latest().cluster;
   // A removed node keeps its lane while the window includes a time when the node existed.
-  const currentLanes = () => {
+  const currentLaneList = () => {
     const { from } = control.current();
     const presentSet = new Set(present);
     const known = new Set([...everyNode, ...present]); // history may include nodes from earlier sessions
     return [...known].filter((node) => presentSet.has(node) || tracks.hasLeftSince(node, from)).join(' ');
   };
-  const lanes = currentLanes();
+  const lanes = currentLaneList();
   const [, forceRender] = useReducer((times: number) => times + 1, 0);
   const nodes = useMemo(() => (lanes === '' ? present : lanes.split(' ').map(nodeId)), [lanes, present]);
   const indexes = useMemo(
@@ -88,7 +88,7 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     hovered: hover?.target,
   });
 
-  const redrawOrRerender = () => (currentLanes() === lanes ? redraw() : forceRender()); // forceRender redraws too
+  const redrawOrRerender = () => (currentLaneList() === lanes ? redraw() : forceRender()); // forceRender redraws too
 
   const targetAt = (x: number, y: number, touch: boolean) =>
     timelineTargetAt(drawn.current.scene, x, y, touch ? HIT_RADIUS.touch : HIT_RADIUS.mouse);

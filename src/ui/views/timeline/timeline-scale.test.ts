@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import {
   easedLength,
   NOW_AT,
-  pagedWindow,
   panWindow,
   revealTime,
   ticksOf,
   timeAtX,
+  windowFollowingByPage,
   windowFollowingNow,
   windowLengthAtPace,
   xAtTime,
@@ -97,7 +97,7 @@ describe('time axis ticks', () => {
 
 it('during playback, the visible time window stays still until the playhead nears its right edge', () => {
   const window = { from: 1000, to: 2000 };
-  expect(pagedWindow(window, 1950, 1000)).toBe(window);
-  expect(pagedWindow(window, 1990, 1000)).toEqual({ from: 1390, to: 2390 });
-  expect(pagedWindow(window, 1500, 100)).toEqual({ from: 1450, to: 1550 });
+  expect(windowFollowingByPage(window, 1950, 1000)).toBe(window);
+  expect(windowFollowingByPage(window, 1990, 1000)).toEqual({ from: 1390, to: 2390 });
+  expect(windowFollowingByPage(window, 1500, 100)).toEqual({ from: 1450, to: 1550 });
 });

@@ -41,7 +41,7 @@ export function windowFollowingNow(now: number, lengthUs: number): TimeWindow {
  * Returns the window that follows playback a page at a time, which is steadier and cheaper than scrolling. The window
  * stays still until `now` nears its right edge. If its length changes, `now` keeps its position on screen.
  */
-export function pagedWindow(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
+export function windowFollowingByPage(window: TimeWindow, now: number, lengthUs: number): TimeWindow {
   const place = (now - window.from) / (window.to - window.from);
   const isInside = place >= 0 && place <= PAGE_TURNS_AT;
   if (isInside && Math.abs(window.to - window.from - lengthUs) < 1) return window;

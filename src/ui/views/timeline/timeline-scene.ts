@@ -127,8 +127,8 @@ function layoutBars(tracks: TimelineTracks, options: SceneOptions): Omit<Timelin
   };
   const visible = tracks.spansBetween(window.from, until).filter(({ to = until }) => to >= window.from);
   const requests = showsEveryMessage(window)
-    ? visible.map(singleSpan)
-    : joinSpans(visible, timePerPx(window, layout.plot), selectedRequest);
+    ? visible.map(unjoinedRequestBar)
+    : joinRequestBars(visible, timePerPx(window, layout.plot), selectedRequest);
   const placeRequestBar = ({ first, to }: JoinedSpans): DrawnBar<Span>[] =>
     placeBar(first, first.node === 'lab' ? FAULTS : first.node, first.from, to, layout.laneHeight * SPAN_ABOVE_LANE);
   return {
@@ -154,21 +154,25 @@ const JOIN_THRESHOLD = 300;
 /** In drawing order, so that failures appear on top. */
 const OUTCOMES: readonly Span['outcome'][] = ['ok', 'running', 'unknown', 'failed'];
 
-const singleSpan = (first: Span): JoinedSpans => ({ first, to: first.to ?? Number.POSITIVE_INFINITY, count: 1 });
+const unjoinedRequestBar = (first: Span): JoinedSpans => ({
+  first,
+  to: first.to ?? Number.POSITIVE_INFINITY,
+  count: 1,
+});
 
 /**
  * On a busy timeline, joins requests with the same lane and outcome that are within `gapUs` of each other into one bar.
  * The selected request keeps its own bar. REQUIRES: `spans` is sorted by start time.
  */
-function joinSpans(spans: readonly Span[], gapUs: number, selected: string | undefined): JoinedSpans[] {
-  if (spans.length <= JOIN_THRESHOLD) return spans.map(singleSpan);
+function joinRequestBars(spans: readonly Span[], gapUs: number, selected: string | undefined): JoinedSpans[] {
+  if (spans.length <= JOIN_THRESHOLD) return spans.map(unjoinedRequestBar);
   const bars: JoinedSpans[] = [];
   for (const outcome of OUTCOMES) {
     const latest = new Map<string, JoinedSpans>();
     for (const span of spans) {
       if (span.outcome !== outcome || span.request === selected) continue;
       const before = latest.get(span.node);
-      const bar = singleSpan(span);
+      const bar = unjoinedRequestBar(span);
       if (before === undefined || span.from > before.to + gapUs) {
         latest.set(span.node, bar);
         bars.push(bar);
@@ -178,5 +182,5 @@ function joinSpans(spans: readonly Span[], gapUs: number, selected: string | und
       }
     }
   }
-  return [...bars, ...spans.filter(({ request }) => request === selected).map(singleSpan)];
+  return [...bars, ...spans.filter(({ request }) => request === selected).map(unjoinedRequestBar)];
 }

@@ -19,9 +19,9 @@ const usToMs = (us: number): number => us / 1000;
 export function timelineTooltipText(target: TimelineTarget): string {
   switch (target.kind) {
     case 'arrow':
-      return describeArrow(target.drawn.arrow);
+      return describeMessageArrow(target.drawn.arrow);
     case 'span':
-      return describeSpan(target.span);
+      return describeRequestBar(target.span);
     case 'downtime': {
       const { node, from, to, why } = target.downtime;
       if (why === 'left') return `${node} left the cluster at ${clockText(from)}`;
@@ -35,13 +35,13 @@ export function timelineTooltipText(target: TimelineTarget): string {
   }
 }
 
-function describeArrow(arrow: Arrow): string {
+function describeMessageArrow(arrow: Arrow): string {
   const end =
     arrow.endedAt === undefined ? undefined : ({ at: arrow.endedAt, how: arrow.lost ?? 'delivered' } as const);
   return describeMessage({ ...arrow, end, copy: arrow.id.endsWith("'") });
 }
 
-function describeSpan({ op, key, node, from, to, outcome }: Span): string {
+function describeRequestBar({ op, key, node, from, to, outcome }: Span): string {
   const name = truncateMiddle(key, 28);
   const where = node === 'lab' ? 'no live node' : node;
   return `${op} ${name} at ${where} · ${outcome}${to === undefined ? '' : ` · ${durationText(usToMs(to - from))}`}`;

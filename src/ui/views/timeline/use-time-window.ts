@@ -2,10 +2,10 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import {
   easedLength,
-  pagedWindow,
   panWindow,
   revealTime,
   type TimeWindow,
+  windowFollowingByPage,
   windowFollowingNow,
   windowLengthAtPace,
   zoomWindow,
@@ -62,7 +62,7 @@ export function useTimeWindow(): TimeWindowControl {
         if (now - s.window.to > s.length) s.wanted = Math.max(s.wanted, DEFAULT_WINDOW_US);
         if (!s.chosen) s.wanted = targetLength(lab, s.wanted);
         s.length = skipEasing ? s.wanted : easedLength(s.length, s.wanted);
-        const next = lab.pace > 0 ? pagedWindow(s.window, now, s.length) : windowFollowingNow(now, s.length);
+        const next = lab.pace > 0 ? windowFollowingByPage(s.window, now, s.length) : windowFollowingNow(now, s.length);
         if (next.from !== s.window.from || next.to !== s.window.to) s.window = next;
       },
       zoom: (factor, at, { now, playing }) => {

@@ -52,7 +52,7 @@ export function useTimelineGestures(
     };
   }, [canvas, playhead]);
 
-  const panByDrag = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>) => {
+  const panOrPinchZoom = (press: Press, x: number, event: PointerEvent<HTMLCanvasElement>) => {
     const window = actions.window();
     const other = [...presses.current].find(([id]) => id !== event.pointerId)?.[1];
     if (other === undefined) {
@@ -78,7 +78,7 @@ export function useTimelineGestures(
         return;
       }
       if (!press.moved && Math.hypot(x - press.x, y - press.y) < DRAG_THRESHOLD_PX) return;
-      panByDrag(press, x, event);
+      panOrPinchZoom(press, x, event);
       presses.current.set(event.pointerId, { x, y, moved: true });
     },
     onPointerUp: (event: PointerEvent<HTMLCanvasElement>) => {

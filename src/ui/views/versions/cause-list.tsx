@@ -7,7 +7,7 @@ import { stepTimeText } from './lane-layout';
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
 /** Returns the cause list that the user last clicked, so that it stays visible while the playhead is at that cause. */
-export function useVisitedExplanation(name: string): Explanation | undefined {
+export function useLastClickedCauseList(name: string): Explanation | undefined {
   const visit = useVisit();
   const isThere = useUiStore((ui) => ui.viewPosition === visit.position);
   return isThere && visit.name === name ? visit.explanation : undefined;

@@ -29,28 +29,28 @@ const MAX_SEARCH = 500;
 export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyModel): Explanation | undefined {
   if (kind === 'descends') return undefined;
   const writes = [a, b].map((version) =>
-    writeCause(version, model, loser === undefined && kind !== 'truncated' && version === b ? a : undefined),
+    describeWriteAsCause(version, model, loser === undefined && kind !== 'truncated' && version === b ? a : undefined),
   );
   if (kind === 'truncated')
     return buildExplanation(`Why ${a.label} is a false sibling`, [
       ...writes,
-      truncationCause(a, model),
-      keptAsSiblingsCause(a, b, model),
+      findClockTruncation(a, model),
+      findSiblingCreation(a, b, model),
     ]);
-  const separation = separationCause(a, b, model);
+  const separation = findSeparatingFault(a, b, model);
   if (loser === undefined)
     return buildExplanation(`Why ${b.label} did not replace ${a.label}`, [
-      contextCause(b, model),
+      findContextSource(b, model),
       separation,
       ...writes,
-      keptAsSiblingsCause(a, b, model),
+      findSiblingCreation(a, b, model),
     ]);
   const winner = loser === a ? b : a;
   return buildExplanation(`Why ${winner.label} overwrote ${loser.label}`, [
-    ...(kind === 'timestamps' ? [a, b].map((version) => skewCause(version, model)) : []),
+    ...(kind === 'timestamps' ? [a, b].map((version) => findClockSkew(version, model)) : []),
     separation,
     ...writes,
-    discardCause(loser, winner, model),
+    findDiscardEvent(loser, winner, model),
   ]);
 }
 
@@ -66,8 +66,8 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
       : `The write of ${label} was acknowledged${missed.request === undefined ? '' : ` with W=${missed.request.needed}`}.`;
   const quorum = `${request.client ?? 'A client'} read with R=${request.needed} from ${nodesText(responders)}`;
   return buildExplanation('Why the read was stale', [
-    version && writeCause(version, model, undefined),
-    ...responders.slice(0, 3).map((node) => version && delayCause(version, node, read, model)),
+    version && describeWriteAsCause(version, model, undefined),
+    ...responders.slice(0, 3).map((node) => version && findWhyReplicaLackedVersion(version, node, read, model)),
     { at: missed.at, text: visible, request: missed.request?.request },
     { at: read.at, text: `${quorum} and got ${shortLabels(key, read.returned)}.`, request: request.request },
   ]);
@@ -81,7 +81,7 @@ function buildExplanation(title: string, found: readonly (Cause | undefined)[]):
 const nodesText = (nodes: readonly NodeId[]): string =>
   nodes.length > 4 || nodes.length === 0 ? `${nodes.length} replicas` : joinWithAnd(nodes);
 
-function writeCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode | undefined): Cause {
+function describeWriteAsCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode | undefined): Cause {
   const { label, client, coordinator, mintedAt: at, request, context, parents } = version;
   if (request === undefined) return { at, text: `${label} was first seen; its write is not in the trace.` };
   const wrote = `${client ?? 'A client'} wrote ${label} via ${coordinator}`;
@@ -92,7 +92,7 @@ function writeCause(version: VersionNode, { key }: KeyModel, unseen: VersionNode
 }
 
 /** Finds the response that gave the writing client its context. */
-function contextCause({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
+function findContextSource({ client, mintedAt, context, parents }: VersionNode, model: KeyModel): Cause | undefined {
   if (context.length === 0) return undefined;
   const response = cluesBefore(mintedAt, model).findLast(
     (clue) => clue.kind === 'response' && clue.client === client && parents.every((id) => clue.ids.includes(id)),
@@ -106,7 +106,7 @@ function contextCause({ client, mintedAt, context, parents }: VersionNode, model
 }
 
 /** Finds the fault that prevented version `a` from reaching the coordinator of `b`. */
-function separationCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
+function findSeparatingFault(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   const hadArrived = framesFrom(a.mintedAt, model).some(
     ({ at, lanes }) => at < b.mintedAt && lanes.get(laneId(b.coordinator))?.holds.includes(a.id),
   );
@@ -123,7 +123,7 @@ function faultBetween(from: NodeId, to: NodeId, at: LabTime, { past }: KeyModel)
   return stopped && { at: stopped.at, text: `${node} ${stopped.how === 'down' ? 'went down' : 'was paused'}.` };
 }
 
-function keptAsSiblingsCause(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
+function findSiblingCreation(a: VersionNode, b: VersionNode, model: KeyModel): Cause | undefined {
   for (const { lanes } of framesFrom(b.mintedAt, model))
     for (const { node, holds, at, owner } of lanes.values())
       if (owner === undefined && holds.includes(a.id) && holds.includes(b.id))
@@ -131,20 +131,20 @@ function keptAsSiblingsCause(a: VersionNode, b: VersionNode, model: KeyModel): C
   return undefined;
 }
 
-function truncationCause({ dot }: VersionNode, { key }: KeyModel): Cause | undefined {
+function findClockTruncation({ dot }: VersionNode, { key }: KeyModel): Cause | undefined {
   const note = key.notes.find((each) => each.kind === 'truncated' && covers(each.dropped, dot));
   if (note?.kind !== 'truncated') return undefined;
   return { at: note.at, text: `${note.node} truncated the clock and dropped ${vectorClockText(note.dropped)}.` };
 }
 
-function skewCause({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
+function findClockSkew({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
   const skew = cluesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
   if (skew?.kind !== 'skew') return undefined;
   const offset = `${durationText(Math.abs(skew.offsetMs))} ${skew.offsetMs < 0 ? 'behind' : 'ahead'}`;
   return { at: skew.at, text: `${coordinator}’s clock was ${skew.offsetMs === 0 ? 'adjusted' : `set ${offset}`}.` };
 }
 
-function discardCause(loser: VersionNode, winner: VersionNode, { key }: KeyModel): Cause | undefined {
+function findDiscardEvent(loser: VersionNode, winner: VersionNode, { key }: KeyModel): Cause | undefined {
   const note = key.notes.find(
     (each) =>
       each.kind === 'overruled' && each.winner.id === winner.id && each.losers.some(({ id }) => id === loser.id),
@@ -153,7 +153,12 @@ function discardCause(loser: VersionNode, winner: VersionNode, { key }: KeyModel
 }
 
 /** Finds the reason why `node` did not have `version` when it answered the read. */
-function delayCause(version: VersionNode, node: NodeId, read: Read, model: KeyModel): Cause | undefined {
+function findWhyReplicaLackedVersion(
+  version: VersionNode,
+  node: NodeId,
+  read: Read,
+  model: KeyModel,
+): Cause | undefined {
   const { label, coordinator, mintedAt, request, id } = version;
   const { standsInFor } = read.request.replicas.find((replica) => replica.node === node) ?? {};
   if (standsInFor !== undefined)

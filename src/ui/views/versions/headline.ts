@@ -17,7 +17,7 @@ export interface Headline {
   readonly detail: string;
 }
 
-export function headlineOf(model: KeyModel): Headline {
+export function keyHeadline(model: KeyModel): Headline {
   const { key, summary, staleRead, home } = model;
 
   const [current] = summary.siblings;

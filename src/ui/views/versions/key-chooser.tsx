@@ -6,7 +6,7 @@ import { Popover } from '../../components/popover';
 import { useView } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
 import { summarizeKey } from '../../selectors/key-summary';
-import { inspectKey } from '../../state/clients';
+import { selectKeyAndFillForm } from '../../state/clients';
 
 const MAX_KEYS = 100;
 
@@ -39,7 +39,7 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
   const [search, setSearch] = useState('');
   const keys = [...view.versions.keys()].filter((key) => key.includes(search));
   const choose = (key: string) => {
-    inspectKey(key);
+    selectKeyAndFillForm(key);
     onChosen();
   };
   return (

@@ -6,11 +6,11 @@ import { create } from '../../../lab/node-lab';
 import { versionId } from '../../../trace/events/causality';
 import { vectorClockText } from '../../format/values';
 import { explainPair, explainStaleRead } from './causes';
-import { headlineOf } from './headline';
+import { keyHeadline } from './headline';
 import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 import { laneId } from './key-trace';
 import { layoutLanes } from './lane-layout';
-import { pickPairToCompare, relationOf } from './relation';
+import { compareVersions, pickPairToCompare } from './relation';
 import { hasMisleadingClockOrder, shownClock } from './version-text';
 
 const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: false } as const;
@@ -29,11 +29,11 @@ function clocksOf(model: KeyModel) {
 /** Returns the Versions view's headline, how the two compared versions relate, and the causes that it lists. */
 function story(model: KeyModel) {
   const pair = pickPairToCompare(model);
-  const relation = pair && relationOf(pair, model);
+  const relation = pair && compareVersions(pair, model);
   const explanation = model.staleRead
     ? explainStaleRead(model.staleRead, model)
     : pair && relation && explainPair(pair, relation, model);
-  return { ...headlineOf(model), relation, causes: explanation?.causes.map(({ text }) => text) };
+  return { ...keyHeadline(model), relation, causes: explanation?.causes.map(({ text }) => text) };
 }
 
 const lanesText = (model: KeyModel) =>

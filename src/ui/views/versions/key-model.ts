@@ -100,7 +100,7 @@ function buildModel(
   const key = summary.key ?? { key: name, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
   const ringChanges = view.ring.changes;
   const home = preferenceListOf(settings, name, ringChanges);
-  const steps = withCurrentState(stepsOf(past, view, key, home, selected), key, summary);
+  const steps = withCurrentState(buildDiagramSteps(past, view, key, home, selected), key, summary);
   const read =
     steps.find((step) => step.read !== undefined && step.read.request.request === selected)?.read ??
     selectedStaleRead(selected, view, key) ??
@@ -119,7 +119,7 @@ function selectedStaleRead(selected: RequestId | undefined, view: ClusterView, k
   return buildRead(request, request.answeredAt, [], view, key);
 }
 
-function stepsOf(
+function buildDiagramSteps(
   { frames, first, end }: KeyPast,
   view: ClusterView,
   key: KeyView,
@@ -166,7 +166,7 @@ function buildRead(request: RequestView, at: LabTime, earlier: readonly Read[], 
     at,
     returned: request.siblings?.map(({ dot }) => versionId(dot)) ?? [],
     responders: request.replicas.flatMap(({ node, ms }) => (ms !== undefined && ms <= tookMs ? node : [])),
-    missed: findMissedAcknowledgedWrite(request, view) ?? findMissedEarlierRead(request, earlier, key),
+    missed: findMissedAcknowledgedWrite(request, view) ?? findMissedPreviouslyReadVersion(request, earlier, key),
   };
 }
 
@@ -178,7 +178,7 @@ function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): M
 }
 
 /** Finds a version that an earlier read returned but this read missed, which an unacknowledged write can cause. */
-function findMissedEarlierRead(
+function findMissedPreviouslyReadVersion(
   request: RequestView,
   earlier: readonly Read[],
   key: KeyView,

@@ -11,13 +11,13 @@ import { describeTombstone } from '../../selectors/tombstones';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { HiddenParts } from '../common/view-frame';
-import { CauseList, useVisitedExplanation } from './cause-list';
+import { CauseList, useLastClickedCauseList } from './cause-list';
 import { explainPair, explainStaleRead } from './causes';
 import { ClockComparison } from './clock-comparison';
 import { KeyEvents } from './key-events';
 import type { KeyModel } from './key-model';
 import { PreferenceList } from './preference-list';
-import { orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare, relationOf } from './relation';
+import { compareVersions, orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare } from './relation';
 import { ReplicaLanes } from './replica-lanes';
 import type { FollowedKey } from './use-key-model';
 import { VersionGraph } from './version-graph';
@@ -72,11 +72,11 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
   const picked = pickedIds.flatMap((id) => model.key.versions.get(id) ?? []);
   const togglePicked = ({ id }: VersionNode) =>
     setPickedIds((ids) => (ids.includes(id) ? ids.filter((other) => other !== id) : [...ids.slice(-1), id]));
-  const pair = chosenPair(picked, model);
-  const relation = pair && relationOf(pair, model);
+  const pair = pickedOrDefaultPair(picked, model);
+  const relation = pair && compareVersions(pair, model);
   const stale =
     picked.length === 0 && model.staleRead !== undefined ? explainStaleRead(model.staleRead, model) : undefined;
-  const visited = useVisitedExplanation(model.name);
+  const visited = useLastClickedCauseList(model.name);
   const explanation = visited ?? stale ?? (pair && relation && explainPair(pair, relation, model));
   const isCauseFirst = (visited ?? stale) !== undefined;
   // In a narrow layout, omit the clock comparison if one version simply descends from the other.
@@ -126,7 +126,7 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
   );
 }
 
-function chosenPair([first, second]: readonly VersionNode[], model: KeyModel): Pair | undefined {
+function pickedOrDefaultPair([first, second]: readonly VersionNode[], model: KeyModel): Pair | undefined {
   if (first === undefined) return pickPairToCompare(model);
   const other = second ?? pickVersionToCompare(first, model);
   return other && orderByCreation(first, other);

@@ -130,10 +130,10 @@ export class KeyTrace {
 
   private applyKeyEvent(event: LabEvent, node: NodeId): void {
     const { at } = event;
-    const clearReplica = (how: Arrival) => this.updateHolding({ node, owner: undefined, holds: [], how, at });
+    const clearReplica = (how: Arrival) => this.recordLaneVersions({ node, owner: undefined, holds: [], how, at });
     if (event.kind === 'VersionStored') {
       if (event.cause === 'recovered') this.recoveryProgressOf(node).hasKey = true;
-      this.updateHolding({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
+      this.recordLaneVersions({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
     } else if (event.kind === 'TombstoneReaped') clearReplica('purged');
     else if (event.kind === 'KeyHandedOff' && event.hintFor === undefined) clearReplica('moved');
     else if (event.kind === 'RecordUnreadable' && event.what === 'copy') clearReplica('lost');
@@ -150,7 +150,7 @@ export class KeyTrace {
     switch (event.kind) {
       case 'MessageDelivered':
       case 'MessageLost':
-        if (event.type === 'ReplicatePut') this.endMessage(event);
+        if (event.type === 'ReplicatePut') this.recordWriteMessageOutcome(event);
         return;
       case 'LabOpened':
         this.sessions.set(event.session, this.next);
@@ -194,13 +194,13 @@ export class KeyTrace {
   private finishRecovery(event: EventOf<'HintsRecovered'>, node: NodeId): void {
     const { keys, hasKey } = this.recoveryProgressOf(node);
     if (!hasKey && keys < MAX_TRACED_KEYS_AT_START)
-      this.updateHolding({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
+      this.recordLaneVersions({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
     this.applyToHints({ ...event, hints: event.hints.filter(({ key }) => key === this.key) });
   }
 
   private clearNodeLanes(event: EventOf<'DiskWiped' | 'NodeLeft' | 'NodeStarted'>): void {
     const how = event.kind === 'NodeLeft' ? 'moved' : 'wiped';
-    this.updateHolding({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
+    this.recordLaneVersions({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
     this.applyToHints(event);
   }
 
@@ -209,9 +209,10 @@ export class KeyTrace {
     hintsProjection.apply(this.hints, event, NO_VIEW);
     const { at } = event;
     for (const [id, { holder, owner }] of before)
-      if (!this.hints.held.has(id)) this.updateHolding({ node: holder, owner, holds: [], how: 'hint-delivery', at });
+      if (!this.hints.held.has(id))
+        this.recordLaneVersions({ node: holder, owner, holds: [], how: 'hint-delivery', at });
     for (const { holder, owner, holds } of this.hints.held.values())
-      this.updateHolding({ node: holder, owner, holds, how: 'hint', at });
+      this.recordLaneVersions({ node: holder, owner, holds, how: 'hint', at });
   }
 
   private recordResponse(event: EventOf<'RequestAnswered'>): void {
@@ -227,7 +228,7 @@ export class KeyTrace {
     if (isRead) this.appendFrame(at, event.request, true, event.request);
   }
 
-  private endMessage(event: EventOf<'MessageDelivered' | 'MessageLost'>): void {
+  private recordWriteMessageOutcome(event: EventOf<'MessageDelivered' | 'MessageLost'>): void {
     const request = this.writesInFlight.get(event.id);
     if (request === undefined) return;
     this.writesInFlight.delete(event.id);
@@ -235,7 +236,7 @@ export class KeyTrace {
       this.clues.push({ kind: 'loss', index: this.next, at: event.at, request, to: event.to });
   }
 
-  private updateHolding(holding: Holding): void {
+  private recordLaneVersions(holding: Holding): void {
     const id = laneId(holding.node, holding.owner);
     if (sameIds(this.state.lanes.get(id)?.holds ?? [], holding.holds)) return;
     this.state = { ...this.state, lanes: new Map(this.state.lanes).set(id, holding) };

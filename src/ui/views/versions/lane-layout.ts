@@ -66,15 +66,15 @@ const READ_MARK = 14;
 export const stepTimeText = (at: number): string =>
   at < 60_000_000 ? `${(Math.floor(at / 1000) / 1000).toFixed(3)} s` : clockText(at);
 
-export const readText = ({ key }: KeyModel, { returned, missed }: Read): string =>
+export const readMarkerText = ({ key }: KeyModel, { returned, missed }: Read): string =>
   `${missed === undefined ? 'get' : 'stale get'}: ${labelsWithValue(key, returned)}`;
 
 /** Shows as many of the latest steps as fit in `width`, and at least one. */
 export function layoutLanes(model: KeyModel, width: number): LaneLayout {
   const all = lanesOf(model);
-  let shown = clipLanes(model, all, Math.max(0, model.steps.length - 1));
+  let shown = measureLanesFrom(model, all, Math.max(0, model.steps.length - 1));
   for (let first = model.steps.length - 2; first >= 0; first--) {
-    const wider = clipLanes(model, all, first);
+    const wider = measureLanesFrom(model, all, first);
     if (wider.total > width) break;
     shown = wider;
   }
@@ -93,7 +93,7 @@ export function layoutLanes(model: KeyModel, width: number): LaneLayout {
 }
 
 /** Drops the columns before index `first` from every lane, and computes the widths of the remaining columns. */
-function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
+function measureLanesFrom(model: KeyModel, all: readonly Lane[], first: number) {
   const steps = model.steps.slice(first);
   const clipSegment = (segment: Segment) =>
     segment.to <= first ? [] : { ...segment, from: Math.max(0, segment.from - first), to: segment.to - first };
@@ -101,7 +101,7 @@ function clipLanes(model: KeyModel, all: readonly Lane[], first: number) {
     .map((lane) => ({ ...lane, segments: lane.segments.flatMap(clipSegment) }))
     .filter(({ role, segments }) => role === 'home' || segments.some(({ holds }) => holds.length > 0));
   const widths = steps.map(({ at, read }) =>
-    Math.max(widthOf(stepTimeText(at)) - 6, read === undefined ? 0 : widthOf(readText(model, read))),
+    Math.max(widthOf(stepTimeText(at)) - 6, read === undefined ? 0 : widthOf(readMarkerText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
     // A label may extend into later columns of its segment, but must end before the first read marker.

@@ -2,7 +2,7 @@
 // truncation, timestamps (last-write-wins) or, in `cp` mode, version counters.
 import { joinWithAnd } from '../../../base/text/format-list';
 import { counterOf, covers } from '../../../trace/events/causality';
-import { falseSiblings } from '../../../trace/projections/version-graph';
+import { findFalseSiblings } from '../../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { compareCpVersions, isWrittenLater } from '../../selectors/key-summary';
@@ -20,7 +20,7 @@ export interface Relation {
   readonly loser?: VersionNode;
 }
 
-export function relationOf([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key' | 'settings'>): Relation {
+export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key' | 'settings'>): Relation {
   const actors = [...new Set([...a.clock, ...b.clock].map(({ actor }) => actor))].sort(byNumber.compare);
   const rows = actors.map((actor) => ({ actor, left: counterOf(a.clock, actor), right: counterOf(b.clock, actor) }));
   const [early, late] = covers(a.context, b.dot) ? [b, a] : [a, b];
@@ -63,7 +63,7 @@ function looksConcurrentAfterTruncation(
 ): boolean {
   const ids = [early.id, late.id];
   if (isCovered) return [...key.holders.values()].some(({ holds }) => ids.every((id) => holds.includes(id)));
-  return falseSiblings(ids, key.versions).includes(early.id);
+  return findFalseSiblings(ids, key.versions).includes(early.id);
 }
 
 const byNumber = new Intl.Collator('en', { numeric: true });

@@ -12,7 +12,7 @@ import {
   type Lane,
   type LaneLayout,
   layoutLanes,
-  readText,
+  readMarkerText,
   type Segment,
   type Span,
   stepTimeText,
@@ -90,7 +90,7 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
                     <span
                       className={`truncate rounded-full px-1.5 py-px font-medium text-accent-ink ${read.missed === undefined ? 'bg-accent' : 'bg-bad'}`}
                     >
-                      {readText(model, read)}
+                      {readMarkerText(model, read)}
                     </span>
                   </button>
                 ),
@@ -188,7 +188,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
               <span
                 key={read.request.request}
                 role="img"
-                aria-label={`answered the ${readText(model, read)}`}
+                aria-label={`answered the ${readMarkerText(model, read)}`}
                 style={{ right: `${100 * (1 - (edges[i + 1] ?? 1))}%` }}
                 className={`absolute inset-y-0 my-auto mr-2 size-2.5 rounded-full ${read.missed === undefined ? 'bg-accent' : 'bg-bad'}`}
               />
@@ -201,19 +201,19 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
         style={{ width: right }}
         className={`shrink-0 content-center truncate pl-0.5 ${state === undefined ? 'text-ink-2' : `font-semibold ${STATUS_TONES[state]}`}`}
       >
-        {state === 'sibling' ? siblingText(status?.lacks ?? [], model) : (state ?? hintText(hint))}
+        {state === 'sibling' ? siblingStatusText(status?.lacks ?? [], model) : (state ?? hintDeliveryText(hint))}
       </span>
     </li>
   );
 }
 
-function siblingText(lacks: readonly string[], { key }: KeyModel): string {
+function siblingStatusText(lacks: readonly string[], { key }: KeyModel): string {
   if (lacks.length === 0) return 'siblings';
   const labels = versionLabelsText(key, lacks);
   return `lacks ${labels.length > 3 ? lacks.length : labels}`;
 }
 
-const hintText = (hint: HintView | undefined): string =>
+const hintDeliveryText = (hint: HintView | undefined): string =>
   hint === undefined ? '' : hint.sentAttempts > 0 ? `sent ${hint.sentAttempts}×` : 'waiting';
 
 function segmentClasses({ holds }: Segment, isStale: boolean, { summary: { siblings } }: KeyModel): string {

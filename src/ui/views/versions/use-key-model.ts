@@ -52,7 +52,7 @@ export function useKeyModel(name: string): FollowedKey {
   const lab = useLab();
   const request = useUiStore((ui) => ui.selectedRequest);
   const isUntraced = useViewSelector(({ view }) => mayBeUntraced(view, name));
-  const hasLongValue = useViewSelector(({ view }) => hasRecoveredLongValue(view, name));
+  const hasLongValue = useViewSelector(({ view }) => needsValueFromNode(view, name));
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const nodes = useMemo(() => {
     const ring = ringOf(lab.config, changes);
@@ -95,7 +95,7 @@ const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean
  * True if comparing the key's versions needs a value that must be read from a node. That is the case if the oldest
  * version was written before the trace began and its preview is truncated.
  */
-function hasRecoveredLongValue({ versions }: ClusterView, name: string): boolean {
+function needsValueFromNode({ versions }: ClusterView, name: string): boolean {
   const [first, second] = versions.get(name)?.versions.values() ?? [];
   if (first?.value === undefined || second === undefined) return false;
   return first.request === undefined && isPreviewTruncated(first.value);
@@ -111,7 +111,7 @@ function valueTextOf(lab: ObservableLab, version: VersionNode, records: readonly
   if (known !== undefined) return known;
   const preview = { text: valuePreviewText(value), digest: value.digest, isWhole: !isPreviewTruncated(value) };
   const isWanted = !preview.isWhole && value.type !== 'bytes' && value.sizeBytes <= MAX_COMPARED_BYTES;
-  const whole = isWanted ? (writtenValue(lab, version) ?? storedValue(records, value.digest)) : undefined;
+  const whole = isWanted ? (valueFromCommandLog(lab, version) ?? storedValue(records, value.digest)) : undefined;
   if (isWanted && whole === undefined) return preview;
   const text =
     whole?.type === 'json' ? JSON.stringify(whole.json) : whole?.type === 'string' ? `"${whole.text}"` : undefined;
@@ -120,7 +120,7 @@ function valueTextOf(lab: ObservableLab, version: VersionNode, records: readonly
   return found;
 }
 
-function writtenValue(lab: ObservableLab, { request }: VersionNode) {
+function valueFromCommandLog(lab: ObservableLab, { request }: VersionNode) {
   if (request === undefined) return undefined;
   const { command } =
     lab.commandLog().findLast((each) => each.command.kind === 'Request' && each.command.request.request === request) ??

@@ -77,24 +77,24 @@ function jsonPartsOf(value: ValueText): ReadonlyMap<string, string> | undefined 
   const known = knownParts.get(value);
   if (known !== undefined) return known;
   const parts = new Map<string, string>();
-  flatten(JSON.parse(value.text), '', parts);
+  flattenJson(JSON.parse(value.text), '', parts);
   knownParts.set(value, parts);
   return parts;
 }
 
-function flatten(value: unknown, path: string, into: Map<string, string>): void {
+function flattenJson(value: unknown, path: string, into: Map<string, string>): void {
   const labelWithPath = (part: unknown) => `${path === '' ? '' : `${path}: `}${JSON.stringify(part)}`;
   const childPath = (name: string) => (path === '' ? name : `${path}.${name}`);
   if (typeof value !== 'object' || value === null) into.set(path, labelWithPath(value));
   else if (!Array.isArray(value))
-    for (const [name, field] of Object.entries(value)) flatten(field, childPath(name), into);
+    for (const [name, field] of Object.entries(value)) flattenJson(field, childPath(name), into);
   else {
     const field = findIdentityField([value]);
     const counts = new Map<string, number>();
     for (const item of value) {
       if (field !== undefined && Object.keys(item).length > 1) {
         const { [field]: _, ...rest } = item;
-        flatten(rest, childPath(itemIdOf(item, field)), into);
+        flattenJson(rest, childPath(itemIdOf(item, field)), into);
         continue;
       }
       const text = labelWithPath(item);

@@ -12,7 +12,15 @@ import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
 import { describeValueChanges } from './value-change';
 import { VersionBox, type VersionBoxProps } from './version-box';
-import { type Cell, fitGraph, MAX_VERSIONS, MERGE, type Room, type ShownGraph, tileVersions } from './version-layout';
+import {
+  type Cell,
+  layoutVersionsThatFit,
+  MAX_VERSIONS,
+  MERGE,
+  type Room,
+  type ShownGraph,
+  tileVersions,
+} from './version-layout';
 import { breakAtCommas, hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
@@ -69,7 +77,7 @@ function planVersionBox(
 
 type Box = ReturnType<typeof planVersionBox>;
 
-function chooseVersions(
+function layoutShownVersions(
   { model: { key, summary }, compared }: VersionGraphProps,
   room: Room,
   aspect: number,
@@ -85,7 +93,7 @@ function chooseVersions(
     );
   }
   const mergeBox = findMergeNote(key, summary.siblings) === undefined ? 'next-put' : 'merge';
-  return fitGraph(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
+  return layoutVersionsThatFit(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
 }
 
 export function VersionGraph(props: VersionGraphProps) {
@@ -100,7 +108,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const box = planVersionBox(props, hides);
   const height =
     fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
-  const shown = chooseVersions(
+  const shown = layoutShownVersions(
     props,
     isExpanded ? EVERYTHING : gridCapacity(box, width, height, isSideways),
     width / Math.max(1, height),

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
 import { summarizeKey } from '../../selectors/key-summary';
-import { fitGraph, layoutGraph, MERGE } from './version-layout';
+import { layoutGraph, layoutVersionsThatFit, MERGE } from './version-layout';
 import { mergedClock } from './version-text';
 
 describe('the version graph layout', () => {
@@ -33,7 +33,7 @@ describe('the version graph layout', () => {
     const labels = (pinned: number) => {
       const { key, siblings } = summarizeKey(lab.trace.latest(), 'k');
       const all = [...(key?.versions.values() ?? [])];
-      const { versions, cells } = fitGraph(all, siblings, all.slice(0, pinned), { ranks: 3, tracks: 3 });
+      const { versions, cells } = layoutVersionsThatFit(all, siblings, all.slice(0, pinned), { ranks: 3, tracks: 3 });
       return [...versions.map(({ label }) => label), ...(cells.has(MERGE) ? [MERGE] : [])].join(' ');
     };
     for (let i = 0; i < 10; i++) await lab.client('phone').put('k', i);

@@ -98,7 +98,7 @@ export function tileVersions(all: readonly VersionNode[], tracks: number): Shown
  * Shows the `pinned` versions, as many siblings as there are tracks, and then the latest other versions that fit.
  * REQUIRES: `all` is oldest first.
  */
-export function fitGraph(
+export function layoutVersionsThatFit(
   all: readonly VersionNode[],
   siblings: readonly VersionNode[],
   pinned: readonly VersionNode[],

@@ -4,11 +4,11 @@ import type { NodeId } from '../../../base/ids';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { clockText, durationText } from '../../format/numbers';
-import { inspectKey } from '../../state/clients';
+import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
-import { CauseList, useVisitedExplanation } from './cause-list';
-import { headlineOf, KEY } from './headline';
+import { CauseList, useLastClickedCauseList } from './cause-list';
+import { KEY, keyHeadline } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
 import { KeyVersionsLayout } from './key-picture';
@@ -33,10 +33,10 @@ function KeyVersions({ name }: { readonly name: string }) {
   const followed = useKeyModel(name);
   const action = useConflictAction(name);
   const { model, caveat } = followed;
-  const visited = useVisitedExplanation(name);
+  const visited = useLastClickedCauseList(name);
   const isEmpty = model.key.versions.size === 0;
   const absence = `No version of ${KEY} ${caveat === undefined ? 'has been written yet' : 'is known'}`;
-  const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : headlineOf(model);
+  const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : keyHeadline(model);
   const note = [detail, caveat].join(' ').trim();
   const [before, after] = headline.split(KEY);
   return (
@@ -107,7 +107,7 @@ function useConflictAction(key: string) {
   const actions = useActions();
   const writeConflictingCarts = async () => {
     const [first = 'phone', second = first === 'laptop' ? 'phone' : 'laptop'] = useUiStore.getState().clients;
-    inspectKey(key);
+    selectKeyAndFillForm(key);
     const base = await actions.put(first, key, ['pen'], {});
     if (base?.context === undefined) return;
     const [via, otherVia = via] = base.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : []));

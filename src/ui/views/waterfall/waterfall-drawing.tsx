@@ -90,12 +90,16 @@ export function WaterfallDrawing({ waterfall, width, room = 0, quorum, indexOf, 
       {rows.map(({ node, legs }) => (
         <g key={node} data-part={`node:${node}`}>
           {legs.map((leg) => (
-            <LegShape key={`${leg.what} ${leg.from} ${leg.peer}`} {...{ leg, node, axes }} index={indexOf(node)} />
+            <MessageArrowOrWorkBar
+              key={`${leg.what} ${leg.from} ${leg.peer}`}
+              {...{ leg, node, axes }}
+              index={indexOf(node)}
+            />
           ))}
         </g>
       ))}
       {rows.map((row) => (
-        <Outcomes key={row.node} {...{ row, from, left, right }} y={axes.y(row.node)} width={inner} />
+        <ReplicaOutcomes key={row.node} {...{ row, from, left, right }} y={axes.y(row.node)} width={inner} />
       ))}
       <text x={left} y={height - 3} fontSize="10.5" fill="var(--ink-2)">
         0 ms
@@ -189,9 +193,16 @@ function NodeLine({ row: { node, role, dc }, above, axes, left, right, width, in
 
 const MAX_OUTCOME_LINES = 3;
 
-function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly from: number; readonly y: number }) {
+function ReplicaOutcomes({
+  row,
+  from,
+  y,
+  left,
+  right,
+  width,
+}: RowProps & { readonly from: number; readonly y: number }) {
   const isColumn = width >= WIDE;
-  const texts = outcomesOf(row, from);
+  const texts = outcomeLines(row, from);
   const lines = isColumn ? texts.slice(-MAX_OUTCOME_LINES) : texts.slice(-2);
   const [x, end] = isColumn ? [right + 10, width] : [0, left];
   const first = isColumn ? y + 10 - 6 * lines.length : y + 15;
@@ -207,7 +218,7 @@ function Outcomes({ row, from, y, left, right, width }: RowProps & { readonly fr
   );
 }
 
-function outcomesOf({ marks, legs }: WaterfallRow, from: number): readonly string[] {
+function outcomeLines({ marks, legs }: WaterfallRow, from: number): readonly string[] {
   if (marks.length > 0) return marks.flatMap((mark) => markText(mark, from).split('; '));
   const open = legs.find(({ to }) => to === undefined);
   if (open?.due !== undefined) return [`in flight, due at ${durationText((open.due - from) / 1000)}`];
@@ -238,7 +249,12 @@ interface LegShapeProps {
 }
 
 /** Draws a bar for processing or an arrow for a message. A lost message ends in a cross, and one in flight is faint. */
-function LegShape({ leg: { what, from, to, due, isLost, peer }, node, axes: { x, y, right }, index }: LegShapeProps) {
+function MessageArrowOrWorkBar({
+  leg: { what, from, to, due, isLost, peer },
+  node,
+  axes: { x, y, right },
+  index,
+}: LegShapeProps) {
   const colour = nodeColour(Math.max(0, index));
   const x1 = x(from);
   if (peer === undefined)
@@ -280,7 +296,7 @@ function LegShape({ leg: { what, from, to, due, isLost, peer }, node, axes: { x,
 }
 
 function describeWaterfall(waterfall: Waterfall, quorum: string): string {
-  const rows = waterfall.rows.map((row) => `${row.node}: ${outcomesOf(row, waterfall.from).join(', ') || row.role}`);
+  const rows = waterfall.rows.map((row) => `${row.node}: ${outcomeLines(row, waterfall.from).join(', ') || row.role}`);
   const reached =
     waterfall.quorumAt === undefined
       ? `${quorum} not reached`

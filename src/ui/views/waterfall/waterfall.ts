@@ -103,12 +103,12 @@ class WaterfallBuilder {
     const { at, id, type, to, key, due } = event;
     const isRepair = type === 'RepairReplica' && key === this.request.key && this.repairs.delete(to);
     if (!isRepair && event.request !== this.request.request) return;
-    if (this.isBookkeeping(type, at)) return;
+    if (this.isBookkeepingMessage(type, at)) return;
     const outward = OUTWARD[type];
     const [node, peer] = outward === undefined ? [sender, to] : [to, sender];
     this.rowFor(peer);
     const row = this.rowFor(node);
-    if (outward === undefined) endWorkLeg(row, at);
+    if (outward === undefined) endProcessing(row, at);
     const leg: OpenLeg = {
       what: isRepair ? 'repaired' : (outward ?? 'answers'),
       peer,
@@ -122,7 +122,7 @@ class WaterfallBuilder {
   }
 
   /** True for messages that are not drawn: the ack of a forwarded write, and reports sent after the quorum. */
-  private isBookkeeping(type: MessageKind, at: LabTime): boolean {
+  private isBookkeepingMessage(type: MessageKind, at: LabTime): boolean {
     return type === 'AcceptWrite' || (type === 'ReportWrite' && at > (this.quorumAt ?? at));
   }
 
@@ -134,7 +134,7 @@ class WaterfallBuilder {
     flight.leg.to = event.at;
     flight.leg.isLost = event.kind === 'MessageLost';
     const isRequest = flight.leg.what === 'asked' || flight.leg.what === 'forwarded';
-    if (isRequest && !flight.leg.isLost) beginWorkLeg(flight.row, event.at);
+    if (isRequest && !flight.leg.isLost) beginProcessing(flight.row, event.at);
   }
 
   private recordCoordinationEvent(event: LabEvent): void {
@@ -142,7 +142,7 @@ class WaterfallBuilder {
     switch (event.kind) {
       case 'CoordinationStarted':
         if (event.node !== 'lab' && event.targets.some(({ node }) => node === event.node))
-          beginWorkLeg(this.rowFor(event.node), at);
+          beginProcessing(this.rowFor(event.node), at);
         break;
       case 'StorePhaseStarted':
         this.quorumAt = undefined;
@@ -199,7 +199,7 @@ class WaterfallBuilder {
     const row = this.rowFor(node);
     row.marks.push(mark);
     // A local replica sends no response message, so end its processing bar here.
-    if (mark.what !== 'timed-out') endWorkLeg(row, mark.at);
+    if (mark.what !== 'timed-out') endProcessing(row, mark.at);
   }
 
   private rowFor(node: NodeId): Row {
@@ -242,15 +242,16 @@ class WaterfallBuilder {
   }
 }
 
-const openWorkLeg = ({ legs }: Row): OpenLeg | undefined =>
+const findUnfinishedProcessing = ({ legs }: Row): OpenLeg | undefined =>
   legs.findLast(({ what, to }) => what === 'works' && to === undefined);
 
-function beginWorkLeg(row: Row, at: LabTime): void {
-  if (openWorkLeg(row) === undefined) row.legs.push({ what: 'works', from: at, to: undefined, isLost: false });
+function beginProcessing(row: Row, at: LabTime): void {
+  if (findUnfinishedProcessing(row) === undefined)
+    row.legs.push({ what: 'works', from: at, to: undefined, isLost: false });
 }
 
-function endWorkLeg(row: Row, at: LabTime): void {
-  const work = openWorkLeg(row);
+function endProcessing(row: Row, at: LabTime): void {
+  const work = findUnfinishedProcessing(row);
   if (work !== undefined) work.to = at;
 }
 
