@@ -15,7 +15,7 @@ it.each([
   [{ command: { kind: 'Kill' } }, 'command.node must be a string'],
   [{ node: 'n1', disk: { kind: 'TearCommit', share: 2 } }, 'disk.share must be at most 1'],
   [{ node: 'n1', backup: 'lose' }, 'backup must be one of'],
-])('planFrom rejects the step %j and names the invalid field', (step, message) => {
+])('parsePlan rejects the step %j and names the invalid field', (step, message) => {
   expect(() => parsePlan({ seed: 1, config: {}, mayLose: [], healAt: 9, steps: [{ at: 0, ...step }] })).toThrow(
     message,
   );
