@@ -70,7 +70,7 @@ export const PROBES = {
   'handed-off-purged': 'a leaving node handed off a version deleted by a purged tombstone',
   'file-end-unreadable': 'recovery could not read the end marker of its log or MANIFEST',
   'several-logs-replayed': 'a restart found the log of a memtable that was not flushed yet',
-  'receipt-forgotten': 'a node went down during the scheduling window in which it received a request',
+  'receipt-forgotten': 'a node received a request and went down within the same simulation step',
   'request-not-received': 'a node went down before it received a request',
   'backlog-of-a-pause': 'a resumed node processed its backlog',
   'forward-retried-on-full-disk': "a write was forwarded again because the first node's disk was full",
@@ -92,7 +92,8 @@ export const PROBES = {
   'change-out-of-order': 'a ring change reached the claimant before an earlier change that it depends on',
   'election-backed-off': 'a candidate lengthened its wait after losing two elections',
   'failed-candidate-replaced': 'a voter took over from a candidate that was down or removed',
-  'election-outlasted-rejection': 'a claimant candidate kept waiting for votes after a voter rejected its old ring',
+  'election-outlasted-rejection':
+    'a candidate kept waiting for votes after one voter rejected the candidate’s ring as outdated',
   'purge-awaits-handoff': 'a tombstone past its grace period was kept because its key had to be handed off',
   'purge-awaits-expiry': 'a tombstone purge waited until removed nodes could no longer hand off their data',
   'expired-node-ignored': 'a removed node returned too late to hand off its data',

@@ -57,7 +57,7 @@ export function prepareCall(
   }
   const call =
     framework === undefined
-      ? { args, read: (value: OptionalJson) => readPlainResult(value, inputs) }
+      ? { args, read: (value: OptionalJson) => resolutionFromReturnValue(value, inputs) }
       : FRAMEWORKS[framework](inputs, args);
   if (wrapper === undefined || !('args' in call)) return call;
   return {
@@ -91,7 +91,7 @@ export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
 
-function readPlainResult(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
+function resolutionFromReturnValue(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
   if (!meansNoValue(value, [base, local, remote])) return { value };
   return { value: undefined, isDeclined: local !== undefined && remote !== undefined };
 }

@@ -1,4 +1,4 @@
-// Calls a function that the user's source declares by name, with JSON arguments. Error messages end up in the trace.
+// Calls a named function in the user's code, passing JSON arguments. Its error messages are recorded in the trace.
 
 import { getOrInsert } from '../base/collections';
 import { messageFields, type Reason, reasonFor } from '../base/reasons';

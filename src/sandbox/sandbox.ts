@@ -87,7 +87,7 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
       throw new BatchAborted();
     }
   };
-  const runShared: Sandbox = (program) => {
+  const runInSharedRuntime: Sandbox = (program) => {
     const known = programs.find(
       ({ program: { before, own, after } }) =>
         own === program.own && after === program.after && before === program.before,
@@ -99,7 +99,7 @@ function runBatch<T>(engine: QuickJSWASMModule, task: (run: Sandbox) => T): T | 
     return typeof result === 'string' ? { ok: true, text: result } : { ok: false, thrown: result };
   };
   try {
-    return task(runShared);
+    return task(runInSharedRuntime);
   } catch (error) {
     if (error instanceof BatchAborted) return undefined;
     throw error;

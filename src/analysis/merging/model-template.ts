@@ -116,7 +116,7 @@ const accessorCode = (path: string): string =>
     .map((name) => (isIdentifier(name) ? `.${name}` : `[${JSON.stringify(name)}]`))
     .join('')}`;
 
-export function templateFor(root: Field, { base, siblings }: Conflict, { deletes }: ModelSpec): string {
+export function mergeFunctionSourceFor(root: Field, { base, siblings }: Conflict, { deletes }: ModelSpec): string {
   const body = removableMergeCode(
     nullableMergeCode(root, [base, ...siblings], '  '),
     deletes === 'update-wins' ? deletes : undefined,

@@ -5,7 +5,7 @@ import { CRDT_TEMPLATES, EXAMPLES } from './examples';
 import { mergeInOrder, ordersWithBase, threeWayMerge } from './merge-order';
 import type { Conflict } from './model/field';
 import { resolveModel } from './model/resolve-model';
-import { templateFor } from './model-template';
+import { mergeFunctionSourceFor } from './model-template';
 import { buildPreview } from './preview';
 
 const preview = async (text: string, conflict: Conflict = { base: undefined, siblings: [1, 2] }) =>
@@ -25,7 +25,7 @@ it.each<[string, OptionalJson]>([
   ['PN-counter', { p: { phone: 5 }, n: { laptop: 1 } }],
 ])('the merge template generated for the %s example keeps both edits', async (name, value) => {
   const { model, ...conflict } = EXAMPLES[name] ?? expect.unreachable();
-  const text = templateFor(resolveModel(conflict, model), conflict, model);
+  const text = mergeFunctionSourceFor(resolveModel(conflict, model), conflict, model);
   expect(await preview(text, conflict)).toEqual({ result: { ok: true, value } });
 });
 

@@ -56,7 +56,7 @@ describe('checkHandedOffEverywhere', () => {
     expect(violationMessages(purgedAgain.by('n2', given), checkHandedOffEverywhere)).toEqual([]);
   });
 
-  it('lets a wiped owner lack a handed-off version only if it stored and acknowledged the version first (rule 32)', () => {
+  it('reports a version missing from a wiped owner, unless the owner acknowledged it before the wipe (rule 32)', () => {
     const acknowledged = (to: string): EventBody => ({
       kind: 'MessageSent',
       id: messageId(`n3>${to}#1`),

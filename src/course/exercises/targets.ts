@@ -30,7 +30,7 @@ export const readViaNodeTarget = (node: string): Target => ({
   restrict: (attempt, own) => keepRequests(attempt, ({ op, via }) => op !== 'get' || via === own),
 });
 
-export const lostPutViaTarget = (node: string): Target => ({
+export const requireLosingPutVia = (node: string): Target => ({
   node,
   text: `Send the put that loses via ${node}.`,
   restrict: (attempt, own) => keepRequests(attempt, ({ overruledBy, via }) => overruledBy === undefined || via === own),

@@ -32,7 +32,7 @@ export interface NarratedStep {
   readonly to: LabTime;
   readonly say: string;
   readonly more: string | undefined;
-  /** `say` and `more`, split at their glossary links. Undefined if terms are linked automatically. */
+  /** The step's texts, split at explicit glossary links. Undefined if the lesson links its terms automatically. */
   readonly spans: Readonly<Record<'say' | 'more', readonly TextSpan[]>> | undefined;
   readonly ask: NarratedQuestion | undefined;
   readonly show: NarratedShow | undefined;

@@ -14,7 +14,7 @@ async function putAndDelete(lab: ObservableLab, key: string): Promise<void> {
   await lab.delete(key, { context });
 }
 
-describe('confirmed purging (rule 28)', () => {
+describe('purging tombstones after all replicas confirm (rule 28)', () => {
   it('ignores a returning node’s handoff of a deleted value (swarm seeds 4887, 5434; rule 32)', async () => {
     const lab = await create({ ...CONFIG, nodes: 4 }, { seed: 32 });
     const { context = '' } = await lab.put('k', 'value');
@@ -91,7 +91,7 @@ describe('confirmed purging (rule 28)', () => {
     await lab.close();
   });
 
-  it('in cp mode, makes a replacement node start its counters above the purged tombstone’s counter', async () => {
+  it('in cp mode, a replacement node’s version counter starts above that of the purged tombstone', async () => {
     const lab = await create({ ...CONFIG, consistency: 'cp' }, { seed: 28 });
     for (const value of ['a', 'b', 'c']) await lab.put('k', value);
     await lab.delete('k');

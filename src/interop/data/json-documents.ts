@@ -1,4 +1,4 @@
-// Parses JSON and JSON Lines. Numbers that a double cannot represent exactly become strings.
+// Parses JSON and JSON Lines. Numbers that would lose digits when parsed as doubles become strings.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { parsesLosslessly } from '../../base/text/json-number';
 import { parseJson, tryParseJson } from '../../base/text/json-text';

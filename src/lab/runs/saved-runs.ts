@@ -120,7 +120,10 @@ function storageError(thrown: unknown): LabError {
       'This browser has no room left for the run: download it as a file, or delete runs that you no longer need.',
     );
   if (name === 'VersionError')
-    return error('newer-runs', 'A newer Ringside has saved runs in this browser: reload this page to get it.');
+    return error(
+      'newer-runs',
+      'The runs in this browser were saved by a newer version of Ringside. Reload the page to update.',
+    );
   return error(
     'no-saved-runs',
     `This browser cannot save runs (${thrownMessage(thrown)}). Download them as files instead.`,

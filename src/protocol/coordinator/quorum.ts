@@ -6,7 +6,7 @@ import { isMetricsOnly } from '../../base/load-request-ids';
 import { probe } from '../../base/probe';
 import type { Reason } from '../../base/reasons';
 import { type Core, reply, send, setTimer, trace } from '../core';
-import { datacenterOf, isOutdatedWrite } from '../membership/current-ring';
+import { datacenterOf, writeUsesOutdatedRing } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
@@ -141,7 +141,7 @@ export function recordResponse(
 ): void {
   const slot = request.slots.find((one) => one.node === node);
   if (slot === undefined || slot.state === 'acknowledged') return;
-  if (node === core.self && isOutdatedWrite(core, request.ring)) {
+  if (node === core.self && writeUsesOutdatedRing(core, request.ring)) {
     markRejectedForOldRing(core, request, node, core.ringState.configuration);
     return;
   }

@@ -98,7 +98,7 @@ export const usesOutdatedRing = ({ ringState }: Core, ring: RequestRing | undefi
  * Like `usesOutdatedRing`, but also compares with `fence`: the cluster's newest ring when this node restarted after
  * data loss. The node may have known that ring and forgotten it.
  */
-export function isOutdatedWrite(core: Core, ring: RequestRing | undefined): boolean {
+export function writeUsesOutdatedRing(core: Core, ring: RequestRing | undefined): boolean {
   if (usesOutdatedRing(core, ring)) return true;
   if (ring === undefined || !isSupersededByNewestRing(ring, core.ringState.fence)) return false;
   probe('behind-after-data-loss');

@@ -8,7 +8,7 @@ import { isDiskFull } from '../full-disk';
 import type { DeliverHint } from '../handoff/hint-messages';
 import { isAtHintLimit, prepareHintWrite, traceHintRejected } from '../handoff/hint-store';
 import { type LockedKey, withKeyLock } from '../key-lock';
-import { isOutdatedWrite, usesOutdatedRing } from '../membership/current-ring';
+import { usesOutdatedRing, writeUsesOutdatedRing } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
@@ -22,7 +22,7 @@ import { reindexReplica, writeReplica } from './replica-store';
 
 export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, set, hintFor }: ReplicatePut): void {
   const acknowledge = (): void => send(core, from, { kind: 'AcknowledgePut', request, key });
-  const shouldCancel = (): boolean => rejectIfOutdated(isOutdatedWrite(core, ring), core, from, request);
+  const shouldCancel = (): boolean => rejectIfOutdated(writeUsesOutdatedRing(core, ring), core, from, request);
   const rejectWrite = (): void => send(core, from, { kind: 'RefuseWrite', request });
   const onNotStored = (): void => {
     if (isDiskFull(core)) rejectWrite();

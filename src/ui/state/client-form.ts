@@ -46,7 +46,7 @@ export const MAX_CLIENTS = 8;
 /** Returns an error message for an invalid client name, otherwise undefined. */
 export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
-/** Applies a user edit. A change to the value or its type sets `typed`, so that responses do not overwrite it. */
+/** Applies a user edit. Editing the value or its type stops responses from overwriting what the user typed. */
 export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): ClientForm => ({
   ...form,
   ...change,

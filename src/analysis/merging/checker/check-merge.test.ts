@@ -4,7 +4,7 @@ import { fixturePath } from '../../../base/testing/fixtures';
 import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
 import { parseRun } from '../../../lab/runs/run-file';
 import { resolveModel } from '../model/resolve-model';
-import { templateFor } from '../model-template';
+import { mergeFunctionSourceFor } from '../model-template';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';
 
@@ -34,7 +34,7 @@ describe('regression cases', { tags: 'long' }, () => {
 
   it('the merge template generated for cart-template.json passes', async () => {
     const cart = readCase('cart-template.json');
-    const mergeFunction = templateFor(resolveModel(cart, {}), cart, {});
+    const mergeFunction = mergeFunctionSourceFor(resolveModel(cart, {}), cart, {});
     expect((await check({ ...cart, mergeFunction })).text).toMatch(
       /^Passed.*keyed-list \(key: "productId"\).*removal against update/s,
     );

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ConflictExample, EXAMPLES } from '../examples';
 import { resolveModel } from '../model/resolve-model';
-import { templateFor } from '../model-template';
+import { mergeFunctionSourceFor } from '../model-template';
 import { runMergeCheck } from './check-merge';
 
 interface Shape extends ConflictExample {
@@ -139,7 +139,7 @@ const SHAPES: Record<string, Shape> = {
 };
 
 describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
-  const source = input.mergeFunction ?? templateFor(resolveModel(input, input.model), input, input.model);
+  const source = input.mergeFunction ?? mergeFunctionSourceFor(resolveModel(input, input.model), input, input.model);
 
   it('the correct merge passes the check', { tags: ['long'] }, async () => {
     const { verdict, text } = await runMergeCheck({

@@ -116,7 +116,7 @@ export const isTombstoneOf = (tombstone: Json, reference: OptionalJson): boolean
  * Finds the field of `record` that lists what was removed from its collection `name`. `isShown` is true if a sibling
  * both removed an item and listed it there, and false if only the field's name suggests it.
  */
-export function findTombstones(
+export function findTombstoneField(
   record: Occurrences,
   name: string,
   spec: FieldSpec,

@@ -2,7 +2,7 @@
 import { LabError } from '../../../base/lab-error';
 import type { Json } from '../../../protocol/value';
 import { isDate, isTimestampValue, isWallTime } from './clock';
-import { findClocks, findTombstones } from './designs';
+import { findClocks, findTombstoneField } from './designs';
 import {
   allFields,
   type Conflict,
@@ -159,7 +159,7 @@ function inferCandidateTypes(
 function withTombstones(inferred: Inference, { name, record }: Position): Inference {
   if (record === undefined) return inferred;
   const candidates = inferred.candidates.flatMap((spec) => {
-    const found = isCollection(spec) && !spec.growOnly ? findTombstones(record, name, spec) : undefined;
+    const found = isCollection(spec) && !spec.growOnly ? findTombstoneField(record, name, spec) : undefined;
     if (found === undefined) return [spec];
     return [{ ...spec, tombstones: found.path }, ...(found.isShown ? [] : [spec])];
   });

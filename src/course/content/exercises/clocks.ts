@@ -1,7 +1,7 @@
 // Exercises about wall clocks and vector clocks.
 import type { Exercise } from '../../exercises/exercise';
 import { hasFalseSiblings, hasSiblingExplosion, hasWriteLostToSkew } from '../../exercises/goals/clocks';
-import { lostPutViaTarget } from '../../exercises/targets';
+import { requireLosingPutVia } from '../../exercises/targets';
 
 export const LOST_BY_THE_CLOCK: Exercise = {
   name: 'lost-by-the-clock',
@@ -20,7 +20,7 @@ export const LOST_BY_THE_CLOCK: Exercise = {
   explains:
     'Last-write-wins orders writes by timestamp. With clock skew, a later write can get a lower timestamp and be discarded even though it is acknowledged.',
   goalOf: hasWriteLostToSkew,
-  variation: { key: 'cart:alice', target: lostPutViaTarget('n3') },
+  variation: { key: 'cart:alice', target: requireLosingPutVia('n3') },
 };
 
 export const EXPLOSION: Exercise = {

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
 import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
 import type { Conflict } from '../../../analysis/merging/model/field';
-import { templateFor } from '../../../analysis/merging/model-template';
+import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { thrownMessage } from '../../../base/lab-error';
 import { declaredSignature } from '../../../base/text/merge-signature';
 import { DialogFrame } from '../../components/dialog-frame';
@@ -43,7 +43,7 @@ function ConflictAnalysis({ conflict }: { readonly conflict: Conflict }) {
   const form = useConflictForm();
   const state = useDataModel(conflict, form.model, (model) => useConflictForm.setState({ model }));
   const { root, model } = state;
-  const template = useMemo(() => templateFor(root, conflict, model), [root, conflict, model]);
+  const template = useMemo(() => mergeFunctionSourceFor(root, conflict, model), [root, conflict, model]);
   const orders = useMemo(() => ordersWithBase(conflict), [conflict]);
   const text = form.code ?? template;
   const { preview, retry } = usePreview({ text, orders, root });

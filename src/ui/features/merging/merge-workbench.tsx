@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
 import type { Conflict } from '../../../analysis/merging/model/field';
-import { templateFor } from '../../../analysis/merging/model-template';
+import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
@@ -31,7 +31,7 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   const [modelText, setModelText] = useState('');
   const state = useDataModel(conflict, modelText, setModelText);
   const { root, model } = state;
-  const template = useMemo(() => templateFor(root, conflict, model), [root, conflict, model]);
+  const template = useMemo(() => mergeFunctionSourceFor(root, conflict, model), [root, conflict, model]);
   const text = draft ?? template;
   const orders = useMemo(() => ancestry?.orders ?? ordersWithBase(conflict), [ancestry, conflict]);
   const { preview, retry } = usePreview({ text, orders, root });
