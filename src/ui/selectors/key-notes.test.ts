@@ -54,8 +54,8 @@ describe('key event descriptions', () => {
         conflicts: [{ path: 'items.pen', ours: '1', theirs: undefined }],
       });
     expect(messages(trace)).toEqual([
-      'n4 merged D2 and D3 for r9 with their ancestor D1: "bc"',
-      'n4 could not merge D2 and D3 for r9 with their ancestor D1, so they stay siblings: items.pen: 1 or removed',
+      'n4 merged D2 and D3 for r9 from their common ancestor D1: "bc"',
+      'n4 could not merge D2 and D3 for r9 from their common ancestor D1, so they stay siblings: items.pen: 1 or removed',
     ]);
     const key = keyOf(trace);
     const siblings = ['n2:1', 'n3:1'].flatMap((id) => key.versions.get(id) ?? []);

@@ -38,7 +38,9 @@ function timestampText({ writtenMs }: LastWriteWinsNote['winner'], { winner, los
 function describeMerge(key: KeyView, note: Extract<KeyNote, { readonly kind: 'merged' }>): string {
   const what = `${versionNames(key, note.siblings)} for ${note.request}`;
   const against =
-    note.ancestor.length === 0 ? 'with no ancestor' : `with their ancestor ${versionNames(key, note.ancestor)}`;
+    note.ancestor.length === 0
+      ? 'with no common ancestor'
+      : `from their common ancestor ${versionNames(key, note.ancestor)}`;
   switch (note.outcome) {
     case 'merged':
       return `${note.node} merged ${what} ${against}: ${valuePreviewText(note.value)}`;
