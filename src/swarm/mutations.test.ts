@@ -11,7 +11,21 @@ import { generatePlan } from './generate-plan';
 import { minimise } from './minimise';
 import type { Plan } from './plan';
 import type * as RunSeed from './run-seed';
-import { MUTATIONS, type Mutation, withMutations } from './testing/mutations';
+import { FORMER_BUGS } from './testing/former-bugs';
+import { MUTATIONS, type Mutation } from './testing/mutations';
+
+const ALL = [...MUTATIONS, ...FORMER_BUGS];
+
+/** Inserts all of the file's mutations. Each is active only while `globalThis.ringsideMutation` names it. */
+function withMutations(file: string, source: string): string {
+  return ALL.filter((one) => one.file === file).reduce((code, { name, from, to, kind }) => {
+    if (code.split(from).length !== 2) throw new Error(`broken mutation: «${name}» does not fit ${file} any more`);
+    const isOn = `((globalThis as any).ringsideMutation === ${JSON.stringify(name)})`;
+    return code.replace(from, () =>
+      kind === 'statement' ? `if (${isOn}) { ${to} } else { ${from} }` : `(${isOn} ? (${to}) : (${from}))`,
+    );
+  }, source);
+}
 
 const OPERATIONS = 120;
 const MAX_SEEDS = 60;
@@ -25,7 +39,7 @@ const outDir = mkdtempSync(join(tmpdir(), 'ringside-mutations-'));
 let mutated: typeof RunSeed;
 
 beforeAll(async () => {
-  const unseen = new Set(MUTATIONS.map(({ file }) => file));
+  const unseen = new Set(ALL.map(({ file }) => file));
   await build({
     root,
     configFile: false,
@@ -78,9 +92,9 @@ function findDetectingSeed({
 
 describe('minimise', () => {
   it('reduces a plan that exposes an injected bug to a few steps that fail the same check', () => {
-    const [{ name, config }] = MUTATIONS.filter(
-      (one) => one.name === 'drops siblings that the context does not cover',
-    ) as [Mutation];
+    const [{ name, config }] = ALL.filter((one) => one.name === 'drops siblings that the context does not cover') as [
+      Mutation,
+    ];
     const drawn = Array.from({ length: MAX_SEEDS }, (_, i) =>
       generatePlan(i + 1, { operations: 60, config: config ?? {} }),
     );
@@ -104,7 +118,7 @@ describe('minimise', () => {
 
 describe('the swarm (randomised testing) detects a deliberately broken store that', () => {
   // The title uses `%s` because Vitest would truncate `$name`, cutting off the rule numbers at its end.
-  it.for(MUTATIONS.map((one) => [one.name, one] as const))('%s', async ([, mutation], { annotate }) => {
+  it.for(ALL.map((one) => [one.name, one] as const))('%s', async ([, mutation], { annotate }) => {
     const finder = findDetectingSeed(mutation);
     await annotate(finder ?? `not found in ${MAX_SEEDS} seeds`);
     expect(finder).toBeDefined();
