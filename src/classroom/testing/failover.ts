@@ -14,6 +14,7 @@ const POLL = pollWithId(1);
 const REQUESTS_PER_STUDENT = 3;
 /** Anything that has not arrived by this deadline counts as lost. */
 const PATIENCE_MS = 180_000;
+const HEALTH_CHECK_MS = 3000;
 
 async function waitUntil(isDone: () => boolean): Promise<void> {
   const deadline = Date.now() + PATIENCE_MS;
@@ -75,6 +76,9 @@ export async function runFailover(command: readonly string[], roomCount: number,
       if (acknowledged !== Math.floor(planned / 4)) return;
       inFlightAtKill = sent - acknowledged;
       void victim.kill();
+      // Like a health check, stop routing to the dead server. A client's failed attempt opens two connections (the
+      // second diagnoses the failure), so round-robin alone could send every attempt of the last client there.
+      setTimeout(() => Object.assign(network, { ports: network.ports.slice(1) }), HEALTH_CHECK_MS).unref();
     };
     for (let seat = 0; seat < roomSize; seat++) {
       for (const { students, isPoll } of rooms) {
