@@ -81,7 +81,10 @@ function resemblesUserData(value: OptionalJson, { base, siblings }: Conflict): b
   );
 }
 
-/** Returns two conflicts for testing a signature: a sibling against itself, and the user's first two siblings. */
+/**
+ * Returns two conflicts for testing a signature: a sibling against itself, which any merge function should handle, and
+ * the user's first two siblings.
+ */
 function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Conflict] {
   const sibling = siblings.find(isPresent);
   return [
