@@ -110,17 +110,16 @@ test('dragging the playhead back shows history and disables actions until return
   });
   await expect(liveNodes(page)).toHaveCount(4);
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  // Retry, because the timeline can rescale between measuring the playhead and pressing it, making the press miss.
-  await expect(async () => {
-    const box = await playhead.boundingBox();
-    if (box === null) throw new Error('there is no playhead');
-    const x = box.x + box.width / 2;
-    await page.mouse.move(x, box.y + 5);
-    await page.mouse.down();
-    for (let to = x - 20; (await liveNodes(page).count()) < 5 && to > 0; to -= 20) await page.mouse.move(to, box.y + 5);
-    await page.mouse.up();
-    await expect(page.getByText('You are viewing the past')).toBeVisible({ timeout: 5000 });
-  }).toPass();
+  // The page can show the kill before it shows the last second, so wait until the handle has caught up and stopped.
+  const nowMs = await inPage(page, (lab) => Math.round(lab.now() / 1000));
+  await expect(playhead).toHaveAttribute('aria-valuenow', String(nowMs));
+  await playhead.hover({ position: { x: 12, y: 5 } });
+  await page.mouse.down();
+  const box = await playhead.boundingBox();
+  if (box === null) throw new Error('there is no playhead');
+  for (let x = box.x - 8; (await liveNodes(page).count()) < 5 && x > 0; x -= 20) await page.mouse.move(x, box.y + 5);
+  await page.mouse.up();
+  await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(page.getByText('actions are disabled')).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
