@@ -284,6 +284,66 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   expect(midway).toBeGreaterThan(0);
 });
 
+test('the page’s advice lets a ring of N nodes recover after a majority of them die (rule 33)', async ({ page }) => {
+  await openQuiet(page, { nodes: 3 });
+  const advance = () => inPage(page, (lab) => lab.runFor(20_000));
+  const dialog = page.getByRole('dialog');
+  const openRemoval = async (node: string) => {
+    await page.getByRole('button', { name: `More actions for ${node}` }).click();
+    await page.getByRole('menuitem', { name: 'Remove from the ring…' }).click();
+  };
+  const expectRejection = async (node: string, reason: string) => {
+    await openRemoval(node);
+    await expect(dialog).toContainText(reason);
+    await expect(dialog.getByRole('button', { name: `Remove ${node}` })).toBeDisabled();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+  };
+  await inPage(page, async (lab) => {
+    await lab.put('k', 'v');
+    await lab.kill('n2');
+    await lab.kill('n3');
+  });
+  await expectRejection('n2', 'Add a node first, or replace n2');
+
+  await inPage(page, async (lab) => {
+    await lab.addNode();
+    await lab.addNode();
+  });
+  await advance();
+  for (const again of ['', ' again']) {
+    for (const node of ['n2', 'n3']) {
+      await openRemoval(node);
+      await dialog.getByRole('button', { name: `Remove ${node}${again}`, exact: true }).click();
+      await inPage(page, (lab) => lab.runFor(20));
+      await expect(nodeRow(page, node)).toContainText('down · leaving');
+    }
+    await advance();
+  }
+  await expect(nodeRow(page, 'n2')).toContainText('down · removed');
+  await expect(ringNode(page, 'n3')).toContainText('removed');
+  await expect(page.getByText('n2 and n3 are down')).toBeHidden();
+  await expectRejection('n2', 'n2 has already left the ring');
+  expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);
+});
+
+test('the ring warns only about an isolated node, not about its peers or a ring’s only member', async ({ page }) => {
+  await openQuiet(page, { nodes: 3, n: 1, r: 1, w: 1 });
+  await inPage(page, async (lab) => {
+    await lab.partition([['n1']]);
+    await lab.runFor(20_000);
+  });
+  await expect(ringNode(page, 'n1').getByText('isolated', { exact: true })).toHaveAttribute('fill', 'var(--warn)');
+  await expect(ringNode(page, 'n2').getByText('suspected', { exact: true })).toBeHidden();
+
+  await inPage(page, async (lab) => {
+    for (const node of ['n2', 'n3']) await lab.kill(node);
+    for (const node of ['n2', 'n3', 'n2', 'n3']) await lab.removeNode(node);
+    await lab.runFor(30_000);
+  });
+  await expect(nodeRow(page, 'n3')).toContainText('removed');
+  await expect(nodeRow(page, 'n1')).not.toContainText('isolated');
+});
+
 test('the Storage tab exports a node’s disk as a zip and imports it into a stopped node (rules 15, 31)', async ({
   page,
 }) => {

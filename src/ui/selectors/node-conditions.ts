@@ -58,8 +58,16 @@ export function ringRole({ ring }: Pick<ClusterView, 'ring'>, node: NodeId): Rin
   if (ring.joining.includes(node)) return 'joining';
   const pendingChanges = [...(ring.change === undefined ? [] : [ring.change]), ...ring.queue];
   if (pendingChanges.some((change) => change.kind !== 'add' && change.node === node)) return 'leaving';
-  return ring.members.length > 0 && !ring.members.some(({ id }) => id === node) ? 'leaving' : 'member';
+  return isRemoved({ ring }, node) ? 'leaving' : 'member';
 }
+
+/** Whether the node's removal is complete. The node stays listed until it has handed off its data. */
+export const isRemoved = ({ ring: { members, joining } }: Pick<ClusterView, 'ring'>, node: NodeId): boolean =>
+  members.length > 0 && !joining.includes(node) && !members.some(({ id }) => id === node);
+
+/** Whether the node hears from none of its peers. The only member of a ring has no peers to hear from. */
+export const isIsolated = ({ nodes, ring }: ClusterView, node: NodeId): boolean =>
+  nodes.get(node)?.selfDoubt === true && ring.members.some(({ id }) => id !== node);
 
 /** Whether the node is live and not paused. */
 export function isResponsive({ nodes }: Pick<ClusterView, 'nodes'>, node: NodeId): boolean {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import type { ClusterView } from '../../trace/views/views';
 import { countText } from '../format/numbers';
 import { hintsWaitingFor } from './held-hints';
-import { clockAndDiskLabels, keyCountText, ringRole } from './node-conditions';
+import { clockAndDiskLabels, isIsolated, isRemoved, keyCountText, ringRole } from './node-conditions';
 import type { Tone } from './request-summary';
 
 export interface NodeSummary {
@@ -15,9 +15,12 @@ export function summarizeNode(view: ClusterView, node: NodeId): NodeSummary {
   const state = view.nodes.get(node);
   if (state === undefined) return { text: 'starting', tone: 'running' };
   if (state.state === 'crashed') return { text: `crashed: ${state.reason ?? 'reason unknown'}`, tone: 'bad' };
-  if (state.state === 'dead') return { text: `down${pendingHintsText(view, node)}`, tone: 'bad' };
+  if (state.state === 'dead') {
+    const removal = isRemoved(view, node) ? ' · removed' : view.ring.leaving.includes(node) ? ' · leaving' : '';
+    return { text: `down${removal}${pendingHintsText(view, node)}`, tone: 'bad' };
+  }
   if (state.paused) return { text: ['paused: unresponsive', ...clockAndDiskLabels(state)].join(' · '), tone: 'warn' };
-  if (state.selfDoubt) return { text: 'up, but isolated', tone: 'warn' };
+  if (isIsolated(view, node)) return { text: 'up, but isolated', tone: 'warn' };
   const belief = suspicionSummary(view, node);
   if (belief !== undefined) return belief;
   const role = ringRole(view, node);
@@ -51,7 +54,7 @@ function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefi
   if (all.every((observer) => view.links.cut.has(`${node}>${observer}`)))
     return { text: `up, cut off from ${countText(countCutLinksFrom(view, node), 'node')}`, tone: 'warn' };
   const { length } = doubters.down;
-  const text = length > 0 ? `${length} think${length === 1 ? 's' : ''} it is down` : `suspected by ${all.length}`;
+  const text = length > 0 ? `marked down by ${length}` : `suspected by ${all.length}`;
   return { text: `up, but ${text}`, tone: 'warn' };
 }
 

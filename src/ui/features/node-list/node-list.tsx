@@ -10,7 +10,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames } from '../../selectors/datacenters';
 import { describeKeyMovement, describeRingChange } from '../../selectors/ring-change-summary';
 import { useLastFault } from '../../state/fault-history';
-import { openDialog } from '../../state/ui-store';
+import { openDialog, useUiStore } from '../../state/ui-store';
 import { NodeRow } from './node-row';
 
 const DatacenterRows = lazyComponent(async () => (await import('./datacenter-rows')).DatacenterRows);
@@ -72,6 +72,8 @@ function NodeListFooter() {
   const { view } = useView();
   const canAct = useCanAct();
   const { changes, moves } = view.ring;
+  // Beside any other view, the ring moves into this column and leaves no room for the summary.
+  const hasRoom = useUiStore((ui) => ui.stage === 'ring');
   const last = changes.at(-1);
   // `moves` counts the keys moved by the latest change to start, which may be later than `last`.
   const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last);
@@ -83,7 +85,7 @@ function NodeListFooter() {
       <Button look="quiet" size="small" disabled={!canAct} onClick={() => openDialog('partition')}>
         <Scissors aria-hidden size="0.875rem" /> partition
       </Button>
-      {last !== undefined && (
+      {last !== undefined && hasRoom && (
         <p className="pb-1 text-xs break-words text-ink-2">
           Last change: {describeRingChange(last, true)}. {describeKeyMovement(config, changes.slice(0, -1), last)}
           {moves !== undefined &&

@@ -4,7 +4,7 @@ import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
 import { countText, durationText } from '../../format/numbers';
-import { isResponsive } from '../../selectors/node-conditions';
+import { isIsolated, isResponsive } from '../../selectors/node-conditions';
 import { nodeListText } from '../../selectors/node-summary';
 import { ageText } from './membership-text';
 
@@ -173,7 +173,7 @@ function describeIsolation(state: GossipState, { subject, observer }: Focus, unr
   const isSuspected = observer !== undefined && view.membership.get(observer)?.get(subject)?.status === 'suspected';
   const isHeard = unreached.length === 0 && !suspectedSinceByNode(state).has(subject);
   const node = isSuspected ? observer : isHeard ? subject : undefined;
-  if (node === undefined || !isResponsive(view, node) || view.nodes.get(node)?.selfDoubt !== true) return undefined;
+  if (node === undefined || !isResponsive(view, node) || !isIsolated(view, node)) return undefined;
   const suspects = [...(view.membership.get(node)?.values() ?? [])].filter(({ status }) => status === 'suspected');
   return {
     headline: `${node} receives no messages and suspects ${countText(suspects.length, 'peer')}`,

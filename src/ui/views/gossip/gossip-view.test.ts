@@ -63,7 +63,7 @@ describe('the gossip view’s headline and suspicion timeline', () => {
       listed: 'up, cut off from 2 nodes',
     });
     await lab.heal();
-    expect(shown(lab, 'n3').listed).toBe('up, but 2 think it is down');
+    expect(shown(lab, 'n3').listed).toBe('up, but marked down by 2');
     await lab.runFor(3000);
     expect(shown(lab, 'n3').headline).toBe('n3 refuted the suspicion and is considered up again');
     expect(shown(lab, 'n3').done.at(-1)).toBe('Refuted');

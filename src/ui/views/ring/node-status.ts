@@ -5,6 +5,8 @@ import { describePendingHints } from '../../selectors/held-hints';
 import {
   clockAndDiskLabels,
   diskFullText,
+  isIsolated,
+  isRemoved,
   keyCountText,
   type RingRole,
   rebuildingText,
@@ -51,13 +53,13 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
     ...(shown?.rebuilding === undefined ? [] : [rebuildingText(shown.rebuilding)]),
     ...conditions,
     ...(peerView.description === '' ? [] : [peerView.description]),
-    ...(shown?.selfDoubt === true ? ['receives no messages and considers itself isolated'] : []),
+    ...(isIsolated(view, node) ? ['receives no messages and considers itself isolated'] : []),
     ...((shown?.hintsHeld ?? 0) > 0 ? [`holds ${shown?.hintsHeld} ${shown?.hintsHeld === 1 ? 'hint' : 'hints'}`] : []),
     ...(waiting === undefined ? [] : [waiting]),
   ];
   const { suspicion, confirmed, needed } = peerView;
   const role = ringRole(view, node);
-  const label = statusLabel(peerView, shown, role);
+  const label = statusLabel(view, node, peerView);
   return {
     state,
     suspicion,
@@ -72,12 +74,14 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
   };
 }
 
-function statusLabel(peerView: PeerView, shown: NodeView | undefined, role: RingRole): string {
-  if (shown === undefined || shown.state === 'dead') return 'down';
+function statusLabel(view: ClusterView, node: NodeId, peerView: PeerView): string {
+  const shown = view.nodes.get(node);
+  const role = ringRole(view, node);
+  if (shown === undefined || shown.state === 'dead') return isRemoved(view, node) ? 'removed' : 'down';
   if (shown.state === 'crashed') return 'crashed';
   if (shown.paused) return 'paused';
   if (role !== 'member') return role;
-  if (shown.selfDoubt) return 'isolated';
+  if (isIsolated(view, node)) return 'isolated';
   if (peerView.suspicion === 'suspected') return 'suspected';
   if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'down?'; // short enough for a small node
   if (shown.full !== undefined) return 'disk full';
@@ -117,7 +121,8 @@ function summarizePeerSuspicions(
     ...(markedDownBy.length > 0 ? [`marked down by ${markedDownBy.join(', ')}`] : []),
   ].join('; ');
   const isExplained =
-    markedDownBy.length > 0 &&
+    // An isolated observer never marks a peer down, so its suspicion is final.
+    (markedDownBy.length > 0 || suspecting.every((observer) => nodes.get(observer)?.selfDoubt)) &&
     [...markedDownBy, ...suspecting].every((observer) => inDifferentGroups(sides, observer, subject));
   const worst = markedDownBy.length > 0 ? 'down' : suspecting.length > 0 ? 'suspected' : 'none';
   return {

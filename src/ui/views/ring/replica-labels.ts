@@ -5,7 +5,7 @@ import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { valuePreviewText } from '../../format/values';
 import { replicaStatus, summarizeKey, versionLabelsText } from '../../selectors/key-summary';
-import { ringRole } from '../../selectors/node-conditions';
+import { isRemoved, ringRole } from '../../selectors/node-conditions';
 import { nodeListText } from '../../selectors/node-summary';
 import type { NodeGroup } from './node-groups';
 import type { RingLayout } from './ring-geometry';
@@ -112,7 +112,7 @@ export function ringHeadline(view: ClusterView, frame: DrawnCluster, replicas: K
 function faultClause(view: ClusterView, { nodes, sides }: DrawnCluster): string | undefined {
   if (sides.length > 0) return `The network is split into ${sides.length} sides`;
   const conditions: Readonly<Record<string, (node: NodeId) => boolean>> = {
-    down: (node) => (view.nodes.get(node)?.state ?? 'live') !== 'live',
+    down: (node) => (view.nodes.get(node)?.state ?? 'live') !== 'live' && !isRemoved(view, node),
     paused: (node) => view.nodes.get(node)?.paused === true,
     joining: (node) => view.ring.joining.includes(node),
     leaving: (node) => view.ring.change !== undefined && ringRole(view, node) === 'leaving',

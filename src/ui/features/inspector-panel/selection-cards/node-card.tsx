@@ -11,6 +11,7 @@ import {
   clockOffsetText,
   diskFullText,
   diskLatencyText,
+  isRemoved,
   keyCountText,
   rebuildingText,
   ringRole,
@@ -48,7 +49,7 @@ export function NodeCard() {
       facts={{
         because: state.reason && <WrappedText text={state.reason} />,
         disk: state.full !== undefined && <WrappedText text={diskFullText(state.full)} />,
-        copies: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
+        data: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
         ...nonDefaultNodeFields(view, node),
         state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
         holds:
@@ -75,7 +76,7 @@ function nonDefaultNodeFields(view: ClusterView, node: NodeId) {
   const role = ringRole(view, node);
   const { capacity = 1, rack, dc, clock, disk } = view.nodes.get(node) ?? {};
   return {
-    ring: role !== 'member' && role,
+    ring: isRemoved(view, node) ? 'removed' : role !== 'member' && role,
     datacenter: dc,
     place:
       (capacity !== 1 || rack !== undefined) && `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}`,
