@@ -44,6 +44,10 @@ describe('regressions found by randomised testing', () => {
     expect(runSeed(8301429, { operations: 300, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
+  it('a resurrection is reported even if the node that purged the key was replaced (seed 9202250; rule 28)', () => {
+    expect(runSeed(9202250, { operations: 300, quorums: true }).findings).toEqual([]);
+  });
+
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

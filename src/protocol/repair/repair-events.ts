@@ -57,5 +57,5 @@ export type RepairEvent =
       readonly dots: readonly Dot[];
       readonly because: 'confirmed' | 'grace-only';
     }
-  /** Deleted versions reappeared after this node purged their tombstone. */
+  /** Deleted versions reappeared after this node or an earlier owner purged their tombstone. */
   | { readonly kind: 'KeyResurrected'; readonly key: string; readonly dots: readonly Dot[]; readonly reapedAt: number };

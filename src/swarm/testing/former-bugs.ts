@@ -33,7 +33,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   {
     name: 'does not report a resurrection after a restart (rule 28)',
     file: 'cluster/conductor/run/cluster-state.ts',
-    from: 'this.resurrections.detectResurrection(event)',
+    from: 'this.resurrections.detectResurrection(event, this.ring.ring)',
     to: 'undefined',
     kind: 'expression',
     scenario: 'long-absence',

@@ -30,7 +30,7 @@ export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): stri
     case 'TombstoneReaped':
       return `${who} purged the tombstone ${dotsText(event.dots)} of ${event.key}: ${event.because === 'confirmed' ? 'all home replicas had it' : 'its grace period expired'}`;
     case 'KeyResurrected':
-      return `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged here at ${labTimeText(event.reapedAt)}`;
+      return `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged at ${labTimeText(event.reapedAt)}`;
     default:
       return assertUnreachable(event);
   }

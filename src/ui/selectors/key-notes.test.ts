@@ -107,7 +107,7 @@ describe('key event descriptions', () => {
       .by('n4', { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: ms(20) });
     expect(messages(trace)).toEqual([
       'n4 purged the tombstone D3: its grace period had expired and every replica is known to have it',
-      'D1 was resurrected on n4, which had purged its tombstone at 00:00.020',
+      'D1 was resurrected on n4, after its tombstone was purged at 00:00.020',
     ]);
     expect([...purgedVersionIds(keyOf(trace))]).toEqual(['n3:1']);
     expect([...keyOf(trace).holders.keys()]).toEqual([]);

@@ -23,7 +23,7 @@ export function describeKeyNote(key: KeyView, note: KeyNote): string {
     case 'reaped':
       return `${note.node} purged the tombstone ${versionNames(key, note.ids)}: its grace period had expired${note.because === 'confirmed' ? ' and every replica is known to have it' : ''}`;
     case 'resurrected':
-      return `${versionNames(key, note.ids)} was resurrected on ${note.node}, which had purged its tombstone at ${clockText(note.reapedAt)}`;
+      return `${versionNames(key, note.ids)} was resurrected on ${note.node}, after its tombstone was purged at ${clockText(note.reapedAt)}`;
   }
 }
 

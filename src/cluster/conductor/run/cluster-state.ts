@@ -131,7 +131,7 @@ export class ClusterState {
     this.recorder.record(event);
     this.ring.observe(event);
     this.hints.observe(event);
-    const resurrection = this.resurrections.detectResurrection(event);
+    const resurrection = this.resurrections.detectResurrection(event, this.ring.ring);
     if (resurrection !== undefined) this.recorder.recordDerivedEvent(event, resurrection);
     for (const subject of this.dataLoss.observe(event, this.ring.ring)) {
       this.#isDirty = true;

@@ -1,12 +1,13 @@
-// Detects deleted values that reappear on a node after a restart (rule 28). With `tombstoneReap: 'grace-only'`, the
-// node cannot detect this itself, because it remembers purged tombstones only in memory.
+// Detects deleted values that reappear on a restarted node or on a new owner (rule 28). With `grace-only`, neither can
+// detect this itself, because a node remembers only its own purges, and only in memory.
 import { dropOldest } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
+import type { Ring } from '../../../protocol/ring/ring';
 import type { Settings } from '../../../protocol/settings';
-import { type Clock, covers, type Dot, mergeClocks } from '../../../protocol/versions/clock';
+import { type Clock, covers, type Dot, mergeClocks, sameDot } from '../../../protocol/versions/clock';
 import type { EventBody, LabEvent } from '../../wire/lab-event';
 
-/** The size limit of `#tombstones` and of `#purges`. The oldest entries are evicted. */
+/** The size limit of each map. The oldest entries are evicted. */
 const MAX_ENTRIES = 100_000;
 
 interface Purge {
@@ -17,6 +18,15 @@ interface Purge {
   readonly starts: number | undefined;
 }
 
+/** All purges of one key, on any node. */
+interface KeyPurges {
+  readonly purge: Purge;
+  /** The key's home replicas at its first purge, and every node that has purged it. Any other node is a new owner. */
+  readonly oldOwners: ReadonlySet<string>;
+  /** The versions whose resurrection has been reported. */
+  readonly reported: Dot[];
+}
+
 // Keeps both clocks: the node forgot the first tombstone, so the second may not cover the versions that it deleted.
 const mergePurges = (earlier: Purge, later: Purge): Purge => ({
   ...later,
@@ -24,6 +34,7 @@ const mergePurges = (earlier: Purge, later: Purge): Purge => ({
 });
 
 type Stored = Extract<LabEvent, { readonly kind: 'VersionStored' }>;
+type Reaped = Extract<LabEvent, { readonly kind: 'TombstoneReaped' }>;
 
 export class ResurrectionTracker {
   readonly #settings: Settings;
@@ -35,6 +46,7 @@ export class ResurrectionTracker {
    * same `starts`. The other entry holds the rest.
    */
   readonly #purges = new Map<string, readonly Purge[]>();
+  readonly #purgesByKey = new Map<string, KeyPurges>();
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -44,15 +56,22 @@ export class ResurrectionTracker {
     this.#starts.set(node, starts);
   }
 
-  /** Returns a KeyResurrected event if the node has stored a value whose tombstone it purged before a restart. */
-  detectResurrection(event: LabEvent): EventBody | undefined {
+  /** Returns a KeyResurrected event if the node has stored a deleted value and cannot report that itself. */
+  detectResurrection(event: LabEvent, ring: Ring): EventBody | undefined {
     if (this.#settings.tombstoneReap !== 'grace-only') return undefined;
-    if (event.kind === 'VersionStored') return this.#checkStoredVersion(event);
-    if (event.kind !== 'TombstoneReaped') return undefined;
-    const { node, key, dots, at } = event;
+    const found =
+      event.kind === 'VersionStored' ? (this.#checkAfterRestart(event) ?? this.#checkNewOwner(event)) : undefined;
+    const notice = found ?? event;
+    if (notice.kind === 'KeyResurrected') this.#purgesByKey.get(notice.key)?.reported.push(...notice.dots);
+    if (event.kind === 'TombstoneReaped') this.#recordPurge(event, ring);
+    return found;
+  }
+
+  #recordPurge({ node, key, dots, at }: Reaped, ring: Ring): void {
     const name = `${node} ${key}`;
     const starts = this.#starts.get(node);
-    const all = [...(this.#purges.get(name) ?? []), { clock: this.#tombstones.get(name) ?? [], dots, at, starts }];
+    const purge = { clock: this.#tombstones.get(name) ?? [], dots, at, starts };
+    const all = [...(this.#purges.get(name) ?? []), purge];
     const groups = [all.filter((one) => one.starts !== starts), all.filter((one) => one.starts === starts)];
     this.#purges.set(
       name,
@@ -60,10 +79,26 @@ export class ResurrectionTracker {
     );
     this.#tombstones.delete(name);
     dropOldest(this.#purges, MAX_ENTRIES);
-    return undefined;
+    const known = this.#purgesByKey.get(key);
+    this.#purgesByKey.set(key, {
+      purge: known === undefined ? purge : mergePurges(known.purge, purge),
+      oldOwners: new Set([...(known?.oldOwners ?? ring.preference(ring.tokenOf(key), this.#settings.n)), node]),
+      reported: known?.reported ?? [],
+    });
+    dropOldest(this.#purgesByKey, MAX_ENTRIES);
   }
 
-  #checkStoredVersion({ node, key, clock, siblings }: Stored): EventBody | undefined {
+  #checkNewOwner({ node, key, cause, siblings }: Stored): EventBody | undefined {
+    const known = this.#purgesByKey.get(key);
+    if (known === undefined || known.oldOwners.has(node) || cause === 'recovered') return undefined;
+    const dots = siblings
+      .filter(({ value, dot }) => value !== undefined && this.#wasDeleted(dot, known.purge))
+      .map(({ dot }) => dot)
+      .filter((dot) => !known.reported.some((one) => sameDot(one, dot)));
+    return dots.length === 0 ? undefined : { kind: 'KeyResurrected', key, dots, reapedAt: known.purge.at };
+  }
+
+  #checkAfterRestart({ node, key, clock, siblings }: Stored): EventBody | undefined {
     const name = `${node} ${key}`;
     const values = siblings.filter(({ value }) => value !== undefined);
     if (values.length > 0) this.#tombstones.delete(name);

@@ -161,7 +161,7 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
   [
     'n1',
     { kind: 'KeyResurrected', key, dots: [{ actor: 'n1', counter: 2 }], reapedAt: 5_000_000 },
-    'cart:alice was resurrected at n1 with n1:2: its tombstone was purged here at 5 s',
+    'cart:alice was resurrected at n1 with n1:2: its tombstone was purged at 5 s',
   ],
   [
     'n3',
