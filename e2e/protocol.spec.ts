@@ -158,7 +158,7 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
     await lab.start((globalThis as { away?: string }).away ?? '');
     while (lab.events({ kind: 'KeyResurrected' }).length === 0) await lab.runFor(500);
   });
-  await expect(story).toContainText(/D1 was resurrected on n\d, which had purged its tombstone/);
+  await expect(story).toContainText(/D1 was resurrected on n\d, after its tombstone was purged/);
   await expect(page.locator('[data-version][data-status=current]')).toContainText('D1');
 });
 
