@@ -48,6 +48,10 @@ describe('regressions found by randomised testing', () => {
     expect(runSeed(9202250, { operations: 300, quorums: true }).findings).toEqual([]);
   });
 
+  it('a ring change completes even if the vote of a node whose disk was full is lost (seed 9101570; rule 33)', () => {
+    expect(runSeed(9101570, { operations: 300 }).findings).toEqual([]);
+  });
+
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

@@ -50,6 +50,9 @@ import { pendingProposals } from './ring-state';
 /** The maximum number of members to which the configuration is resent per gossip interval. */
 const MAX_RESENDS_PER_ROUND = 64;
 
+/** How many `suspectAfterMs` periods pass before a member with a full disk is asked for its vote again. */
+const RECHECK_PERIODS = 3;
+
 /** The size limit of `pendingRejections`. At the limit the map is cleared, which delays rejections by one epoch. */
 const MAX_PENDING_REJECTIONS = 64;
 
@@ -74,8 +77,10 @@ export function writeEpoch(core: Core, ring: RingConfiguration): void {
   });
 }
 
-export function onAcknowledgeRing(core: Core, from: NodeId, { ring, voting }: AcknowledgeRing): void {
+export function onAcknowledgeRing(core: Core, from: NodeId, message: AcknowledgeRing): void {
+  const { ring, voting } = message;
   if (!isSameRing(ring, core.ringState.configuration)) return;
+  if (message.isDiskFull) core.ringState.fullDiskSince.set(from, core.now);
   (voting ? core.ringState.followers : core.ringState.voteless).add(from);
   writeNextEpochIfReady(core);
 }
@@ -203,10 +208,22 @@ function traceRingChangeBegun(core: Core, change: RingChange): void {
 export function resendRing(core: Core): void {
   const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
+  recheckFullDisks(core);
   // A non-member receives no gossip, so it cannot trust its own view of which nodes are down.
   const mayBeReachable = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
   const late = otherMembers(core).filter((node) => hasNotAcknowledgedRing(core, node) && mayBeReachable(node));
   for (const node of late.slice(0, MAX_RESENDS_PER_ROUND)) send(core, node, { kind: 'AdoptRing', ring });
+}
+
+// A member with a full disk acknowledges without voting, and votes once it has space. That second acknowledgement can
+// be lost, so the member is asked again if the configuration stays uncommitted.
+function recheckFullDisks(core: Core): void {
+  const { fullDiskSince, voteless } = core.ringState;
+  for (const [node, since] of fullDiskSince) {
+    if (core.now - since < RECHECK_PERIODS * usFromMs(core.settings.suspectAfterMs) || isRingCommitted(core)) continue;
+    fullDiskSince.delete(node);
+    voteless.delete(node);
+  }
 }
 
 /** Traces why a ring change is blocked, once per reason. `transferBlocker` is why this node's transfer is stuck. */

@@ -78,6 +78,7 @@ function installRing(core: Core, ring: RingConfiguration): void {
   ringState.outdatedMs = 0;
   ringState.followers.clear();
   ringState.voteless.clear();
+  ringState.fullDiskSince.clear();
   ringState.lastTracedReason = undefined;
   ringState.proposals = ringState.proposals.filter((change) => !isChangeComplete(ring, change));
   applyRingConfiguration(core);
@@ -111,7 +112,7 @@ function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | und
 export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void {
   const { configuration, durable, voting, promised } = core.ringState;
   if (isDiskFull(core) && isNewerRing(ring, configuration)) {
-    send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting: false });
+    send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting: false, isDiskFull: true });
     return;
   }
   if (isNewerRing(ring, configuration) && voting && ring.term < promised) {

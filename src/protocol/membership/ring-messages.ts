@@ -50,6 +50,7 @@ export interface AcknowledgeRing {
   readonly ring: RingVersion;
   /** False if the sender's disk was lost or is full. It then does not count towards a majority. */
   readonly voting: boolean;
+  readonly isDiskFull?: true;
 }
 
 /** Requests a promise to accept the sender as claimant for this term (Paxos prepare). */

@@ -1,6 +1,6 @@
 // A node's ring state: its current configuration, the election term it has promised (as in Paxos), and its proposals
 // for the claimant. Persisted in the record m/ring.
-import type { NodeId } from '../../base/ids';
+import type { LabTime, NodeId } from '../../base/ids';
 import { decodeText, encodeText } from '../records';
 import {
   includesChange,
@@ -90,6 +90,8 @@ export interface NodeRingState {
   readonly followers: Set<NodeId>;
   /** Nodes that acknowledged the configuration but cannot vote, because their disk was lost or is full. */
   readonly voteless: Set<NodeId>;
+  /** When a node last acknowledged the configuration with a full disk, unless it has since been asked again. */
+  readonly fullDiskSince: Map<NodeId, LabTime>;
   /** Claimant: the new owners that have received their ranges, each with its incarnation at the time. */
   readonly received: Map<NodeId, number>;
   /** Invalid ring changes that the claimant has yet to reject, with the ring version at which it first saw each. */
@@ -211,6 +213,7 @@ export function recoverRingState(
     isNew: false,
     followers: new Set(),
     voteless: new Set(),
+    fullDiskSince: new Map(),
     received: new Map(),
     pendingRejections: new Map(),
     claim: undefined,
