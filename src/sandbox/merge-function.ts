@@ -44,9 +44,7 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
   };
   return (
     compiled.get(text) ??
-    (suspectedTypeScriptLine(run, text) === undefined
-      ? compileAndCache(text)
-      : toJavaScript(text).then(compileAndCache))
+    (firstNonJavaScriptLine(run, text) === undefined ? compileAndCache(text) : toJavaScript(text).then(compileAndCache))
   );
 }
 
@@ -54,7 +52,7 @@ export function compileCustomMerge(text: string): MaybePromise<CustomMerge> {
  * Detects source that may be TypeScript. Returns the line of its first JavaScript syntax error, or undefined for plain
  * JavaScript. Returns 1 for `new Set<string>(x)`, which is TypeScript but also parses as JavaScript.
  */
-function suspectedTypeScriptLine(run: Sandbox, text: string): number | undefined {
+function firstNonJavaScriptLine(run: Sandbox, text: string): number | undefined {
   const called = callInSandbox(run, text, TYPE_CHECK_SCRIPT, '');
   if ('message' in called && called.reasonData?.code === 'merge-syntax')
     return called.message.endsWith('stack overflow') ? undefined : (called.line ?? 1);
@@ -63,7 +61,7 @@ function suspectedTypeScriptLine(run: Sandbox, text: string): number | undefined
 
 /** Strips TypeScript types. JavaScript is returned unchanged. */
 export async function toJavaScript(text: string): Promise<string> {
-  const line = suspectedTypeScriptLine(await sandbox(), text);
+  const line = firstNonJavaScriptLine(await sandbox(), text);
   if (line === undefined) return text;
   const stripped = await stripTypes(text);
   const signature = declaredSignature(text);

@@ -91,7 +91,7 @@ describe('a conductor whose clock runs on demand', () => {
     expect(conductor.state().now).toBe(events.at(-1)?.at);
   });
 
-  it('logs commands so that a replay has the same trace, however steps and runs were mixed', async () => {
+  it('logs commands so that a replay has the same trace for any mix of single steps and longer advances', async () => {
     const { conductor } = await openConductor();
     await conductor.submit([put(1, 'cart', 'milk')]);
     for (let i = 0; i < 7; i++) await conductor.step();

@@ -42,7 +42,7 @@ interface Position {
   readonly path: string;
   readonly name: string;
   readonly seen: Occurrences;
-  /** The key fields, if this is a list item. */
+  /** For an item of a list, the fields that identify it. */
   readonly keys?: readonly string[];
   /** The candidate types, by path, that enclosing records and lists impose on the fields inside them. */
   readonly implied: ReadonlyMap<string, readonly FieldSpec[]>;

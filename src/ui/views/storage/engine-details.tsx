@@ -6,7 +6,7 @@ import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { bytesText, clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
-import { readFromTrace, type TracedRead } from './read-steps';
+import { type TracedRead, tracedReadToSteps } from './read-steps';
 import { rangeText, recordKeyLabel } from './record-text';
 import { readLocationText, readStepText } from './storage-text';
 
@@ -47,7 +47,7 @@ function LastRead({ read }: { readonly read: TracedRead }) {
       last read <SeekLink at={read.at} />
       {read.isOutdated && ', before the last write'}: <span className="font-mono">{recordKeyLabel(read.key)}</span>
       <ol className="list-inside list-decimal">
-        {readFromTrace(read).steps.map((step) => (
+        {tracedReadToSteps(read).steps.map((step) => (
           <li key={step.place}>
             {[readLocationText(step.place), ...readStepText(step)].filter((part) => part !== '').join(': ')}
           </li>

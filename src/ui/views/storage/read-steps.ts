@@ -40,7 +40,7 @@ export const isClientTombstone = ({ value }: Entry): boolean =>
   value.siblings.every((sibling) => sibling.value === undefined);
 
 /** Converts a read recorded in the trace into steps. The trace has no Bloom filter bits. */
-export function readFromTrace({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {
+export function tracedReadToSteps({ key, memtable, immutable, tables, found }: TracedRead): FollowedRead {
   const steps: ReadStep[] = [{ place: 'memtable', outcome: memtable === 'miss' ? 'miss' : 'found' }];
   if (immutable !== 'absent') steps.push({ place: 'immutable', outcome: immutable === 'miss' ? 'miss' : 'found' });
   for (const { table, bloom, block, cache, found: holds } of tables) {
@@ -62,7 +62,7 @@ export function simulateRead(contents: StorageContents, traced: TracedRead | und
     entry = entries.find(({ key }) => key === contents.key);
     if (!PASSED.includes(step.outcome)) break;
   }
-  const real = traced?.key === contents.key && !traced.isOutdated ? readFromTrace(traced).steps : [];
+  const real = traced?.key === contents.key && !traced.isOutdated ? tracedReadToSteps(traced).steps : [];
   const tookPlace = stepsComparisonKey(real) === stepsComparisonKey(steps);
   return {
     key: contents.key,

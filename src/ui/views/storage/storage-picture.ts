@@ -9,7 +9,7 @@ import type {
   Unlisted,
 } from '../../../trace/views/views';
 import { bytesText } from '../../format/numbers';
-import { type Entry, type FollowedRead, readFromTrace, simulateRead } from './read-steps';
+import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from './read-steps';
 
 export interface Card {
   readonly title: string;
@@ -54,7 +54,7 @@ export function buildStoragePicture(
   follows: 'nothing' | 'traced' | 'key',
 ): StoragePicture {
   const { isOpen, memtableLimitBytes, lastRead } = storage;
-  const traced = lastRead?.isOutdated === false ? readFromTrace(lastRead) : undefined;
+  const traced = lastRead?.isOutdated === false ? tracedReadToSteps(lastRead) : undefined;
   const path = follows !== 'nothing' && isOpen ? (contents ? simulateRead(contents, lastRead) : traced) : undefined;
   const read = follows === 'key' || path?.tookPlace ? path : undefined;
   const tables = tablesOf(storage, contents);
