@@ -52,6 +52,10 @@ describe('regressions found by randomised testing', () => {
     expect(runSeed(9101570, { operations: 300 }).findings).toEqual([]);
   });
 
+  it('with `grace-only`, a cp get may return a value just before its resurrection (seed 11301188; rule 28)', () => {
+    expect(runSeed(11301188, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+  });
+
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

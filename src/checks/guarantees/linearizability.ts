@@ -4,10 +4,11 @@
 
 import { groupBy } from '../../base/collections';
 import { labTime } from '../../base/ids';
+import { versionId } from '../../trace/events/causality';
 import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
 import { type SearchResult, searchLinearization } from '../linearization/search';
-import { findResurrections } from '../trace-model/resurrected-values';
+import { findResurrections, type Resurrection } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { Violation } from '../trace-model/verdict';
 
@@ -44,13 +45,28 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
 // for longer than the grace period (rule 28). Writes in progress at that time get an unknown outcome.
 function truncateAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
   const backAt = new Map<string, number>();
-  for (const { key, at } of findResurrections(events)) if (!backAt.has(key)) backAt.set(key, at);
+  for (const resurrection of findResurrections(events))
+    if (!backAt.has(resurrection.key)) backAt.set(resurrection.key, firstVisibleAt(resurrection, events));
   return history.flatMap((operation): Operation[] => {
     const until = backAt.get(operation.key) ?? Number.POSITIVE_INFINITY;
     if (operation.calledAt >= until) return [];
     if ((operation.returnedAt ?? 0) < until) return [operation];
     return operation.input.kind === 'get' ? [] : [{ ...operation, returnedAt: undefined, output: undefined }];
   });
+}
+
+// A get can return the deleted value before its write-back reaches the node that purged the tombstone.
+function firstVisibleAt({ key, at, dots }: Resurrection, events: readonly LabEvent[]): number {
+  const earlier = events.filter((event) => event.at <= at && 'key' in event && event.key === key);
+  const sincePurge = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'TombstoneReaped') + 1);
+  const ids = dots.map(versionId);
+  const read = sincePurge.find(
+    (event) =>
+      event.kind === 'RequestAnswered' &&
+      event.op === 'get' &&
+      event.siblings?.some(({ dot }) => ids.includes(versionId(dot))),
+  );
+  return read?.at ?? at;
 }
 
 /** Returns a verdict for every key. REQUIRES: the history starts from an empty store. */

@@ -5,7 +5,7 @@ import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
 import { deletedByPurgedTombstoneTest, keyHistories } from './key-history';
 
-interface Resurrection {
+export interface Resurrection {
   readonly at: LabTime;
   readonly key: string;
   readonly dots: readonly Dot[];
