@@ -56,6 +56,10 @@ describe('regressions found by randomised testing', () => {
     expect(runSeed(11301188, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });
 
+  it('two wiped nodes in one datacenter do not pre-empt each other’s elections forever (seed 12200305; rule 33)', () => {
+    expect(runSeed(12200305, { operations: 60, quorums: true }).findings).toEqual([]);
+  });
+
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
     expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
   });

@@ -25,6 +25,7 @@ import type { Claim } from './ring-state';
 
 /** The longest mean wait between two elections of one candidate, in gossip intervals. */
 const MAX_BACKOFF_INTERVALS = 16;
+const MAX_IMMEDIATE_ELECTIONS = 16;
 /** How many `suspectAfterMs` periods a blocked claimant waits to be replaced before it starts an election. */
 const STALLED_PERIODS = 3;
 
@@ -37,8 +38,13 @@ export function tickElection(core: Core): void {
   const { claim } = ringState;
   if (claim !== undefined && claim.term <= highestTermOfAbandonedNodes(core)) startElection(core);
   else if (claim !== undefined) requestPromises(core, claim);
-  else if (ringState.highestTerm === 0 || core.random.chance(1 / backoffIntervals(core))) startElection(core);
+  else if (maySkipBackoff(core) || core.random.chance(1 / backoffIntervals(core))) startElection(core);
 }
+
+// A candidate that no voter has rejected starts at once. That is limited, because two nearby candidates can pre-empt
+// each other before any distant voter replies.
+const maySkipBackoff = ({ ringState: { highestTerm, claimCount } }: Core): boolean =>
+  highestTerm === 0 && claimCount < MAX_IMMEDIATE_ELECTIONS;
 
 // Returns the mean number of gossip intervals to wait before the next election. It grows exponentially, because
 // competing candidates pre-empt each other forever unless the wait exceeds a round trip.

@@ -50,6 +50,16 @@ export const FORMER_BUGS: readonly Mutation[] = [
     firstSeed: 4049,
   },
   {
+    name: 'never backs off while no voter rejects a candidate (rule 33)',
+    file: 'protocol/membership/claimant-election.ts',
+    from: 'claimCount < MAX_IMMEDIATE_ELECTIONS',
+    to: 'true',
+    kind: 'expression',
+    quorums: true,
+    operations: 60,
+    firstSeed: 12200305,
+  },
+  {
     name: 'lets a claimant outbid itself (rule 33)',
     file: 'protocol/membership/claimant-election.ts',
     from: 'promise.rejectsRing === true',
