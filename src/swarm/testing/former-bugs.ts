@@ -42,8 +42,8 @@ export const FORMER_BUGS: readonly Mutation[] = [
   {
     name: 'lets candidates outbid each other forever (rule 33)',
     file: 'protocol/membership/claimant-election.ts',
-    from: 'Math.min(2 ** Math.max(1, claimCount), MAX_BACKOFF_INTERVALS)',
-    to: '2',
+    from: 'maySkipBackoff(core) || core.random.chance(1 / backoffIntervals(core))',
+    to: 'ringState.highestTerm === 0 || core.random.chance(1 / 2)',
     kind: 'expression',
     quorums: true,
     operations: 300,
