@@ -1,4 +1,4 @@
-// Card above the ring during a membership change: who joins or leaves, streaming progress and what blocks it.
+// Describes ring changes: the current one in a card above the ring, and the last completed one below the node list.
 
 import { useLab, useView } from '../../context/lab-context';
 import { describeKeyMovement, describeRingChange, describeTransfers } from '../../selectors/ring-change-summary';
@@ -30,5 +30,22 @@ export function RingChangeCard() {
         </p>
       )}
     </aside>
+  );
+}
+
+export function LastRingChange() {
+  const { config } = useLab();
+  const { changes, moves } = useView().view.ring;
+  const last = changes.at(-1);
+  if (last === undefined) return null;
+  // `moves` counts the keys moved by the latest change to start, which may be later than `last`.
+  const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last);
+  return (
+    <p className="pb-1 text-xs break-words text-ink-2">
+      Last change: {describeRingChange(last, true)}. {describeKeyMovement(config, changes.slice(0, -1), last)}
+      {moves !== undefined &&
+        movesMatchLastChange &&
+        ` ${moves.keysStreamed} ${moves.keysStreamed === 1 ? 'key' : 'keys'} streamed, ${moves.keysHandedOff} handed off.`}
+    </p>
   );
 }

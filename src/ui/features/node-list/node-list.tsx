@@ -1,19 +1,19 @@
 // Lists the nodes with their status and actions.
 
 import { Plus, Scissors } from 'lucide-react';
-import { lazyComponent } from '../../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
-import { useActions, useLab, useView, useViewSelector } from '../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames } from '../../selectors/datacenters';
-import { describeKeyMovement, describeRingChange } from '../../selectors/ring-change-summary';
 import { useLastFault } from '../../state/fault-history';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { NodeRow } from './node-row';
 
 const DatacenterRows = lazyComponent(async () => (await import('./datacenter-rows')).DatacenterRows);
+const LastRingChange = prefetchedComponent(async () => (await import('../membership/ring-change-card')).LastRingChange);
 
 const MAX_NODES = 100;
 /** Above this node count rows are compact, so that a dozen fit on screen. */
@@ -68,15 +68,9 @@ const countCutLinks = (cuts: Iterable<{ readonly from: string; readonly to: stri
 
 /** Buttons to add a node or partition the network, and a summary of the last ring change. */
 function NodeListFooter() {
-  const { config } = useLab();
-  const { view } = useView();
   const canAct = useCanAct();
-  const { changes, moves } = view.ring;
   // Beside any other view, the ring moves into this column and leaves no room for the summary.
   const hasRoom = useUiStore((ui) => ui.stage === 'ring');
-  const last = changes.at(-1);
-  // `moves` counts the keys moved by the latest change to start, which may be later than `last`.
-  const movesMatchLastChange = JSON.stringify(moves?.change) === JSON.stringify(last);
   return (
     <div className="px-3.5 pt-1">
       <Button look="quiet" size="small" className="-ml-2" disabled={!canAct} onClick={() => openDialog('add-node')}>
@@ -85,14 +79,7 @@ function NodeListFooter() {
       <Button look="quiet" size="small" disabled={!canAct} onClick={() => openDialog('partition')}>
         <Scissors aria-hidden size="0.875rem" /> partition
       </Button>
-      {last !== undefined && hasRoom && (
-        <p className="pb-1 text-xs break-words text-ink-2">
-          Last change: {describeRingChange(last, true)}. {describeKeyMovement(config, changes.slice(0, -1), last)}
-          {moves !== undefined &&
-            movesMatchLastChange &&
-            ` ${moves.keysStreamed} ${moves.keysStreamed === 1 ? 'key' : 'keys'} streamed, ${moves.keysHandedOff} handed off.`}
-        </p>
-      )}
+      {hasRoom && <LastRingChange />}
     </div>
   );
 }
