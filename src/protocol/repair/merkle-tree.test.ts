@@ -71,12 +71,12 @@ describe('a Merkle tree (rule 29)', () => {
           else held.set(`${bucket} ${key}`, [bucket, key, found]);
           if (asked) tree.hash(0, 0);
         }
-        const anew = new MerkleTree(8);
-        for (const [bucket, key, digest] of [...held.values()].reverse()) anew.put(bucket, key, digest.slice());
+        const rebuilt = new MerkleTree(8);
+        for (const [bucket, key, digest] of [...held.values()].reverse()) rebuilt.put(bucket, key, digest.slice());
         expect(tree.keys).toBe(held.size);
         for (let level = 0; level <= tree.depth; level++) {
           for (let index = 0; index < 2 ** level; index++) {
-            expect(formatHash(tree.hash(level, index))).toBe(formatHash(anew.hash(level, index)));
+            expect(formatHash(tree.hash(level, index))).toBe(formatHash(rebuilt.hash(level, index)));
           }
         }
       }),
