@@ -1,0 +1,36 @@
+// A beat is a few trace events with one cause, and one sentence that says who did what and why.
+import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
+
+export type BeatTopic =
+  | 'fault'
+  | 'request'
+  | 'hint'
+  | 'read-repair'
+  | 'failure-detection'
+  | 'gossip'
+  | 'anti-entropy'
+  | 'ring'
+  | 'storage';
+
+export interface Beat {
+  /** What happened, such as `hint-delivered`. Lessons use it to replace a caption. */
+  readonly kind: string;
+  readonly topic: BeatTopic;
+  /** At most 20 words. */
+  readonly text: string;
+  /** `failure` is drawn red, `waiting` (or stale) amber and `success` green. */
+  readonly tone: 'neutral' | 'failure' | 'waiting' | 'success';
+  /** The playhead position at which the beat has happened: its time, and the number of trace events applied. */
+  readonly at: LabTime;
+  readonly index: number;
+  /** The trace indexes of the events that the sentence describes, ascending. */
+  readonly events: readonly number[];
+  /** The nodes that take part, the acting node first. */
+  readonly nodes: readonly NodeId[];
+  /** The messages that the beat sends. They travel while its caption is shown. */
+  readonly messages: readonly MessageId[];
+  readonly key?: string | undefined;
+  readonly request?: RequestId | undefined;
+  /** Routine background work, which is narrated only while the stage shows this view. */
+  readonly onlyIn?: 'gossip' | 'merkle' | 'storage' | undefined;
+}
