@@ -1,5 +1,5 @@
-// Assigns each node a stable colour by index. There are twelve colour-blind-safe colours; further nodes reuse them with
-// a pattern. The UI always shows a node's name next to its colour.
+// Assigns each node a stable colour by index. There are twelve colours, none of them red, amber or green; further nodes
+// reuse them with a pattern. Use them only to identify ranges or clock entries, and always with the node's name.
 import { DISTINCT_NUMBERS as COLOURS } from '../../trace/projections/cluster';
 
 const PATTERNS = ['solid', 'striped', 'dotted'] as const;

@@ -1,5 +1,6 @@
 // The shape of each message type, shared by the ring and the timeline.
 import type { MessageKind } from '../../../trace/events/event';
+import type { ResolvedTheme } from './use-theme';
 
 export type Shape =
   | 'square'
@@ -63,6 +64,15 @@ export const MESSAGE_STYLES: Readonly<Record<MessageKind, MessageStyle>> = {
   AskSuspicion: { shape: 'question', muted: false },
   AnswerSuspicion: { shape: 'reply', muted: false },
 };
+
+/** Background traffic is grey, an acknowledgement is green, a rejection is red, and any other message is blue. */
+export function messageColour(type: MessageKind, theme: ResolvedTheme): string {
+  const { muted, shape } = MESSAGE_STYLES[type];
+  if (muted) return theme.ink2;
+  if (type.startsWith('Refuse')) return theme.bad;
+  // The result of a forwarded write can be a failure.
+  return shape === 'check' && type !== 'ReportWrite' ? theme.ok : theme.accent;
+}
 
 /** Draws a shape centred on (x, y). `halo` is an outline colour that separates it from the background. */
 export function drawShape(

@@ -16,6 +16,10 @@ export interface ResolvedTheme {
   readonly ok: string;
   readonly warn: string;
   readonly bad: string;
+  readonly accentInk: string;
+  readonly okSoft: string;
+  readonly warnSoft: string;
+  readonly badSoft: string;
   /** Node colours, indexed by node index modulo the array length. */
   readonly nodes: readonly string[];
   readonly sans: string;
@@ -42,6 +46,10 @@ function readTheme(): ResolvedTheme {
     ok: cssVariable('--ok'),
     warn: cssVariable('--warn'),
     bad: cssVariable('--bad'),
+    accentInk: cssVariable('--accent-ink'),
+    okSoft: cssVariable('--ok-soft'),
+    warnSoft: cssVariable('--warn-soft'),
+    badSoft: cssVariable('--bad-soft'),
     nodes: Array.from({ length: NODE_COLOURS }, (_, i) => cssVariable(`--node-${i}`)),
     sans: cssVariable('--font-sans') || 'sans-serif',
   };

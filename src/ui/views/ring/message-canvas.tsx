@@ -1,13 +1,12 @@
 // Draws in-flight messages on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 import { useEffect, useMemo, useRef } from 'react';
-import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useStatus } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
-import { drawLostMarks, drawShape, MESSAGE_STYLES } from '../common/message-styles';
-import { nodeFill, type ResolvedTheme } from '../common/use-theme';
+import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../common/message-styles';
+import type { ResolvedTheme } from '../common/use-theme';
 import { type MessagePaths, pointOnPath } from './message-paths';
 import { type MessageSprite, nextInFlightTime, spritesAt } from './message-sprites';
 import { interpolatePoint, type RingLayout } from './ring-geometry';
@@ -16,7 +15,6 @@ interface MessageCanvasProps {
   readonly view: ClusterView;
   readonly layout: RingLayout;
   readonly paths: MessagePaths;
-  readonly indexOf: (node: NodeId) => number;
   readonly theme: ResolvedTheme;
   readonly lingerUs: number;
   readonly selected: string | undefined;
@@ -99,7 +97,7 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
   const head = pointOnPath(paths, flight.from, flight.to, sprite.along);
   if (head === undefined) return;
   const messageStyle = MESSAGE_STYLES[flight.type];
-  const colour = messageStyle.muted ? theme.ink2 : nodeFill(theme, props.indexOf(flight.from));
+  const colour = messageColour(flight.type, theme);
   const radius = (layout.size === 'full' ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
   const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
   const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));

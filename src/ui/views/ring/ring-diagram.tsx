@@ -134,7 +134,6 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         view={view}
         layout={layout}
         paths={paths}
-        indexOf={frame.indexOf}
         theme={theme}
         lingerUs={fadeOutDurationUs(pace)}
         selected={selectedMessage}
