@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseValueInput, toValueInput } from './values';
+import { parseValueInput, shortValueText, toValueInput, valuePreviewText } from './values';
 
 describe('parsing a value input', () => {
   it('auto-detects valid JSON, but keeps a quoted string as text', () => {
@@ -69,5 +69,26 @@ describe('parsing a value input', () => {
       const { text, type } = toValueInput(value);
       expect(parseValueInput(text, type)).toMatchObject({ ok: true, value });
     }
+  });
+});
+
+describe('a value in a diagram', () => {
+  const summary = (type: 'string' | 'json', preview: string) => ({ type, preview, sizeBytes: 0, digest: '' });
+
+  it('has one pair of quotes, even if the user typed them', () => {
+    expect(valuePreviewText(summary('string', 'v7'))).toBe('"v7"');
+    expect(valuePreviewText(summary('string', '"v7"'))).toBe('"v7"');
+    expect(valuePreviewText(summary('string', '"'))).toBe('"""');
+  });
+
+  it.each([
+    ['json', '["pen","cup"]', 'pen, cup'],
+    ['json', '[]', '[]'],
+    ['json', '[[1],2]', '[[1],2]'],
+    ['json', '["pen","ink","cup","mug"]', 'pen, ink,…p, mug'],
+    ['string', 'two\nlines', 'two lines'],
+    ['string', '', '""'],
+  ] as const)('shortens the %s %j to %s', (type, preview, short) => {
+    expect(shortValueText(summary(type, preview))).toBe(short);
   });
 });
