@@ -43,10 +43,12 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
   const values = new Map<Cell, string>();
   const notes = new Set(sheet.isEncodingAssumed ? [ENCODING_NOTE] : []);
   const feedbackColumn = sheet.headings.findIndex((heading) => /^Feedback comments$/i.test(heading));
-  const match = createRowMatcher(sheet);
+  const match = createRowMatcher(sheet, students);
   const matches = students.map((student) => ({ student, ...match(student) }));
-  for (const { student, problem } of matches)
+  for (const { student, problem, note } of matches) {
     if (problem !== undefined) notes.add(`The submission of ${studentLabel(student)} was not used: ${problem}.`);
+    if (note !== undefined) notes.add(note);
+  }
   const claims = groupBy(
     matches.flatMap((each) => each.rows.map((row) => ({ ...each, row }))),
     ({ row }) => `${row.cells[0]?.start}`,
@@ -68,6 +70,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
         .replace('.', decimalMark);
       if (/[^-]/.test(cell.value) && parseDecimal(cell.value) !== parseDecimal(grade))
         notes.add(`${row.label}: the grade ${cell.value} was replaced by ${grade}.`);
+      if (row.isDraft) notes.add(`${row.label}: the graded file is a draft that was not submitted.`);
       values.set(cell, grade);
       filled += 1;
       const comment = row.cells[feedbackColumn];

@@ -10,6 +10,7 @@ import { runInThread } from '../../course/grading/testing/run-in-thread';
 import { collectFiles } from './collect-files';
 import { fillSheet, findGradeColumn } from './fill-sheet';
 import { type Gradebook, gradeClass } from './gradebook';
+import { reconcileWithSheet } from './match-rows';
 import { participantFromPath } from './participant';
 import { classSummary, gradesCsv } from './reports';
 import { buildRoster } from './roster';
@@ -220,4 +221,94 @@ it.each([
   const gradebook = await grade({ 'a.json': submission }, assignmentOf({ ...LESSON, name: assigned }));
   expect(gradebook.students[0]?.points).toBe(1);
   expect(gradesCsv(gradebook)).toContain(`"lesson/${assigned}"`);
+});
+
+/** Grades one finished lesson per path, and returns the sheet's last column, its notes and the flags. */
+async function gradeWithSheet(sheet: string, files: Readonly<Record<string, readonly [name: string, id: string]>>) {
+  const assignment = assignmentOf(LESSON);
+  const texts = Object.entries(files).map(([path, [name, id]]) => [path, solvedSubmission(assignment, name, id)]);
+  const gradebook = await grade(Object.fromEntries(texts), assignment);
+  const { text, notes } = fill(sheet, gradebook);
+  return {
+    grades: Papa.parse<string[]>(text)
+      .data.slice(1)
+      .map((row) => row.at(-1) || '-')
+      .join(''),
+    notes: notes.join('\n'),
+    flags: reconcileWithSheet(gradebook, parseSheet(utf8(sheet))).students.flatMap(({ flags }) => flags),
+  };
+}
+
+describe('a Canvas group’s file, whose path has a representative’s id', () => {
+  const sheet =
+    'Student,ID,SIS User ID,Quorums\n"Lee, Ann",101,a1,\n"Roe, Bo",102,b2,\n"Wu, Cy",103,c3,\n"Fox, Di",3,d4,';
+  const BO = ['Bo Roe', 'b2'] as const;
+
+  it.each([
+    ['team7_101_900_a.json', '11--', /add a column “Group”/],
+    ['annbo_LATE_101_900_a.json', '11--', /add a column “Group”/],
+    ['team_7_101_900_a.json', '11--', /add a column “Group”/],
+    ['team7_102_900_a.json', '-1--', /add a column “Group”/],
+    ['team_3_101_900_a.json', '-1--', /several possible account numbers, so only Roe, Bo \(102\)/],
+  ])('%s grades the known members without a flag', async (path, grades, note) => {
+    expect(await gradeWithSheet(sheet, { [path]: BO })).toEqual({
+      grades,
+      notes: expect.stringMatching(note),
+      flags: [],
+    });
+  });
+
+  it('grades every member in a Group column, also if two groups’ names differ only in punctuation', async () => {
+    const grouped =
+      'Student,ID,SIS User ID,Group,Quorums\nAnn Lee,101,a1,Team 1.1,\nBo Roe,102,b2,Team 1.1,\nCy Wu,103,c3,Team 1.1,\nDi Fox,3,d4,Team 11,';
+    expect(await gradeWithSheet(grouped, { 'team11_101_900_a.json': BO })).toMatchObject({ grades: '111-', flags: [] });
+  });
+
+  it.each([
+    [{ 'leeann_101_900_a.json': BO }, '----'],
+    [{ 'oldnameann_101_900_a.json': BO }, '-1--'],
+    [{ 'team7_101_900_a.json': BO, 'team8_102_901_a.json': BO }, '-1--'],
+    [{ 'team7_101_900_a.json': BO, 'team8_103_901_a.json': BO }, '----'],
+  ])('a borrowed file is flagged and earns its uploader nothing (case %#)', async (files, grades) => {
+    const result = await gradeWithSheet(sheet, files);
+    expect(result.grades).toBe(grades);
+    expect(result.flags.join()).toContain('The file names Bo Roe');
+  });
+});
+
+it.each([
+  ['Ann & Bo', 'Ann amp; Bo'],
+  ['Ann &amp; Bo', 'Ann amp; Bo'],
+  ['R + W > N', 'R + W gt; N'],
+  ['W < N', 'W lt; N'],
+  ['We <3 quorums', 'We '],
+  ['We <3 quorums', 'We lt;3 quorums'],
+  ['<b>Bold</b>', 'Bold'],
+  ['<b>Bold</b>', 'bBoldb'],
+  ['Ann\'s "A/B": x_y', 'Anns AB x y'],
+  ['🦊', '🦊'],
+  ['<span lang="en" class="multilang">Red</span><span class="multilang" lang="de">Rot</span> 1', 'Rot 1'],
+  ['{mlang en}Red{mlang}{mlang de}Rot{mlang} 1', 'Red 1'],
+])('the Moodle group %s is found under the download name %s', async (group, name) => {
+  const sheet = Papa.unparse([
+    ['Identifier', 'Full name', 'Group', 'Grade'],
+    ['Participant 1', 'Ann', group, ''],
+    ['Participant 2', 'Bo', group, ''],
+    ['Participant 5', 'Cy', 'Ann Bo', ''],
+  ]);
+  const files = { [`${name}_5_assignsubmission_file/a.json`]: ['Bo', 'b2'] } as const;
+  expect(await gradeWithSheet(sheet, files)).toMatchObject({ grades: '11-', flags: [] });
+});
+
+it.each([
+  ['Status', 'Draft (not submitted) - 2 days late', 'Submitted for grading'],
+  ['Statut', 'Brouillon (non remis)', 'Remis pour évaluation'],
+])('a Moodle draft is graded and flagged (%s)', async (heading, draft, submitted) => {
+  const sheet = `Identifier,Full name,${heading},Grade\nParticipant 1,Ann,${draft},\nParticipant 2,Bo,${submitted},`;
+  const { grades, notes, flags } = await gradeWithSheet(sheet, {
+    'Ann_1_assignsubmission_file/a.json': ['Ann', 'a1'],
+    'Bo_2_assignsubmission_file/a.json': ['Bo', 'b2'],
+  });
+  expect([grades, flags]).toEqual(['11', [expect.stringContaining('draft')]]);
+  expect(notes.match(/.*draft/g)).toEqual(['Ann (Participant 1): the graded file is a draft']);
 });

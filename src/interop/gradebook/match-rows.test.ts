@@ -54,6 +54,8 @@ function generateClass(random: Random) {
   const uploaders = hasGroups ? students.filter((_, i) => i % 3 === 0) : students;
   for (const { account, first, last, id, group, behaviour } of uploaders) {
     const name = `${first} ${last}`;
+    // Canvas names a group's file after a representative, who need not be the uploader.
+    const representative = pick(students.filter((each) => each.group === group)).account;
     // Pick another student whose id this student may type by mistake. The names must differ: a file with the same name
     // and id would be indistinguishable from the other student's own.
     const other = pick(students.filter((each) => each.group !== group && each.first !== first && each.last !== last));
@@ -64,7 +66,9 @@ function generateClass(random: Random) {
       const work = Object.fromEntries(done.map((item) => [itemKey(item), { solution: {} }]));
       const file = `${pick(['', '', '3_', '7_12_'])}work${files.length}.json`;
       const slug = hasGroups ? `team_${group}` : (last + first).toLowerCase().replace(/\P{L}/gu, '');
-      const canvas = download.endsWith('anonymous') ? `anon_x${account}` : `${slug}${pick(['', '_LATE'])}_${account}`;
+      const canvas = download.endsWith('anonymous')
+        ? `anon_x${account}`
+        : `${slug}${pick(['', '_LATE'])}_${representative}`;
       const moodle = hasGroups
         ? `Team ${group}_${group}`
         : `${download === 'Moodle' ? name : 'Participant'}_${account}`;

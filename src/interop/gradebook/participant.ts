@@ -73,3 +73,29 @@ export function sharesNoNameWord(typed: string, account: string): boolean {
   const joined = joinedName(account);
   return joined !== '' && joined !== 'participant' && !wordsOf(typed).some((word) => joined.includes(word));
 }
+
+const MULTILANG = /<(span|lang)\s[^>]*\blang=[^>]*>(.*?)<\/\1>|\{mlang\s[^}]*\}(.*?)\{mlang\}/gi;
+
+/**
+ * Returns the names that Moodle may give a group in a download, after `format_string` and `clean_filename`. There are
+ * several, because the language and the site's settings decide which translation and which tags remain.
+ */
+export function moodleDownloadNames(group: string): readonly string[] {
+  const escaped = group.replace(/&(?![a-z\d#]{1,8};)/gi, '&amp;');
+  const languages = new Set([...escaped.matchAll(MULTILANG)].map(([block]) => languageOf(block)));
+  const translations = [...languages].map((language) =>
+    escaped.replace(MULTILANG, (block, _, tagged, braced) =>
+      languageOf(block) === language ? (tagged ?? braced) : '',
+    ),
+  );
+  const escapeBrackets = (text: string): string => text.replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  return [escaped, ...translations]
+    .flatMap((name) => [
+      escapeBrackets(name.replace(/<(?!\s)[^>]*>?/g, '')), // PHP's strip_tags also drops an unclosed tag
+      name.replace(/(<\/?[a-z][^>]*>)|[<>]/gi, (text, tag) => tag ?? escapeBrackets(text)),
+    ])
+    .map((name) => name.replaceAll('_', ' ').replace(/[\p{Cc}&<>"`|':\\/]/gu, ''));
+}
+
+const languageOf = (block: string): string | undefined =>
+  /lang[=\s]+["']?([\w-]+)/i.exec(block.replace('<lang', ''))?.[1];

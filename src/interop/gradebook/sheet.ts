@@ -25,6 +25,8 @@ export interface SheetStudent {
   /** Normalized ids that the student may have typed. */
   readonly ids: readonly string[];
   readonly label: string;
+  /** Whether Moodle's worksheet shows that the student has uploaded work but not submitted it. */
+  readonly isDraft: boolean;
 }
 
 export interface Sheet {
@@ -46,6 +48,9 @@ const STUDENT_ID_HEADING = /^(SIS (User|Login) ID|Integration ID|ID number|Email
 const NAME_HEADING = /^(Student|(Full|First|Last) ?name|Surname)$/i;
 /** Matches several languages, because Moodle translates the headings of a worksheet. */
 const GROUP_HEADING = /^(Group|Groupe|Groep|Grupp[eo]?|Grup[ao]|Ryhmä|Skupina|Группа|グループ|小组)$/i;
+/** Matches the start of Moodle's status “Draft (not submitted)” in several languages. */
+const DRAFT_STATUS =
+  /^(Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Concept|Juodraštis|Черновик|مسودة|下書き|草稿) ?[(（]/i;
 /** Matches Moodle's identifier `Participant 123` in any language. */
 const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 
@@ -100,6 +105,7 @@ function readStudentRow(
   if (idColumn >= 0 && identifier === '') return undefined;
   const ids = cellsUnder(STUDENT_ID_HEADING);
   const name = cells[nameColumn]?.value ?? cellsUnder(NAME_HEADING).join(' ');
+  const statuses = headings.includes('Status') ? cellsUnder(/^Status$/) : cells.map(({ value }) => value);
   return {
     cells,
     account: stripZeroDecimals(identifier).replace(MOODLE_IDENTIFIER, '$1'),
@@ -107,6 +113,7 @@ function readStudentRow(
     group: cellsUnder(GROUP_HEADING)[0] ?? '',
     ids: ids.flatMap((id) => [stripZeroDecimals(id), id.replace(/@.*/, '')].map(normalizeStudentId)),
     label: `${name} (${identifier || (ids[0] ?? 'no id')})`.trim(),
+    isDraft: statuses.some((status) => DRAFT_STATUS.test(status)),
   };
 }
 
