@@ -15,6 +15,7 @@ import { withPathInErrors } from './data-import';
 
 interface HistoryOptions {
   readonly json: boolean;
+  readonly check: boolean;
   readonly initial?: string | undefined;
   readonly budget?: string | undefined;
 }
@@ -24,11 +25,14 @@ const MAX_PRINTED_EVENTS = 200;
 /** Captures the first 300 characters of a longer line. A read of a set may list thousands of elements. */
 const LONG_TEXT = /^(.{300}).+/su;
 
-/** Sets a non-zero exit code if the history is invalid. Throws LabError `bad-data` or `usage`. */
+/**
+ * Sets exit code 1 if the history is invalid, and 3 if `check` is set and there is no verdict. Throws LabError
+ * `bad-data` or `usage`.
+ */
 export async function printHistoryReport(
   path: string,
   source: HistorySource,
-  { json, initial, budget }: HistoryOptions,
+  { json, check: needsVerdict, initial, budget }: HistoryOptions,
 ): Promise<void> {
   if (budget !== undefined && !/^\d{1,6}$/.test(budget))
     throw new LabError('usage', '--budget takes a whole number of seconds.');
@@ -52,6 +56,7 @@ export async function printHistoryReport(
   for (const line of [`Format: ${file.format}.`, ...notes]) print(line);
 
   if (valid === false) process.exitCode = 1;
+  if (valid === undefined && needsVerdict) process.exitCode = 3;
   const result =
     checked && valid === false
       ? await minimise(checked.counterexamples, Number(budget ?? DEFAULT_BUDGET_SECONDS))

@@ -88,3 +88,23 @@ it('`lab --json` prints a history’s verdict and counterexample as one JSON doc
   });
   expect(report.contradiction.at(-1)).toEqual({ event: 6, process: '1', text: 'read 1 ✓' });
 });
+
+it('a cas that is written as [key expected new] is checked', async () => {
+  expect(await runLab('../3992a629/flat-cas.edn')).toEqual({
+    exit: 1,
+    output: expect.stringContaining('Not linearizable. Process 0 read "shut" at key door'),
+  });
+});
+
+it.each([
+  ['no-f.edn', 0],
+  ['no-f.edn --check', 3],
+  ['initial-value.edn --check', 1],
+  ['initial-value.edn --initial 0 --check', 0],
+])('`lab %s` exits with %i', async (command, exit) => {
+  expect((await runLab(...command.split(' '))).exit).toBe(exit);
+});
+
+it('a nested multipart response is rejected instead of being stored as text', async () => {
+  await expect(runLab('../3992a629/nested-multipart.txt')).rejects.toThrow('part 1 is itself a multipart response');
+});

@@ -31,7 +31,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     options: {
       '--seed N': "overrides the script's seed",
       '--json': 'prints the results as JSON',
-      '--check': 'checks the run and fails if a guarantee of its settings is violated',
+      '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
       '--data FILE': 'loads keys and values first: CSV, JSON, JSON Lines, a database export, a LevelDB directory',
       '--format NAME': 'overrides detection: csv, json, jsonl, couchdb, riak, dynamodb, jepsen or shiviz',
       '--key COLUMN': 'the column that contains the keys',

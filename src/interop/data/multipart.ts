@@ -44,6 +44,10 @@ function parsePart(section: string, location: string): Part {
   const gap = /\r?\n[ \t]*\r?\n|\r\r/.exec(section);
   const headers = section.slice(0, gap?.index);
   const body = gap === null ? '' : section.slice(gap.index + gap[0].length);
+  if (/^content-type:\s*multipart\//im.test(headers))
+    return rejectData(
+      `${location} is itself a multipart response, as in a Riak link walk: fetch each object by its key, and import that`,
+    );
   const isDeleted = /^x-riak-deleted:\s*true/im.test(headers);
   if (gap === null && !isDeleted) return rejectData(`${location} has no blank line between its headers and its body`);
   const isJson = /^content-type:.*json/im.test(headers);

@@ -19,9 +19,10 @@ const isCollection = (value: unknown): boolean => typeof value === 'object' && v
  */
 export function toRegisterWorkload(paired: readonly Call[], initial: string): RegisterWorkload | string {
   const hasKeyField = paired.some(({ key }) => key !== undefined);
+  const nested = paired.map(nestFlatCas);
   const hasTuples =
-    !hasKeyField && paired.every(({ f, argument }) => isPair(argument) && (f !== 'cas' || isPair(argument[1])));
-  const calls = hasTuples ? paired.map(splitKeyFromValues) : paired;
+    !hasKeyField && nested.every(({ f, argument }) => isPair(argument) && (f !== 'cas' || isPair(argument[1])));
+  const calls = hasTuples ? nested.map(splitKeyFromValues) : paired;
   const writesSets = calls.some((call) => writtenValue(call) instanceof Set);
   const reason = describeUnsupportedOperation(calls) ?? describeUnsupportedValues(calls, initial);
   if (reason !== undefined) return reason;
@@ -37,6 +38,13 @@ export function toRegisterWorkload(paired: readonly Call[], initial: string): Re
     registers: [...registers.values()],
     keySource: hasKeyField ? 'the :key field' : hasTuples ? '[key value] tuples' : 'none (one register)',
   };
+}
+
+/** Rewrites a compare-and-set's [key expected new] as [key [expected new]]. */
+function nestFlatCas(call: Call): Call {
+  const nest = (value: unknown): unknown =>
+    Array.isArray(value) && value.length === 3 ? [value[0], value.slice(1)] : value;
+  return call.f === 'cas' ? { ...call, argument: nest(call.argument), result: nest(call.result) } : call;
 }
 
 /** Returns the value that a write or compare-and-set stores. Some clients report it only in the completion. */
