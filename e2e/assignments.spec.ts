@@ -275,6 +275,63 @@ test.describe(() => {
       await openInFrame(documented.replace('allow-downloads', ''));
       await save();
       await expect(frame.getByText('a frame that blocks downloads')).toBeVisible();
+      await page.goto(site.publish(`<iframe sandbox="${documented}" src="${baseURL}#handout=read-repair">`));
+      const handout = frame.getByRole('button', { name: /Print/ });
+      await handout.evaluate(() =>
+        addEventListener('beforeprint', () => document.body.setAttribute('data-printed', '')),
+      );
+      await handout.click();
+      await expect(frame.locator('body[data-printed]')).toBeAttached();
+    } finally {
+      site.close();
+    }
+  });
+
+  test('work in a frame on another site is reported as unsaved, and moves to its own tab', async ({
+    page,
+    baseURL,
+  }) => {
+    const site = await startHostSite();
+    const frame = page.frameLocator('iframe');
+    const progress = frame.getByRole('region', { name: 'Progress' });
+    await page.addInitScript('navigator.storage.persist = async () => !(document.body.dataset.persist = "asked")');
+    const workOnExercise = async (value: string) => {
+      await progress.locator('a[href^="#exercise="]').first().click();
+      await frame.getByRole('textbox', { name: 'Value' }).fill(value);
+      await frame.getByRole('button', { name: 'Put', exact: true }).click();
+      await expect(frame.locator('body')).toContainText(new RegExp(`put.*${value}`));
+      await expect(frame.locator('body[data-persist]')).toBeAttached();
+      await frame.locator('body').evaluate(() => history.back());
+    };
+    try {
+      await page.goto(site.publish(`<iframe src="${baseURL}${RELEASED_LINK}" width=1250 height=700></iframe>`));
+      await frame.getByLabel('Your name').fill('Ann');
+      await frame.getByLabel('Student id').fill('a1');
+      await frame.getByRole('button', { name: 'Start' }).click();
+      await expect(progress).toContainText('The browser may delete your work');
+      await expect(frame.locator('body[data-persist]')).toHaveCount(0);
+      await workOnExercise('pen');
+      await expect(progress).toContainText('Your work on 1 item is not in a saved submission');
+      await Promise.all([
+        page.waitForEvent('download'),
+        frame.getByRole('button', { name: 'Save submission' }).click(),
+      ]);
+      await expect(progress).toContainText('All your work is in a saved submission');
+      await workOnExercise('ink');
+      await expect(progress).toContainText('not in a saved submission');
+
+      const opened = page.context().waitForEvent('page');
+      await frame.getByRole('button', { name: 'Open in its own tab' }).click();
+      const tab = await opened;
+      await expect(frame.getByText('Continue in the new tab')).toBeVisible();
+      await expect(tab.getByText('Your work on 1 item is not in a saved submission')).toBeVisible();
+      await expect(tab.getByRole('button', { name: 'Open in its own tab' })).toHaveCount(0);
+      const file = await saveFile(tab, 'Save submission');
+      expect(JSON.parse(String(file)).student).toEqual({ name: 'Ann', id: 'a1' });
+      await tab.reload();
+      await expect(tab.getByText('All your work is in a saved submission')).toBeVisible();
+      await tab.locator('a[href^="#exercise="]').first().click();
+      await expect(operations(tab)).toHaveCount(2);
     } finally {
       site.close();
     }

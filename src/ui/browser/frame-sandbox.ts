@@ -4,7 +4,7 @@ import { toast } from './toast';
 
 const DOWNLOAD_START_MS = 1000;
 
-const isFramed = (): boolean => window.parent !== window;
+export const isFramed = (): boolean => window.parent !== window;
 
 const reportBlocked = (blocked: 'forms' | 'downloads'): void =>
   toast.error(
@@ -33,10 +33,18 @@ export const watchForBlockedForms = (): void =>
     if (button?.type === 'submit' && button.form !== null) reportIfFormsBlocked();
   });
 
-/** Call before starting a download. Reports an error if no `navigate` event follows. Needs the Navigation API. */
-export function warnIfDownloadBlocked(): void {
+/**
+ * Call before starting a download. Calls `onStart` unless a frame blocks the download, which only the Navigation API
+ * reveals: no `navigate` event follows.
+ */
+export function whenDownloadStarts(onStart: () => void): void {
   const { navigation } = window as { navigation?: EventTarget };
-  if (!isFramed() || navigation === undefined) return;
+  if (!isFramed() || navigation === undefined) onStart();
+  else navigation.addEventListener('navigate', onStart, { once: true, signal: AbortSignal.timeout(DOWNLOAD_START_MS) });
+}
+
+/** Call before starting a download. Reports an error if it does not start. */
+export function warnIfDownloadBlocked(): void {
   const timer = setTimeout(() => reportBlocked('downloads'), DOWNLOAD_START_MS);
-  navigation.addEventListener('navigate', () => clearTimeout(timer), { once: true });
+  whenDownloadStarts(() => clearTimeout(timer));
 }

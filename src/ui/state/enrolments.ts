@@ -13,6 +13,8 @@ const enrolmentSchema = z.object({
   link: z.string(),
   lessons: z.array(z.string().transform(currentLessonName)),
   student: z.object({ name: z.string(), id: z.string() }),
+  /** A hash of each item's work in the submission file that was last saved or restored. */
+  savedHashes: z.array(z.string()).default([]),
 });
 
 type Enrolment = z.output<typeof enrolmentSchema>;

@@ -25,6 +25,15 @@ export interface StoredCode {
   readonly hints: number;
 }
 
+let hasRequestedPersistence = false;
+
+/** Asks the browser, once per page, not to evict this site's storage. It may refuse, so the page still warns. */
+export function requestPersistence(): void {
+  if (hasRequestedPersistence) return;
+  hasRequestedPersistence = true;
+  void navigator.storage?.persist?.().catch(() => undefined);
+}
+
 /**
  * Wraps one IndexedDB object store. Blocked storage reads as empty, and damaged records are skipped. A failed write
  * rejects, but its record stays in memory until the page closes, so that a submission still includes it. A write
@@ -54,6 +63,7 @@ function createRecordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stor
       const written = mergeWithStored(unsaved.get(key), record);
       unsaved.set(key, written);
       if (IS_EMBED) return;
+      requestPersistence();
       const transaction = (await connect()).transaction(store, 'readwrite', { durability: 'strict' });
       const put = async (): Promise<void> => {
         const stored = merge && schema.safeParse(await transaction.store.get(key)).data;

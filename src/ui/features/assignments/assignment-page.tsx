@@ -1,8 +1,9 @@
 // A student's page for an assignment: their name and id, their progress, and the submission file to hand in.
 
 import { Circle, CircleCheck } from 'lucide-react';
-import { type FormEvent, useEffect, useState } from 'react';
+import { type FormEvent, useCallback, useEffect, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
+import { countOf } from '../../../base/text/count-of';
 import {
   type Assignment,
   hintParameter,
@@ -14,15 +15,17 @@ import {
   sumPoints,
 } from '../../../course/assignments/assignment';
 import { type Student, submissionText, type Work } from '../../../course/assignments/submission';
-import { reportIfFormsBlocked } from '../../browser/frame-sandbox';
+import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../browser/frame-sandbox';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { FileButton, Input } from '../../components/fields';
 import { syncProgressAcrossTabs } from '../../state/course-progress';
 import { assignmentRoute, findEnrolment } from '../../state/enrolments';
+import { requestPersistence } from '../../state/work-store';
 import { lessonRoute } from '../lessons/lesson-routes';
+import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { collectWork, enrol, restoreSubmission } from './student-work';
+import { collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
 import { openTextFile, saveTextFile } from './text-files';
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
@@ -44,14 +47,21 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
   useEffect(reportIfFormsBlocked, []);
+  const showRestored = useCallback((id: string): void => {
+    window.location.replace(assignmentRoute(id));
+    setOpened(findAssignmentForHash(assignmentRoute(id)));
+    setStudent(findEnrolment(id)?.student);
+    setEditing(false);
+  }, []);
   const restoreFromFile = (files: Iterable<File>) =>
-    void openTextFile(files, async (text) => {
-      const id = await restoreSubmission(text, assignment);
-      window.location.replace(assignmentRoute(id));
-      setOpened(findAssignmentForHash(assignmentRoute(id)));
-      setStudent(findEnrolment(id)?.student);
-      setEditing(false);
-    });
+    void openTextFile(files, (text) => restoreSubmission(text, assignment).then(showRestored));
+  useEffect(
+    () =>
+      requestWorkFromOpener(({ submission, savedHashes }) => {
+        restoreSubmission(submission, assignment, savedHashes).then(showRestored, showError);
+      }),
+    [assignment, showRestored],
+  );
   const startAssignment = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
@@ -66,6 +76,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
           {error}
         </p>
       )}
+      {assignment !== undefined && isFramed() && <OwnTabOffer assignment={assignment} />}
       {assignment !== undefined && isEditing && (
         <form onSubmit={startAssignment} className={PANEL_CLASS}>
           <div className="flex flex-wrap gap-3">
@@ -124,8 +135,16 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
   const { items, title } = assignment;
   const done = items.filter((item) => work[itemKey(item)]?.solution !== undefined);
   const save = async (): Promise<void> => {
-    const text = submissionText(assignment, student, await collectWork(assignment, student.id), Date.now());
-    saveTextFile(text, `${title} ${student.name} submission`, 'json');
+    const latest = await collectWork(assignment, student.id);
+    whenDownloadStarts(() => {
+      markSaved(assignment.id, workHashes(latest));
+      setWork(latest);
+    });
+    saveTextFile(
+      submissionText(assignment, student, latest, Date.now()),
+      `${title} ${student.name} submission`,
+      'json',
+    );
   };
   return (
     <section aria-label="Progress" className={PANEL_CLASS}>
@@ -154,6 +173,7 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
           );
         })}
       </ol>
+      <SaveStatus hashes={workHashes(work)} savedHashes={findEnrolment(assignment.id)?.savedHashes ?? []} />
       <p className="flex flex-wrap items-center gap-x-3 gap-y-1 text-ink-2">
         <Button look="primary" onClick={() => void save().catch(showError)}>
           Save submission
@@ -161,5 +181,21 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
         Upload this one file to your course site. Ringside sends nothing.
       </p>
     </section>
+  );
+}
+
+function SaveStatus({ hashes, savedHashes }: Readonly<Record<'hashes' | 'savedHashes', readonly string[]>>) {
+  const unsaved = hashes.filter((hash) => !savedHashes.includes(hash)).length;
+  useEffect(() => {
+    if (unsaved > 0) requestPersistence(); // finished lessons are not in the work store, which requests it too
+  }, [unsaved]);
+  return (
+    <p role="status" className={unsaved > 0 ? 'text-warn' : 'text-ink-2'}>
+      {unsaved > 0
+        ? `Your work on ${countOf(unsaved, 'item')} is not in a saved submission. It is only in this browser, which may delete it; Safari does after seven days without a visit.`
+        : hashes.length > 0
+          ? 'All your work is in a saved submission.'
+          : 'The browser may delete your work, so save a submission whenever you stop.'}
+    </p>
   );
 }

@@ -1,4 +1,6 @@
 // Moves a student's work between this browser's stores and a submission file.
+import { hexOf, utf8 } from '../../../base/bytes';
+import { sha256Of } from '../../../base/sha256';
 import {
   type Assignment,
   assignmentLink,
@@ -61,6 +63,20 @@ async function readItemWork(assignment: Assignment, item: Item, studentId: strin
   };
 }
 
+/** Hashes each item that has work. Times are left out, because they change when a student only looks at an exercise. */
+export const workHashes = (work: Work): readonly string[] =>
+  Object.entries(work).flatMap(([key, { solution, attempt }]) => {
+    if (solution === undefined && attempt === undefined) return [];
+    const answers = [solution, attempt].map((answer) => answer && [answer.choice, answer.commands, answer.source]);
+    return hexOf(sha256Of(utf8(JSON.stringify([key, answers])))).slice(0, 16);
+  });
+
+/** Records which work is in a submission file. */
+export function markSaved(assignmentId: string, hashes: readonly string[]): void {
+  const enrolment = findEnrolment(assignmentId);
+  if (enrolment !== undefined) saveEnrolment({ ...enrolment, savedHashes: [...hashes] });
+}
+
 /**
  * Registers the student for the assignment in this browser. If the teacher has published a new version, the work on
  * unchanged items is carried over.
@@ -79,16 +95,25 @@ export async function enrol(assignment: Assignment, student: Student): Promise<v
     link,
     student,
     lessons: items.flatMap((item) => (item.kind === 'lesson' ? currentItemName(item) : [])),
+    savedHashes: before?.savedHashes ?? [],
   });
 }
 
-/** Imports a submission file's work into this browser and returns the assignment's id. Rejects with a LabError. */
-export async function restoreSubmission(text: string, open?: Assignment): Promise<string> {
+/**
+ * Imports a submission's work into this browser and returns the assignment's id. If the text does not come from a file,
+ * `savedHashes` says which of its work is in one. Rejects with a LabError.
+ */
+export async function restoreSubmission(
+  text: string,
+  open?: Assignment,
+  savedHashes?: readonly string[],
+): Promise<string> {
   const { link, student, work, savedAtMs } = parseSubmission(text);
   const saved = parseAssignmentLink(link);
   const current = open?.id === saved.id ? open : parseAssignmentLink(findEnrolment(saved.id)?.link ?? link);
   await storeWork(saved, current, student.id, work, savedAtMs);
   await enrol(current, student);
+  markSaved(current.id, savedHashes ?? workHashes(work));
   return current.id;
 }
 
