@@ -87,7 +87,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   await expect(client(page)).toContainText('phone has the context of 2 siblings');
   await operations(page)
     .last()
-    .getByRole('button', { name: /^\d\d:/ })
+    .getByRole('button', { name: /^\d+\.\d{3} s/ })
     .click();
   await expect(client(page)).toContainText(/phone has context n\d:1 from its last put/);
 });

@@ -269,7 +269,7 @@ test('the event feed describes events, and clicking one jumps to its time', asyn
   await expect(row).toBeVisible();
   await row.click();
   await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(page.getByTestId('lab-clock')).toHaveText('00:01.500');
+  await expect(page.getByTestId('lab-clock')).toHaveText('1.500 s');
 });
 
 test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', async ({

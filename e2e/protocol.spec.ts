@@ -217,9 +217,9 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await operations(page).first().getByRole('button').first().click();
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('"late');
-  await expect(lost).toHaveAttribute('aria-label', /discarded: written 00:01\.\d+; D\d was written 00:03\.\d+/);
+  await expect(lost).toHaveAttribute('aria-label', /discarded: written 1\.\d+ s; D\d was written 3\.\d+ s/);
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(
-    /D\d \(written 00:01\.\d+\) in favour of the concurrent write D\d/,
+    /D\d \(written 1\.\d+ s\) in favour of the concurrent write D\d/,
   );
 });
 

@@ -193,7 +193,7 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
       (lab, given) => {
         const found = lab.events({ kind: given.kind });
         const us = (given.last ? found.at(-1) : found[0])?.at ?? -1;
-        return `00:00.${String(Math.floor(us / 1000)).padStart(3, '0')}`;
+        return `0.${String(Math.floor(us / 1000)).padStart(3, '0')} s`;
       },
       { kind, last },
     );
@@ -215,9 +215,9 @@ test('the playhead moves by keyboard and announces its position', async ({ page 
   await page.keyboard.press('ArrowLeft');
   await expect(playhead).toHaveAttribute('aria-valuetext', /in the past$/);
   await page.keyboard.press('Home');
-  await expect(page.getByTestId('lab-clock')).toHaveText('00:00.000');
+  await expect(page.getByTestId('lab-clock')).toHaveText('0.000 s');
   await page.keyboard.press('End');
-  await expect(playhead).toHaveAttribute('aria-valuetext', '00:03.000, now');
+  await expect(playhead).toHaveAttribute('aria-valuetext', '3.000 s, now');
 });
 
 test('clicking an operation’s time jumps to it, and Escape returns to the present', async ({ page }) => {
@@ -229,7 +229,7 @@ test('clicking an operation’s time jumps to it, and Escape returns to the pres
   });
   await operations(page)
     .last()
-    .getByRole('button', { name: /^00:00/ })
+    .getByRole('button', { name: /^0\.\d{3} s/ })
     .click();
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(operations(page)).toHaveCount(1);

@@ -1,17 +1,11 @@
 // Formats lab times, durations, speeds, sizes and counts.
 import type { Speed } from '../../lab/api/lab-api';
 
-/** Formats a time as `00:12.480`, with hours when needed. The time can be negative on a skewed clock. */
+/** Formats a lab time, always in seconds: `12.480 s`. The time can be negative on a skewed clock. */
 export function clockText(us: number, decimals: 3 | 6 = 3): string {
   if (us < 0) return `−${clockText(-us, decimals)}`;
-  const seconds = Math.floor(us / 1_000_000);
-  const twoDigits = (value: number) => String(value).padStart(2, '0');
-  const minutes = Math.floor(seconds / 60);
   const fraction = String(Math.floor(us % 1_000_000)).padStart(6, '0');
-  const rest = `${twoDigits(seconds % 60)}.${fraction.slice(0, decimals)}`;
-  return minutes < 60
-    ? `${twoDigits(minutes)}:${rest}`
-    : `${Math.floor(minutes / 60)}:${twoDigits(minutes % 60)}:${rest}`;
+  return `${Math.floor(us / 1_000_000)}.${fraction.slice(0, decimals)} s`;
 }
 
 /** Formats a duration with at most one decimal, e.g. `4 ms`, `1.2 s` or `3 min`. */

@@ -71,10 +71,10 @@ describe('key event descriptions', () => {
       losers: [{ dot: dot('n2:1'), writtenMs: 12_480 }],
     });
     expect(messages(trace)).toEqual([
-      'Last-write-wins permanently discarded D2 (written 00:12.480) in favour of the concurrent write D3 (00:12.730)',
+      'Last-write-wins permanently discarded D2 (written 12.480 s) in favour of the concurrent write D3 (12.730 s)',
     ]);
     expect(lostWritesIn(keyOf(trace))).toEqual(
-      new Map([['n2:1', 'discarded: written 00:12.480; D3 was written 00:12.730']]),
+      new Map([['n2:1', 'discarded: written 12.480 s; D3 was written 12.730 s']]),
     );
   });
 
@@ -85,7 +85,7 @@ describe('key event descriptions', () => {
       winner: { dot: dot('n3:1'), writtenMs: 12_480.251 },
       losers: [{ dot: dot('n2:1'), writtenMs: 12_480.25 }],
     });
-    expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 00:12.480250; D3 was written 00:12.480251');
+    expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 12.480250 s; D3 was written 12.480251 s');
   });
 
   it('name the false siblings caused by clock truncation (rule 14)', () => {
@@ -107,7 +107,7 @@ describe('key event descriptions', () => {
       .by('n4', { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: ms(20) });
     expect(messages(trace)).toEqual([
       'n4 purged the tombstone D3: its grace period had expired and every replica is known to have it',
-      'D1 was resurrected on n4, after its tombstone was purged at 00:00.020',
+      'D1 was resurrected on n4, after its tombstone was purged at 0.020 s',
     ]);
     expect([...purgedVersionIds(keyOf(trace))]).toEqual(['n3:1']);
     expect([...keyOf(trace).holders.keys()]).toEqual([]);

@@ -21,7 +21,7 @@ describe('node condition text', () => {
 
   it('explains that a node with a full disk is read-only', () => {
     expect(diskFullText({ reason: 'Free disk space.', since: labTime(1_500_000) })).toBe(
-      'full since 00:01.500: serves reads but rejects writes until space is freed. Free disk space.',
+      'full since 1.500 s: serves reads but rejects writes until space is freed. Free disk space.',
     );
   });
 

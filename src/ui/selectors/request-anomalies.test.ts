@@ -23,7 +23,7 @@ describe('anomaly detection for successful requests', () => {
     const last = anomalies(lab).at(-1);
     expect(last).toMatchObject({ kind: 'stale', label: 'stale' });
     expect(last?.explanation).toMatch(
-      new RegExp(`^R \\+ W ≤ N: ${third} had not received D2, acknowledged at 00:00\\.\\d+$`),
+      new RegExp(`^R \\+ W ≤ N: ${third} had not received D2, acknowledged at 0\\.\\d+ s$`),
     );
     expect(anomalies(lab).slice(0, -1)).toEqual([undefined, undefined, undefined]);
     await lab.close();

@@ -17,7 +17,7 @@ export function SaveImageDialog({ onClose }: { readonly onClose: () => void }) {
   const { at } = useView();
   const key = useUiStore((ui) => ui.selectedKey);
   const [visible] = useState(() => new Set(DIAGRAMS.map(({ diagram }) => diagram).filter(isOnPage)));
-  const moment = clockText(at).replaceAll(':', '.');
+  const moment = clockText(at);
   return (
     <DialogFrame
       title="Save a diagram"

@@ -16,7 +16,7 @@ it('sibling descriptions give the client, time and coordinator, including for to
   const read = view.requests.recent.get(request);
   const { values, deletions } = read === undefined ? { values: [], deletions: [] } : siblingOrigins(read, view);
   expect(siblings).toEqual(['ink', 'ink']);
-  expect(values.map((text) => text?.replace(/\d\d:\d\d\.\d{3}/, 'TIME')).sort()).toEqual([
+  expect(values.map((text) => text?.replace(/\d+\.\d{3} s/, 'TIME')).sort()).toEqual([
     `D1, written by alice at TIME via ${first}`,
     `D2, written by bob at TIME via ${second}`,
   ]);
