@@ -213,6 +213,7 @@ function newCore(
 ): Core {
   return {
     ...known,
+    unlistedPurgeFloor: known.counterFloor,
     settings,
     limits: { ...DEFAULT_LIMITS, ...limits },
     self,

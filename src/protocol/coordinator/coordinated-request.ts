@@ -63,6 +63,10 @@ export interface CoordinatedRequest {
   readonly origin: NodeId | undefined;
   /** Called with the newest version when the read phase ('learn') of a `cp` request completes. */
   onLearned: ((newest: VersionSet) => void) | undefined;
+  /** `cp`: the highest counter of a purged tombstone that a replica has reported. A new version must exceed it. */
+  purgedCounter: number;
+  /** Set while a `cp` request writes an existing version back. Called once its outcome is certain, to respond. */
+  onWrittenBack: ((outcome: Outcome) => void) | undefined;
   answered: boolean;
   outcome: Outcome;
   reason: Reason | undefined;
@@ -137,25 +141,26 @@ function roleOf(request: CoordinatedRequest, slot: ReplicaSlot): ReplicaState['r
 
 /** Explains why the request cannot reach its quorum, naming the replicas involved. */
 export function quorumFailureReason(request: CoordinatedRequest): Reason {
-  const { op, phase, needed, conditions, slots, outdatedBy } = request;
-  const isRead = op === 'get' || phase === 'learn';
+  const { op, phase, needed, conditions, slots, outdatedBy, onWrittenBack } = request;
+  const isRead = op === 'get' || phase === 'learn' || onWrittenBack !== undefined;
   if (outdatedBy !== undefined) return reasonFor('ring-changed', outdatedBy, !isRead);
   const acknowledged = slots.filter(isAcknowledged);
   const got = nodeIdsOf(acknowledged);
   const rejected = slots.filter(({ state }) => state === 'refused');
+  const full = rejected.filter(({ diskFull }) => diskFull);
+  const others = rejected.filter(({ diskFull }) => !diskFull);
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
   const timedOut = notesAboutReplicas('replicas-timed-out', unresponsiveSlots(request));
-  if (phase === 'learn' && op !== 'get') {
+  if (isRead && op !== 'get') {
     const reason = unmet ?? reasonFor('unavailable-majority', needed, request.preference, got);
     return withNotes(
       reason,
       ...timedOut,
-      ...notesAboutReplicas('replicas-rebuilding', rejected),
+      ...notesAboutReplicas('replicas-disk-full', full),
+      ...notesAboutReplicas('replicas-rebuilding', others),
       reasonFor('nothing-stored'),
     );
   }
-  const full = rejected.filter(({ diskFull }) => diskFull);
-  const others = rejected.filter(({ diskFull }) => !diskFull);
   return withNotes(
     unmet ?? reasonFor('quorum-not-met', isRead, countTowardsQuorum(request), needed, got),
     ...timedOut,

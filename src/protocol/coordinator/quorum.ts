@@ -64,6 +64,8 @@ export function openRequest(
     skipped: plan.skipped.map(({ node }) => ({ node, role: 'primary', standsInFor: undefined, state: 'skipped' })),
     origin,
     onLearned: undefined,
+    purgedCounter: 0,
+    onWrittenBack: undefined,
     answered: false,
     outcome: 'unknown',
     reason: undefined,
@@ -118,7 +120,7 @@ export function sendToReplica(core: Core, request: CoordinatedRequest, slot: Rep
   const { key } = request;
   if (isReadPhase(request)) {
     send(core, slot.node, { kind: 'ReadReplica', request: request.request, key, ring: request.ring });
-  } else if (request.result !== undefined && !(request.op === 'get' && isPastTimeout(core, request))) {
+  } else if (request.result !== undefined && !(request.onWrittenBack !== undefined && isPastTimeout(core, request))) {
     send(core, slot.node, {
       kind: 'ReplicatePut',
       request: request.request,
@@ -311,7 +313,8 @@ export function respondToRequest(core: Core, request: CoordinatedRequest, outcom
 /** Advances a write phase: responds once the outcome is certain, and closes the request when no replica is pending. */
 export function advanceStorePhase(core: Core, request: CoordinatedRequest): void {
   const certain = request.answered ? undefined : quorumOutcome(request);
-  if (certain !== undefined) respondToRequest(core, request, certain);
+  if (certain !== undefined && request.onWrittenBack !== undefined) request.onWrittenBack(certain);
+  else if (certain !== undefined) respondToRequest(core, request, certain);
   if (!request.slots.some(isWaiting)) closeRequest(core, request);
 }
 

@@ -39,11 +39,12 @@ export function coordinateRead(
     return;
   }
   const open = openRequest(core, request, 'get', key, plan, undefined, quorum);
+  const targets = isStrict(core.settings) ? [...plan.targets, ...newOwnerTargets(plan)] : plan.targets;
   if (core.settings.consistency === 'cp') {
-    beginLearnPhase(core, open, [...plan.targets, ...newOwnerTargets(plan)], (newest) => writeBack(core, open, newest));
+    const respond = (): void => respondToRequest(core, open, 'ok');
+    beginLearnPhase(core, open, targets, (newest) => writeBack(core, open, newest, targets, respond));
     return;
   }
-  const targets = isStrict(core.settings) ? [...plan.targets, ...newOwnerTargets(plan)] : plan.targets;
   const slots = targets.map((target) => openSlot(core, open, target));
   for (const slot of slots) {
     if (slot.node !== core.self) {

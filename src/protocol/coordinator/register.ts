@@ -1,6 +1,7 @@
 // Strict quorums, linearizable per key (rule 18): the multi-writer register of Attiya, Bar-Noy and Dolev (1995), in the
 // form of Lynch and Shvartsman (1997). A write reads the highest timestamp from a majority, then stores a higher one on
-// a majority. A read finds the newest version and writes it back to a majority before it responds.
+// a majority. A read finds the newest version and writes it back to a majority before it responds. So does a write
+// that conflicts, because its response shows that version.
 
 import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
@@ -11,7 +12,7 @@ import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone } from '../repair/purged-keys';
 import { mergeIntoReplica, readReplicaAndHints } from '../replica/replica';
 import type { Target } from '../ring/preference';
-import { clockText, covers, dotText } from '../versions/clock';
+import { clockText, covers, dotText, EMPTY_CLOCK } from '../versions/clock';
 import { EMPTY_SET, sameSets, type VersionSet } from '../versions/version-set';
 import type { ClientWrite } from './client-write';
 import { type CoordinatedRequest, countTowardsQuorum, type ReplicaSlot } from './coordinated-request';
@@ -70,20 +71,49 @@ export function advanceLearnPhase(core: Core, request: CoordinatedRequest): void
   closeRequest(core, request);
 }
 
-/** Writes the newest version back to the replicas that lack it. The read responds once a majority has it. */
-export function writeBack(core: Core, request: CoordinatedRequest, newest: VersionSet): void {
+/** Returns the replicas whose response in the read phase shows that they hold the newest version. */
+export function holdersOfNewest(core: Core, { slots }: CoordinatedRequest, newest: VersionSet): readonly ReplicaSlot[] {
   const { set: stored } = core.versioning.truncate(newest);
-  const learned = request.slots;
-  const holdsNewest = ({ state, found }: ReplicaSlot): boolean =>
-    state === 'acknowledged' && (newest.clock.length === 0 || (found !== undefined && sameSets(found, stored)));
-  const held = learned.filter(holdsNewest).map(({ node }) => node);
-  const enough = countTowardsQuorum(request, holdsNewest) >= request.needed;
+  return slots.filter(
+    ({ state, found }) =>
+      state === 'acknowledged' && (newest.clock.length === 0 || (found !== undefined && sameSets(found, stored))),
+  );
+}
+
+export const formQuorum = (request: CoordinatedRequest, replicas: readonly ReplicaSlot[]): boolean =>
+  countTowardsQuorum(request, (slot) => replicas.includes(slot)) >= request.needed;
+
+/**
+ * Writes the newest version back to the `targets` that lack it, and calls `respond` once a majority has it. If no
+ * majority does, the request fails without showing the version, because a later read might not find it.
+ */
+export function writeBack(
+  core: Core,
+  request: CoordinatedRequest,
+  newest: VersionSet,
+  targets: readonly Target[],
+  respond: () => void,
+): void {
+  const holders = holdersOfNewest(core, request, newest);
+  const enough = formQuorum(request, holders);
   if (!enough) probe('write-back-needed');
-  beginStorePhase(core, request, newest, held);
-  for (const old of learned) {
-    if (holdsNewest(old)) openSlot(core, request, old).state = 'acknowledged';
+  const held = holders.map(({ node }) => node);
+  beginStorePhase(core, request, held);
+  request.result = newest;
+  request.context = newest.clock;
+  request.onWrittenBack = (outcome) => {
+    if (outcome === 'ok') {
+      respond();
+      return;
+    }
+    request.result = undefined;
+    request.context = EMPTY_CLOCK;
+    respondToRequest(core, request, 'failed');
+  };
+  for (const target of targets) {
+    if (held.includes(target.node)) openSlot(core, request, target).state = 'acknowledged';
     else if (newest.clock.length > 0 && (!enough || core.settings.readRepair))
-      writeBackTo(core, request, openSlot(core, request, old));
+      writeBackTo(core, request, openSlot(core, request, target));
   }
   advanceStorePhase(core, request);
 }
@@ -107,18 +137,11 @@ function writeBackTo(core: Core, request: CoordinatedRequest, slot: ReplicaSlot)
   });
 }
 
-/** Starts the phase in which replicas store `set`. The caller must then call `openSlot` for each replica. */
-export function beginStorePhase(
-  core: Core,
-  request: CoordinatedRequest,
-  set: VersionSet,
-  held: readonly NodeId[] = [],
-): void {
+/** Starts the phase in which replicas store a version. The caller must then call `openSlot` for each replica. */
+export function beginStorePhase(core: Core, request: CoordinatedRequest, held: readonly NodeId[] = []): void {
   request.phase = 'store';
   request.onLearned = undefined;
   request.slots = [];
-  request.result = set;
-  request.context = set.clock;
   trace(core, { kind: 'StorePhaseStarted', request: request.request, needed: request.needed, held });
 }
 

@@ -32,6 +32,7 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     onRefuseRead(core, from, id); // the ring lists this replica as lacking its data, though it may not know
     return;
   }
+  if (kind === 'ReturnReplica') request.purgedCounter = Math.max(request.purgedCounter, response.purgedCounter ?? 0);
   recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});
   advanceRequest(core, request);
 }

@@ -105,6 +105,8 @@ export interface ReturnReplica {
   readonly set: VersionSet | undefined;
   /** A tombstone that the replica has purged but remembers (purged-keys.ts). It hides other replicas' old versions. */
   readonly purged?: VersionSet | undefined;
+  /** `cp`: the counter that a write must exceed to supersede any tombstone of the key that the replica has purged. */
+  readonly purgedCounter?: number;
 }
 
 /** `cp`: the replica has lost data and is rebuilding (rebuilding.ts), so it may lack writes that it acknowledged. */

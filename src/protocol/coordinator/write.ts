@@ -14,7 +14,7 @@ import { isAwaitingRebuild } from '../repair/amnesia';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
 import { summarise } from '../value';
-import { EMPTY_CLOCK, mergeClocks } from '../versions/clock';
+import { mergeClocks } from '../versions/clock';
 import type { VersionCreation, VersionSet } from '../versions/version-set';
 import type { ClientWrite } from './client-write';
 import type { CoordinatedRequest } from './coordinated-request';
@@ -29,7 +29,14 @@ import {
   respondToRequest,
   sendToReplica,
 } from './quorum';
-import { beginLearnPhase, beginStorePhase, compareAndSetConflict } from './register';
+import {
+  beginLearnPhase,
+  beginStorePhase,
+  compareAndSetConflict,
+  formQuorum,
+  holdersOfNewest,
+  writeBack,
+} from './register';
 import { markUnknownIfMaybeStored, rejectRequest, rejectUnavailable } from './rejection';
 
 interface OpenWrite {
@@ -38,6 +45,8 @@ interface OpenWrite {
   /** The coordinator, as a home replica or a fallback. */
   readonly own: Target;
   readonly others: readonly Target[];
+  /** `cp`: the newest version that the read phase found. */
+  readonly learned?: VersionSet;
 }
 
 /** Coordinates a write on this node, which always stores the write itself, as a home replica or as a fallback. */
@@ -77,11 +86,11 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
     const conflict = compareAndSetConflict(clientWrite, newest);
     if (conflict !== undefined) {
       probe('conflict-in-query-phase');
-      rejectWrite(core, write, newest, conflict);
+      rejectConflict(core, write, newest, conflict);
       return;
     }
-    beginStorePhase(core, open, newest);
-    storeLocally(core, write);
+    beginStorePhase(core, open);
+    storeLocally(core, { ...write, learned: newest });
   });
 }
 
@@ -93,27 +102,26 @@ function storeLocally(core: Core, write: OpenWrite): void {
     core,
     key,
     (lock) => readLocalReplica(lock, write.own.standsInFor, (replica) => createVersion(lock, write, replica)),
-    () => rejectWrite(core, write, undefined, reasonFor('key-overloaded', core.self, key, MAX_WAITING)),
+    () => rejectWrite(core, write, reasonFor('key-overloaded', core.self, key, MAX_WAITING)),
   );
 }
 
 /** Step 2: creates the version and writes it to disk. The lock is released when that write is durable. */
 function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica): void {
   const { core } = lock;
-  const { clientWrite, open } = write;
+  const { clientWrite, open, learned } = write;
   const { request, context, value } = clientWrite;
-  const reject = (stored: VersionSet | undefined, because: Reason): void =>
-    lock.afterRelease(() => rejectWrite(core, write, stored, because));
+  const reject = (because: Reason): void => lock.afterRelease(() => rejectWrite(core, write, because));
   if (isAwaitingRebuild(core)) {
     probe('amnesiac-when-storing');
-    reject(undefined, reasonFor('coordinator-rebuilding', core.self));
+    reject(reasonFor('coordinator-rebuilding', core.self));
     return;
   }
-  const stored = open.result === undefined ? replica.stored : core.versioning.merge(replica.stored, open.result);
+  const stored = learned === undefined ? replica.stored : core.versioning.merge(replica.stored, learned);
   const conflict = core.settings.consistency === 'cp' ? compareAndSetConflict(clientWrite, stored) : undefined;
   if (conflict !== undefined) {
     probe('conflict-when-storing');
-    reject(stored, conflict);
+    lock.afterRelease(() => rejectConflict(core, write, stored, conflict));
     return;
   }
   const created = core.versioning.mint(stored, {
@@ -121,14 +129,14 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     value,
     actor: replica.actorFor(context),
     request,
-    above: replica.floor,
+    above: Math.max(replica.floor, open.purgedCounter),
     timeMs: Math.floor(core.now / 1000),
     writtenUs: core.clockUs,
   });
   const rejection = replica.rejectionReason();
   if (rejection !== undefined) {
     probe('own-hint-refused');
-    reject(undefined, rejection);
+    reject(rejection);
     return;
   }
   storeNewVersion(core, clientWrite, replica, created);
@@ -149,20 +157,29 @@ function replicate(core: Core, { open, others }: OpenWrite, set: VersionSet): vo
   advanceStorePhase(core, open);
 }
 
-/** Rejects the write without storing it, and returns the current versions to the client. */
-function rejectWrite(
-  core: Core,
-  { clientWrite, open }: OpenWrite,
-  stored: VersionSet | undefined,
-  because: Reason,
-): void {
-  open.result = stored;
-  open.context = stored?.clock ?? EMPTY_CLOCK;
+/** Rejects a `cp` write and shows the client the `newest` version, once a majority is known to have that version. */
+function rejectConflict(core: Core, write: OpenWrite, newest: VersionSet, conflict: Reason): void {
+  const { open, own, others } = write;
+  if (!core.coordinated.has(open.request)) return;
+  if (formQuorum(open, holdersOfNewest(core, open, newest))) {
+    open.result = newest;
+    open.context = newest.clock;
+    rejectWrite(core, write, conflict);
+  } else writeBack(core, open, newest, [own, ...others], () => respondWithFailure(core, write, conflict));
+}
+
+/** Rejects the write without storing it. */
+function rejectWrite(core: Core, write: OpenWrite, because: Reason): void {
+  const { open } = write;
   open.slots = [];
   if (!core.coordinated.has(open.request)) return;
+  respondWithFailure(core, write, because);
+  closeRequest(core, open);
+}
+
+function respondWithFailure(core: Core, { clientWrite, open }: OpenWrite, because: Reason): void {
   const { outcome, reason } = markUnknownIfMaybeStored({ outcome: 'failed', reason: because }, clientWrite.mayBeAt);
   respondToRequest(core, open, outcome, reason);
-  closeRequest(core, open);
 }
 
 // Makes this node a fallback for the first home replica in its datacenter. A peer with a different membership view can

@@ -1,6 +1,7 @@
 // A bounded list of recently purged tombstones. A purge cannot consult every source of old data: a removed node may
 // return, or a disk may be restored from an older export (rule 31). With `confirmed` purging the list is durable and
-// filters such deleted versions out. With `grace-only` it is in memory only, and serves just to trace resurrections.
+// filters such deleted versions out. With `grace-only` it is in memory only, and serves to trace resurrections and
+// to order `cp` writes after the tombstone (counter-floor.ts).
 //
 // A node that was removed before a purge may still hold the deleted value, so the entry must outlive that node's
 // handoff. When such an entry is due for eviction, purging pauses until the claimant has marked the node as expired.
@@ -33,10 +34,15 @@ function recordPurge(core: Core, key: string, purge: PurgedKey): readonly WriteE
   ];
   for (const [oldest, entry] of purgedKeys) {
     if (purgedKeys.size <= core.limits.purgedKeys || guardsAgainstRemovedNode(core, entry)) break;
-    purgedKeys.delete(oldest);
+    forgetPurge(core, oldest);
     writes.push({ key: purgedRecordKey(oldest), value: undefined });
   }
   return preventsResurrection(core.settings) ? writes : [];
+}
+
+function forgetPurge(core: Core, key: string): void {
+  core.purgedKeys.delete(key);
+  core.unlistedPurgeFloor = core.counterFloor;
 }
 
 /** True if a node that left the ring before the purge has not expired, and so may return with the deleted value. */
@@ -82,7 +88,7 @@ export function traceResurrection(core: Core, key: string, { siblings }: Version
   if (purged === undefined) return;
   const resurrected = siblings.filter((one) => one.value !== undefined && isDeletedBy(core, purged.tombstone, one));
   if (resurrected.length === 0) return;
-  core.purgedKeys.delete(key);
+  forgetPurge(core, key);
   trace(core, { kind: 'KeyResurrected', key, dots: resurrected.map(({ dot }) => dot), reapedAt: purged.at });
 }
 

@@ -14,7 +14,7 @@ import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
-import { raiseCounterFloor } from '../versions/counter-floor';
+import { purgedCounterOf, raiseCounterFloor } from '../versions/counter-floor';
 import type { StoreCause } from '../versions/version-events';
 import { EMPTY_SET, sameSets, summariseSiblings, type VersionSet } from '../versions/version-set';
 import { traceLwwDiscards, truncateForStorage } from './clock-truncation';
@@ -51,7 +51,10 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
   readReplicaAndHints(core, key, (set) => {
     if (rejectIfOutdated(usesOutdatedRing(core, ring), core, from, request)) return;
     if (isAwaitingRebuild(core)) send(core, from, { kind: 'RefuseRead', request });
-    else send(core, from, { kind: 'ReturnReplica', request, key, set, purged: purgedTombstone(core, key) });
+    else {
+      const purges = { purged: purgedTombstone(core, key), purgedCounter: purgedCounterOf(core, key) };
+      send(core, from, { kind: 'ReturnReplica', request, key, set, ...purges });
+    }
   });
 }
 

@@ -4,7 +4,7 @@
 import type { Core } from '../core';
 import type { WriteEntry } from '../outputs';
 import { encodeNumber, FLOOR_KEY } from '../records';
-import { type Clock, counterOf } from './clock';
+import { type Clock, counterOf, EMPTY_CLOCK } from './clock';
 
 /**
  * Raises the counter floor if this node's counter is in clock `before` but not in `after`. Returns the floor's updated
@@ -22,9 +22,22 @@ export function raiseCounterFloor(core: Core, before: Clock, after: Clock): read
  * any purged tombstone that reappears (rule 28). Returns the record to write.
  */
 export function adoptCounterFloor(core: Core, theirs: number): readonly WriteEntry[] {
-  if (core.settings.consistency !== 'cp' || theirs <= core.counterFloor) return [];
+  if (core.settings.consistency !== 'cp') return [];
+  core.unlistedPurgeFloor = Math.max(core.unlistedPurgeFloor, theirs);
+  if (theirs <= core.counterFloor) return [];
   core.counterFloor = theirs;
   return [{ key: FLOOR_KEY, value: encodeNumber(theirs) }];
+}
+
+/**
+ * Returns a counter that the key's next write must exceed, because this node may have purged a tombstone with it. That
+ * matters only in `cp` mode with `grace-only`: the coordinator may have missed the delete, and a replica that still has
+ * the tombstone would discard a write with a lower counter. Otherwise returns 0.
+ */
+export function purgedCounterOf(core: Core, key: string): number {
+  const { settings, purgedKeys, unlistedPurgeFloor } = core;
+  if (settings.consistency !== 'cp' || settings.tombstoneReap !== 'grace-only') return 0;
+  return Math.max(unlistedPurgeFloor, counterToExceed(core, purgedKeys.get(key)?.tombstone.clock ?? EMPTY_CLOCK));
 }
 
 /** Returns this node's counter in `clock`. In `cp` mode, returns the highest counter of any actor (rule 18). */

@@ -148,7 +148,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'skips the write-back of a register read',
     file: 'protocol/coordinator/register.ts',
-    from: 'holdsNewest(old)',
+    from: 'held.includes(target.node)',
     to: 'true',
     kind: 'expression',
     config: REGISTERS,
