@@ -8,11 +8,10 @@ import type { Browser, Page } from 'playwright';
 import { withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { createCpuMeter, openPage, timeCreateAndPut } from './page-startup';
+import { startupScripts } from './startup-scripts';
 import { median } from './variants';
 
 const SIZES = [32, 64];
-/** Scripts fetched by workers, which the page's resource timing entries omit. */
-const WORKER_SCRIPTS = /^(open-in-worker|node\.worker)-.*\.js$/;
 /** The browser counts as idle below this fraction of a core. Its own startup takes about a second of CPU time. */
 const IDLE_CPU_SHARE = 0.1;
 const POLL_INTERVAL_MS = 250;
@@ -69,6 +68,7 @@ async function startupScriptKb(page: Page, drawnMs: number): Promise<number> {
       .map(({ name }) => name.split('/').at(-1) ?? '');
   }, drawnMs);
   const files = readdirSync(join(dist, 'assets')).filter((name) => name.endsWith('.js'));
-  const needed = files.filter((name) => fetched.includes(name) || WORKER_SCRIPTS.test(name));
+  const { ofWorkers } = startupScripts(dist); // the page's resource timing entries omit the workers' requests
+  const needed = files.filter((name) => fetched.includes(name) || ofWorkers.includes(name));
   return needed.reduce((sum, name) => sum + gzipSync(readFileSync(join(dist, 'assets', name))).length / 1000, 0);
 }

@@ -26,7 +26,7 @@ async function ${LOADER}(specifier) {
   return import(specifier);
 }`;
 
-/** `startupModules` are preloaded by index.html and imported directly. REQUIRES: all chunks are in one folder. */
+/** `startupModules` are listed in index.html and imported directly. REQUIRES: all chunks are in one folder. */
 export const retryableImports = (startupModules: readonly string[]): Plugin => ({
   name: 'retryable-imports',
   renderChunk(code, chunk, _, { chunks }) {
