@@ -59,7 +59,7 @@ test('the “What if”, “Add a node” and “Rerun” dialogs work with a cl
   await runCommand(page, 'Rerun with');
   await page.getByLabel('W: write quorum').fill('2');
   await click(page, 'Rerun');
-  await expect(page.getByText('N8 R5 W2').first()).toBeVisible();
+  await expect(page.getByRole('banner')).toContainText('N8R5W2');
   await expect(page.getByText('rerun with W = 2').first()).toBeVisible();
 });
 

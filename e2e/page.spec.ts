@@ -277,7 +277,7 @@ test('the settings dialog is read-only, and its “Copy as JSON” output recrea
   context,
 }) => {
   await openQuiet(page, { w: 3 }, { seed: 42 });
-  await page.getByRole('button', { name: /N3 R2 W3/ }).click();
+  await page.getByRole('button', { name: /5 nodes.*N3/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Settings of this cluster' });
   await expect(dialog).toContainText('read-only');
   await expect(dialog.getByRole('region', { name: 'Quorums' })).toContainText(/w\s*3/);
@@ -292,7 +292,7 @@ test('the settings dialog is read-only, and its “Copy as JSON” output recrea
     return [lab?.config.w, lab?.seed];
   });
   expect(same).toEqual([3, 42]);
-  await page.getByRole('button', { name: /N3 R2 W3/ }).click();
+  await page.getByRole('button', { name: /5 nodes.*N3/ }).click();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
 });
@@ -315,7 +315,7 @@ test('the new cluster form rejects R > N with a reason and keeps the old cluster
   await dialog.getByRole('button', { name: 'Create cluster' }).click();
   await expect(dialog).toBeHidden();
   await expect(liveNodes(page)).toHaveCount(4);
-  await expect(page.getByRole('button', { name: /N3 R1 W2/ })).toContainText('4 nodes');
+  await expect(page.getByRole('banner')).toContainText(/4 nodes.*N3R1W2/);
 });
 
 test('the user can switch from Web Workers to Simulation mode and back, and no error is shown', async ({ page }) => {

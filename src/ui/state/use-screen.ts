@@ -43,3 +43,9 @@ export function useScreen(): Screen {
   const tablet = useBreakpoint('tablet');
   return desk ? 'desk' : tablet ? 'tablet' : 'phone';
 }
+
+/** True in projector mode if the window is too short for both a large diagram and the secondary panels. */
+export function useIsLowProjector(): boolean {
+  const isHigh = useBreakpoint('high');
+  return useUiStore((ui) => ui.projector) && !isHigh;
+}

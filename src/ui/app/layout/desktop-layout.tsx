@@ -9,15 +9,14 @@ import { useBreakpoint } from '../../state/use-screen';
 import { ClientColumn } from './client-column';
 import { ResizablePanel } from './resizable-panel';
 import { StagePanel, TimelineDiagram } from './stage-panel';
+import { TimelineArea } from './timeline-area';
 
-/** Projector mode saves its panel sizes separately and has wider defaults. */
+/** Projector mode saves its panel sizes separately, and its defaults leave more of the width to the diagram. */
 export function DesktopLayout() {
   const projector = useUiStore((ui) => ui.projector);
   const isLow = !useBreakpoint('high');
   const key = `${projector ? 'projector' : 'desk'}${isLow ? '.low' : ''}`;
-  const defaultSizes = projector
-    ? { client: '24%', inspector: isLow ? '40%' : '31%' } // if `isLow`, a share of the width beside the client panel
-    : { client: '18.5rem', inspector: '24rem' };
+  const defaultSizes = projector ? { client: '18rem', inspector: '20rem' } : { client: '18.5rem', inspector: '24rem' };
   const isFirstScreen = useIsFirstScreen();
   const hasInspector = useUiStore((ui) => ui.stage === 'ring');
   const storageKey = `ringside.${key}.sizes`;
@@ -55,16 +54,18 @@ export function DesktopLayout() {
         </div>
         {inspector}
       </div>
-      <ResizablePanel
-        storageKey={storageKey}
-        name="timeline"
-        edge="top"
-        label="Resize the timeline"
-        defaultSize="22%"
-        className="max-h-[60%] min-h-[5rem]"
-      >
-        <TimelineDiagram />
-      </ResizablePanel>
+      <TimelineArea>
+        <ResizablePanel
+          storageKey={storageKey}
+          name="timeline"
+          edge="top"
+          label="Resize the timeline"
+          defaultSize="22%"
+          className="max-h-[60%] min-h-[5rem]"
+        >
+          <TimelineDiagram />
+        </ResizablePanel>
+      </TimelineArea>
     </div>
   );
   if (!isLow) return main;

@@ -5,6 +5,7 @@ import { useUiStore } from '../../state/ui-store';
 import { useBreakpoint } from '../../state/use-screen';
 import { ClientColumn } from './client-column';
 import { StagePanel, TimelineDiagram } from './stage-panel';
+import { TimelineArea } from './timeline-area';
 
 export function TabletLayout() {
   const drawer = useUiStore((ui) => ui.drawer);
@@ -29,9 +30,11 @@ export function TabletLayout() {
             </div>
           )}
         </div>
-        <div className="h-44 max-h-[26%] shrink-0 border-t border-line">
-          <TimelineDiagram />
-        </div>
+        <TimelineArea>
+          <div className="h-44 max-h-[26%] shrink-0 border-t border-line">
+            <TimelineDiagram />
+          </div>
+        </TimelineArea>
       </div>
     </div>
   );

@@ -11,6 +11,7 @@ import { useCanAct } from '../../context/page-context';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { useLastFault } from '../../state/fault-history';
 import { type Dialog, showTab, useUiStore } from '../../state/ui-store';
+import { useScreen } from '../../state/use-screen';
 import { AppearanceItems } from './appearance-menu';
 
 export function ClusterMenu({ compact = false }: { readonly compact?: boolean }) {
@@ -18,6 +19,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const { loadSamples, healAll, undoLastFault, branchHere } = useActions();
   const choose = useUiStore((ui) => ui.choose);
   const canAct = useCanAct();
+  const isDesk = useScreen() === 'desk';
   const lastFault = useLastFault(lab);
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = compact ? (
@@ -73,7 +75,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
         </MenuGroup>
       </div>
       <hr className="my-1 border-line" />
-      {compact && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
+      {!isDesk && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
       <MenuItem onSelect={createDialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>
@@ -81,9 +83,9 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
         <>
           <hr className="my-1 border-line" />
           <AppearanceItems />
-          <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>
         </>
       )}
+      {!isDesk && <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>}
     </Menu>
   );
 }

@@ -1,5 +1,6 @@
 // The top bar: logo, cluster settings and menu, playback controls and appearance.
 import { CircleHelp, PanelLeft, PanelRight } from 'lucide-react';
+import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { Logo } from '../../components/logo';
@@ -11,50 +12,71 @@ import { LabClock } from '../../features/playback/lab-clock';
 import { PlaybackControls } from '../../features/playback/playback-controls';
 import { SpeedControl } from '../../features/playback/speed-control';
 import { SettingsChip } from '../../features/settings/settings-chip';
+import { useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
 import { useInCourse } from '../../state/runs';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { type Screen, useBreakpoint } from '../../state/use-screen';
 import { AppearanceMenu } from './appearance-menu';
 import { ClusterMenu } from './cluster-menu';
 
+const QuorumSteppers = prefetchedComponent(
+  async () => (await import('../../features/request-quorum/quorum-steppers')).QuorumSteppers,
+);
+
 export function TopBar({ screen }: { readonly screen: Screen }) {
   const hasClient = useBreakpoint('wide');
   const isFirstScreen = useIsFirstScreen();
   const showsExecutor = useUiStore((ui) => ui.showsExecutor);
-  const isOneLine = screen === 'desk'; // the settings summary is truncated to fit
+  const isDesk = screen === 'desk';
+  // A small projector gets the tablet's drawers, but the audience still needs the settings.
+  const isSmallProjector = useUiStore((ui) => ui.projector) && hasClient && !isDesk;
+  const isOneLine = isDesk || isSmallProjector; // the settings summary is truncated to fit
+  const isCompact = screen === 'phone' || isSmallProjector;
+  const hasSteppers = useHasSteppers(screen);
   return (
     <header
-      className={`@container flex min-h-13 shrink-0 ${isOneLine ? '' : 'flex-wrap'} items-center gap-x-3 gap-y-1.5 border-b border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3`}
+      className={`@container flex min-h-13 shrink-0 ${isOneLine ? '' : 'flex-wrap'} items-center ${isOneLine ? 'gap-x-2' : 'gap-x-3'} gap-y-1.5 border-b border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3`}
     >
       <h1 className={screen === 'phone' ? 'sr-only' : ''}>
-        <Logo />
+        <Logo hidesName={isSmallProjector} />
       </h1>
       {screen === 'tablet' && !hasClient && <DrawerButton drawer="client" />}
-      {screen === 'desk' && <SettingsChip />}
-      {screen === 'desk' && <ClusterMenu />}
-      {screen === 'desk' && !isFirstScreen && (
-        <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Lessons</Button>
+      {(isOneLine || hasSteppers) && (
+        <div className={`flex min-w-0 items-center gap-1 ${isOneLine ? '' : 'order-last basis-full justify-center'}`}>
+          <SettingsChip hasSteppers={hasSteppers} />
+          {hasSteppers && <QuorumSteppers />}
+        </div>
       )}
+      {isOneLine && <ClusterMenu />}
+      {isDesk && !isFirstScreen && <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Lessons</Button>}
       <div
         className={`flex ${isOneLine ? 'shrink-0 grow' : 'flex-1 flex-wrap'} items-center justify-center gap-x-2 gap-y-1 max-sm:justify-start max-sm:gap-x-1`}
       >
         <PlaybackControls compact={screen === 'phone'} />
-        <SpeedControl compact={screen === 'phone'} />
-        <LabClock compact={screen === 'phone'} />
+        <SpeedControl compact={isCompact} />
+        <LabClock compact={isCompact} />
       </div>
-      {screen === 'desk' && showsExecutor && (
-        <span className="@max-[78rem]:hidden">
+      {isDesk && showsExecutor && (
+        <span className="@max-[92rem]:hidden">
           <ExecutorSwitch />
         </span>
       )}
-      {screen === 'desk' && !isFirstScreen && <Button onClick={() => openDialog('share')}>Share</Button>}
-      {screen === 'desk' ? <AppearanceMenu /> : <ClusterMenu compact />}
-      {screen !== 'phone' && (
-        <IconButton icon={CircleHelp} label="Help (?)" framed onClick={() => openDialog('help')} />
-      )}
+      {isDesk && !isFirstScreen && <Button onClick={() => openDialog('share')}>Share</Button>}
+      {isOneLine ? <AppearanceMenu /> : <ClusterMenu compact />}
+      {!isCompact && <IconButton icon={CircleHelp} label="Help (?)" framed onClick={() => openDialog('help')} />}
       {screen === 'tablet' && <DrawerButton drawer="inspector" />}
     </header>
   );
+}
+
+/** On small screens the steppers take a line of their own, so they appear only with the client form. */
+function useHasSteppers(screen: Screen): boolean {
+  const isAllowed = useShownExercise()?.task.exercise.actions.includes('quorum') ?? true;
+  const areSettingsHidden = useAreSettingsHidden();
+  const isFirstScreen = useIsFirstScreen();
+  const hasClient = useBreakpoint('wide');
+  const isFormOpen = useUiStore((ui) => (screen === 'phone' ? ui.phoneTab : ui.drawer) === 'client');
+  return isAllowed && !areSettingsHidden && !isFirstScreen && (hasClient || isFormOpen);
 }
 
 function DrawerButton({ drawer }: { readonly drawer: 'client' | 'inspector' }) {

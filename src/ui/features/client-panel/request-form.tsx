@@ -2,6 +2,7 @@
 
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import type { FormEvent } from 'react';
+import type { NodeId } from '../../../base/ids';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
@@ -17,6 +18,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { KEY_INPUT_ID } from '../../state/clients';
 import { useShownExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
+import { partitionSides } from '../../views/ring/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
 
@@ -128,15 +130,14 @@ function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (
 function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
   const lab = useLab();
   const { view } = useView();
-  return nodesInView(view, lab).map((node) => {
-    const state = view.nodes.get(node)?.state ?? 'live';
+  const nodes = nodesInView(view, lab);
+  const sides = partitionSides(nodes, view);
+  const sideOf = (node: NodeId) => sides.find((side) => side.nodes.includes(node))?.name;
+  return (sides.length > 0 ? sides.flatMap((side) => side.nodes) : nodes).map((node) => {
+    const isDown = (view.nodes.get(node)?.state ?? 'live') !== 'live';
+    const hint = [sideOf(node), isDown && 'down'].filter(Boolean).join(' · ');
     return (
-      <MenuItem
-        key={node}
-        checked={via === node}
-        onSelect={() => onChange(node)}
-        {...(state === 'live' ? {} : { hint: 'down' })}
-      >
+      <MenuItem key={node} checked={via === node} onSelect={() => onChange(node)} {...(hint === '' ? {} : { hint })}>
         <NodeName node={node} />
       </MenuItem>
     );

@@ -9,7 +9,8 @@ import { useAreSettingsHidden } from '../../state/exercise-state';
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
 
-export function SettingsChip() {
+/** With `hasSteppers`, the chip ends with N and omits R and W, because the steppers follow it. */
+export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: boolean }) {
   const lab = useLab();
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const nodes = useNodes();
@@ -22,16 +23,17 @@ export function SettingsChip() {
       type="button"
       title="All settings of this cluster"
       onClick={() => openDialog('settings')}
-      className="min-w-0 truncate rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
+      className="flex min-w-12 gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
-      {isFirstScreen ? (
-        `${countText(nodes.length, 'node')} · ${countText(lab.config.n, 'replica')} per key`
-      ) : (
-        <>
-          <b className="font-semibold text-ink">{brief.quorum}</b> · {brief.mode} · {countText(nodes.length, 'node')}
-        </>
+      <span className="truncate">
+        {countText(nodes.length, 'node')} ·{' '}
+        {isFirstScreen ? `${countText(lab.config.n, 'replica')} per key` : brief.mode}
+        {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
+        {!isFirstScreen && ' ·'}
+      </span>{' '}
+      {!isFirstScreen && (
+        <b className="shrink-0 font-semibold text-ink">{hasSteppers ? `N${lab.config.n}` : brief.quorum}</b>
       )}
-      {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
     </button>
   );
 }

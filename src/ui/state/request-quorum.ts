@@ -1,0 +1,38 @@
+// The R and W of the next requests from the client forms. The cluster's settings stay fixed.
+import { useMemo } from 'react';
+import { quorumField } from '../../lab/settings/quorum-queries';
+import type { QuorumLevel, QuorumOptions, Settings } from '../../trace/events/event';
+import { changeForm } from './clients';
+import { MAIN_RUN, useRuns } from './runs';
+import { useUiStore } from './ui-store';
+
+/** The active client's own R or W, or undefined if it uses the cluster's. */
+export const useRequestLevel = (option: 'r' | 'w'): QuorumLevel | undefined =>
+  useUiStore((ui) => ui.forms.get(ui.client)?.quorum[option]);
+
+/** Returns the number of replicas that `level` stands for. A datacenter level is not a number, so it gives `otherwise`. */
+export function replicaCountOf(level: QuorumLevel | undefined, n: number, otherwise: number): number {
+  if (typeof level === 'number') return Math.min(level, n);
+  return { one: 1, quorum: Math.floor(n / 2) + 1, all: n }[level as string] ?? otherwise;
+}
+
+/** Returns `settings` with the R and W of the next requests. The result changes only when they do. */
+export function useRequestSettings(settings: Settings): Settings {
+  const r = replicaCountOf(useRequestLevel('r'), settings.n, settings.r);
+  const w = replicaCountOf(useRequestLevel('w'), settings.n, settings.w);
+  return useMemo(() => (r === settings.r && w === settings.w ? settings : { ...settings, r, w }), [settings, r, w]);
+}
+
+/** Sets levels for every client. An undefined level selects the cluster's. */
+export function setRequestQuorum(levels: QuorumOptions): void {
+  const { client, forms } = useUiStore.getState();
+  for (const name of new Set([client, ...forms.keys()]))
+    changeForm(name, (form) => ({ ...form, quorum: quorumField('load', { ...form.quorum, ...levels })?.quorum ?? {} }));
+}
+
+export const resetRequestQuorum = (): void => setRequestQuorum({ r: undefined, w: undefined });
+
+// A new cluster starts with its own R and W: those chosen for the old one may not even be allowed.
+useRuns.subscribe(({ mainLab, shown }, before) => {
+  if (before.mainLab !== undefined && mainLab !== before.mainLab && shown === MAIN_RUN) resetRequestQuorum();
+});
