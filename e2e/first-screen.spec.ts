@@ -1,4 +1,4 @@
-// Tests the first visit, and switching the central area (the stage) between the five views.
+// Tests the first visit, and switching the central area (the stage) between the six views.
 import {
   clickOnRing,
   client,
@@ -79,7 +79,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   const stage = page.locator('[data-stage]');
   const views = page.getByRole('radiogroup', { name: 'View' });
   await expect(stage).toHaveAttribute('data-stage', 'ring');
-  for (const name of ['versions', 'gossip', 'storage', 'merkle']) {
+  for (const name of ['messages', 'versions', 'gossip', 'storage', 'merkle']) {
     await page.goto(`/#stage=${name}`);
     await expect(stage).toHaveAttribute('data-stage', name);
     await expect(stage.locator('[data-headline]')).toBeVisible();

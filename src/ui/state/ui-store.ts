@@ -14,10 +14,11 @@ export type Theme = 'system' | 'light' | 'dark';
 export const INSPECTOR_TABS = ['versions', 'gossip', 'merkle', 'storage', 'events', 'load'] as const;
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 /** The views that can fill the centre of the page. */
-export const STAGES = ['ring', 'versions', 'gossip', 'merkle', 'storage'] as const;
+export const STAGES = ['ring', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
 export type Stage = (typeof STAGES)[number];
 export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   ring: 'Ring',
+  messages: 'Messages',
   versions: 'Versions',
   gossip: 'Gossip',
   merkle: 'Merkle',

@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
 import { readStored, writeStored } from '../../browser/local-storage';
+import { useIsFirstScreen } from '../../context/use-first-screen';
 
 const sizesSchema = z.record(z.string(), z.number().positive());
 
@@ -71,7 +72,11 @@ export function ResizablePanel({
     saveSize(size);
   };
 
-  const border = (
+  // Resize handles are among the secondary controls that a first visit leaves out.
+  const isFixed = useIsFirstScreen();
+  const border = isFixed ? (
+    <div className={`shrink-0 bg-line ${isHorizontal ? 'h-px' : 'w-px'}`} />
+  ) : (
     <hr
       aria-label={label}
       aria-orientation={isHorizontal ? 'horizontal' : 'vertical'}

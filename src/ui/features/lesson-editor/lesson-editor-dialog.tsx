@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { lessonFromRun } from '../../../course/lessons/lesson-from-run';
 import type { LessonFile } from '../../../course/lessons/lesson-schema';
+import { LESSON_STAGES } from '../../../course/lessons/lesson-schema';
 import { saveJson } from '../../browser/download';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -29,7 +30,8 @@ function DraftLoader({ onClose }: { readonly onClose: () => void }) {
     if (shared.is === 'failed') setError(shared.message);
     if (shared.is !== 'ready') return;
     try {
-      useDraft.setState({ draft: lessonFromRun(shared.run, undefined, useUiStore.getState().stage) });
+      const stage = LESSON_STAGES.find((each) => each === useUiStore.getState().stage);
+      useDraft.setState({ draft: lessonFromRun(shared.run, undefined, stage) });
     } catch (thrown) {
       setError(thrownMessage(thrown));
     }

@@ -3,13 +3,13 @@ import type { LabEvent } from '../../../trace/events/event';
 import { describeEvent } from '../../../trace/text/describe-event';
 import type { RequestView } from '../../../trace/views/views';
 import { DialogFrame } from '../../components/dialog-frame';
-import { useView } from '../../context/lab-context';
+import { useLab, useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { verdictOf } from '../../selectors/request-summary';
 import { useUiStore } from '../../state/ui-store';
 import { SaveImageButtons } from '../image-export/save-image-buttons';
-import { RequestWaterfall, useEventsDuring } from './request-waterfall';
+import { READ_REPAIR_MARGIN_US, RequestWaterfall } from './request-waterfall';
 
 export function RequestDialog({ onClose }: { readonly onClose: () => void }) {
   const { view } = useView();
@@ -28,8 +28,11 @@ export function RequestDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function RequestDetails({ request, onClose }: { readonly request: RequestView; readonly onClose: () => void }) {
-  const { op, key, client, via, startedAt } = request;
-  const decisions = useEventsDuring(request).filter((event) => isProtocolDecision(event, request));
+  const { op, key, client, via, startedAt, closedAt } = request;
+  const { at } = useView();
+  const decisions = useLab()
+    .trace.events({ from: startedAt, to: Math.min(at, (closedAt ?? at) + READ_REPAIR_MARGIN_US) })
+    .filter((event) => isProtocolDecision(event, request));
   return (
     <DialogFrame
       wide

@@ -1,52 +1,47 @@
-// The waterfall (timing diagram) of one request up to the playhead, with its legend.
-import { useContext } from 'react';
-import type { LabEvent } from '../../../trace/events/event';
+// The sequence diagram of one request up to the playhead, spaced by time, with its disk accesses.
+import { useContext, useMemo } from 'react';
 import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
-import { useLab, useView } from '../../context/lab-context';
-import { colourIndexOf } from '../../context/nodes';
-import { quorumName } from '../../selectors/request-summary';
+import { useLab, useView, useViewSource } from '../../context/lab-context';
+import { shownIndexOf } from '../../views/common/shown-index';
 import { useTheme } from '../../views/common/use-theme';
 import { HiddenParts } from '../../views/common/view-frame';
-import { waterfallOf } from '../../views/waterfall/waterfall';
-import { WaterfallDrawing } from '../../views/waterfall/waterfall-drawing';
+import { SequenceDiagram } from '../../views/messages/sequence-diagram';
+import { requestSequence } from '../../views/messages/sequence-scope';
+import { useStoryEvents } from '../../views/messages/use-story-events';
 
 /** Extra time after the request closes, to include read repair. */
-const READ_REPAIR_MARGIN_US = 1_000_000;
-
-/** Returns the events from the request's start until shortly after its end, but not beyond the playhead. */
-export function useEventsDuring({ startedAt, closedAt }: RequestView): readonly LabEvent[] {
-  const { at } = useView();
-  return useLab().trace.events({ from: startedAt, to: Math.min(at, (closedAt ?? at) + READ_REPAIR_MARGIN_US) });
-}
+export const READ_REPAIR_MARGIN_US = 1_000_000;
+const DEFAULT_HEIGHT = 400;
 
 /** `room` is the height to fill, in px. */
 export function RequestWaterfall({ request, room }: { readonly request: RequestView; readonly room?: number }) {
-  const lab = useLab();
-  const { at, view } = useView();
-  const end = (useContext(HiddenParts)?.includes('late') && request.answeredAt) || Number.POSITIVE_INFINITY;
-  const events = useEventsDuring(request).flatMap((event): LabEvent | [] => {
-    if (event.at < end) return event;
-    if (event.kind === 'ReplicaTimedOut') return { ...event, replacement: undefined };
-    return event.kind === 'MessageSent' ? [] : event;
-  });
+  const { trace } = useLab();
+  const source = useViewSource();
+  const end = trace.indexAfter((request.closedAt ?? Number.POSITIVE_INFINITY) + READ_REPAIR_MARGIN_US);
+  const events = useStoryEvents(Math.min(shownIndexOf(trace, useView()), end), request.key);
+  const omitsLate = useContext(HiddenParts)?.includes('late');
+  const sequence = useMemo(
+    () => requestSequence(events, source.snapshot().view, request, omitsLate),
+    [events, source, request, omitsLate],
+  );
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   return (
     <>
-      <div ref={container} data-diagram="request">
+      <div ref={container} className="overflow-x-auto">
         {size !== undefined && (
-          <WaterfallDrawing
-            waterfall={waterfallOf(request, events, at, view)}
+          <SequenceDiagram
+            {...{ sequence, scale }}
+            name="request"
+            spacing="time"
+            showsDisk
             width={size.width}
-            room={room}
-            scale={scale}
-            quorum={`${quorumName(request)} = ${request.needed}`}
-            indexOf={(node) => colourIndexOf(lab, node)}
+            height={room ?? DEFAULT_HEIGHT}
           />
         )}
       </div>
-      <p className="mt-2 text-xs text-ink-2">arrow: message · dashed: lost or in flight · bar: disk I/O</p>
+      <p className="mt-2 text-xs text-ink-2">Time runs down. Grey bars are disk accesses.</p>
     </>
   );
 }

@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react';
 import type { SpaceTime } from '../../../interop/histories/space-time';
 import { useSize } from '../../browser/use-size';
-import { nodeColour } from '../../format/node-colours';
 import { truncateMiddle } from '../../format/truncate';
 
 const ROW = 22;
@@ -91,7 +90,7 @@ function DiagramLines({ diagram: { hosts, rows, arrows, spans }, marked, width, 
   const rowY = (row: number): number => (row - from + 0.5) * ROW;
   const height = (to - from) * ROW;
   const colourOf = (row: number): string => {
-    if (marked.size === 0) return nodeColour(rows[row]?.host ?? 0);
+    if (marked.size === 0) return 'var(--accent)';
     return marked.has(row) ? 'var(--bad)' : 'var(--line-strong)';
   };
   const isVisible = (begin: number, end: number): boolean => begin < to && end >= from;

@@ -1,0 +1,13 @@
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import { useUiStore } from '../../state/ui-store';
+import type { ShownView } from '../../state/view-source';
+
+/** Returns the number of trace events that the displayed view reflects. */
+export function shownIndexOf(trace: ObservableLab['trace'], { view, at, live }: ShownView): number {
+  if (live) return view.counts.events;
+  const { viewPosition } = useUiStore.getState();
+  // In a comparison, the playhead's index belongs to only one of the traces.
+  const index = viewPosition === 'live' ? undefined : viewPosition.index;
+  const [first, last] = [trace.indexAfter(at - 1), trace.indexAfter(at)];
+  return index !== undefined && index >= first && index <= last ? index : last;
+}

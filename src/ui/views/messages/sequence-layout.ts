@@ -1,0 +1,252 @@
+// Positions a sequence diagram. Time runs down; it is spaced by order, one row per message, or by lab time. In both,
+// a quiet period is folded into one row. Lengths are in px at the default font size.
+import { countText, durationText } from '../../format/numbers';
+import { type Arrow, type Item, isSpan, type Moment, type Note, type Sequence, type Span } from './sequence';
+
+export type Spacing = 'order' | 'time';
+
+export interface LayoutOptions {
+  readonly spacing: Spacing;
+  readonly showsDisk: boolean;
+  readonly width: number;
+  /** The height to fill. A long diagram exceeds it. */
+  readonly height: number;
+  readonly measure: (text: string) => number;
+}
+
+/** A label's left edge and vertical centre. */
+export interface LabelBox {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+export interface Placed {
+  readonly item: Item;
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+  /** Undefined if the item has no label, or there is no room for it. */
+  label?: LabelBox | undefined;
+}
+
+export interface SequenceLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly laneWidth: number;
+  readonly xOf: (lane: string) => number;
+  readonly placed: readonly Placed[];
+  readonly folds: readonly { readonly y: number; readonly text: string }[];
+  /** The time axis. Times count from the last request or fold. */
+  readonly ticks: readonly { readonly y: number; readonly text: string }[];
+}
+
+export const HEAD_HEIGHT = 40;
+export const LABEL_HEIGHT = 17;
+const ROW = { min: 23, max: 32 };
+const FOLD_HEIGHT = 34;
+const FOOT = 20;
+const MIN_LANE_WIDTH = 44;
+const MAX_LANE_WIDTH = 230;
+export const AXIS_WIDTH = 42;
+const NOTE_MARGIN = 70;
+/** A longer period without events is folded, unless a message is in flight. */
+const QUIET_US = 150_000;
+/** Spaced by order, what a node does this soon after its last event stays in that event's row. */
+const SAME_ROW_US = 4000;
+
+/** One end of an item. `row` needs a row of its own, and `note` and `attached` may share the lane's last row. */
+interface Stop {
+  readonly item: Item;
+  readonly moment: Moment;
+  readonly lane: string | undefined;
+  readonly isEnd: boolean;
+  readonly needs: 'row' | 'note' | 'attached';
+  /** The quiet period before this stop, if it is folded. */
+  fold?: string;
+  y: number;
+}
+
+export function layOutSequence(sequence: Sequence, options: LayoutOptions): SequenceLayout {
+  const { spacing, showsDisk } = options;
+  const { lanes } = sequence;
+  const left = spacing === 'time' ? AXIS_WIDTH : 0;
+  const width = Math.max(options.width, left + lanes.length * MIN_LANE_WIDTH);
+  // If there is room, the last node gets a margin for its notes.
+  const margin = lanes.at(-1)?.isClient ? 0 : Math.max(0, Math.min(NOTE_MARGIN, width - left - lanes.length * 110));
+  const laneWidth = Math.min(MAX_LANE_WIDTH, (width - left - margin) / Math.max(1, lanes.length));
+  const first = left + (width - left - margin - laneWidth * (lanes.length - 1)) / 2;
+  const xs = new Map(lanes.map(({ id }, i) => [id, first + i * laneWidth]));
+  const xOf = (lane: string) => xs.get(lane) ?? 0;
+  const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
+  const stops = stopsOf(items, sequence.from);
+  const folds = spacing === 'order' ? spaceByOrder(stops, options) : spaceByTime(stops, options);
+  const bottom = Math.max(HEAD_HEIGHT, ...stops.map(({ y }) => y));
+  const height = Math.max(options.height, bottom + FOOT);
+  const [starts, ends] = [false, true].map(
+    (isEnd) => new Map(stops.filter((stop) => stop.isEnd === isEnd).map(({ item, y }) => [item, y])),
+  );
+  const placed = items.map((item): Placed => {
+    const y1 = starts?.get(item) ?? (isSpan(item) ? HEAD_HEIGHT : (ends?.get(item) ?? 0));
+    if (item.kind === 'banner') return { item, x1: left, x2: width, y1, y2: y1 };
+    if (item.kind === 'arrow') {
+      const [x1, target] = [xOf(item.from), xOf(item.to)];
+      const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : laneWidth * 0.3;
+      return { item, x1, y1, x2: target - Math.sign(target - x1) * short, y2: ends?.get(item) ?? y1 };
+    }
+    const open = item.kind === 'disk' ? y1 : item.kind === 'wait' ? bottom + FOOT / 2 : height;
+    return { item, x1: xOf(item.lane), x2: xOf(item.lane), y1, y2: isSpan(item) ? (ends?.get(item) ?? open) : y1 };
+  });
+  placeLabels(placed, folds, { ...options, width }, left);
+  return { width, height, laneWidth, xOf, placed, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
+}
+
+function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
+  const stops = items.flatMap((item): Stop[] => {
+    const start = { item, moment: item.start, isEnd: false, y: 0 };
+    if (item.kind === 'banner') return [{ ...start, lane: undefined, needs: 'row' }];
+    if (item.kind === 'arrow') {
+      const end: Stop = { ...start, moment: item.end, isEnd: true, lane: item.to, needs: 'row' };
+      return item.id === undefined ? [end] : [{ ...start, lane: item.from, needs: 'attached' }, end];
+    }
+    const own: Stop = { ...start, lane: item.lane, needs: item.kind === 'note' ? 'note' : 'attached' };
+    if (!isSpan(item)) return [own];
+    const end = item.end === undefined ? [] : [{ ...own, moment: item.end, isEnd: true }];
+    return item.start.index < from ? end : [own, ...end];
+  });
+  // Of the stops of one event, a note comes first, so that a span starts or ends at its note.
+  const rank = ({ needs }: Stop) => Number(needs === 'attached');
+  stops.sort((a, b) => a.moment.index - b.moment.index || a.moment.at - b.moment.at || rank(a) - rank(b));
+  let inFlight = 0;
+  for (const [i, stop] of stops.entries()) {
+    const before = stops[i - 1]?.moment ?? stop.moment;
+    const quietUs = stop.moment.at - before.at;
+    const gossip = stop.moment.gossip - before.gossip;
+    if (quietUs > QUIET_US && inFlight === 0)
+      stop.fold = `${durationText(quietUs / 1000)} later${gossip > 0 ? `; ${countText(gossip, 'gossip message')} not shown` : ''}`;
+    if (stop.item.kind === 'arrow' && stop.item.id !== undefined) inFlight += stop.isEnd ? -1 : 1;
+  }
+  return stops;
+}
+
+type Folds = SequenceLayout['folds'];
+
+function spaceByOrder(stops: readonly Stop[], { height, showsDisk }: LayoutOptions): Folds {
+  const arrange = (row: number) => {
+    const folds: Folds[number][] = [];
+    const latest = new Map<string | undefined, { y: number; at: number; hasNote: boolean }>();
+    let bottom = HEAD_HEIGHT;
+    for (const stop of stops) {
+      const { moment, lane, needs, item, fold } = stop;
+      if (fold !== undefined) {
+        folds.push({ y: bottom + FOLD_HEIGHT * 0.75, text: fold });
+        bottom += FOLD_HEIGHT - 4;
+      }
+      if (fold !== undefined || item.kind === 'banner') latest.clear();
+      const last = latest.get(lane);
+      const isDiskEnd = item.kind === 'disk' && stop.isEnd;
+      const isRecent = last !== undefined && (moment.at - last.at <= SAME_ROW_US || isDiskEnd);
+      const sharesRow = isRecent && (needs === 'attached' || (needs === 'note' && !last.hasNote));
+      stop.y = sharesRow ? last.y + (isDiskEnd ? LABEL_HEIGHT : 0) : bottom + (needs === 'attached' ? row / 2 : row);
+      bottom = Math.max(bottom, stop.y - (showsDisk && sharesRow ? LABEL_HEIGHT / 2 : 0));
+      const hasNote = needs === 'note' || (sharesRow && last.hasNote && !isDiskEnd);
+      latest.set(lane, { y: stop.y, at: moment.at, hasNote });
+    }
+    return { folds, bottom };
+  };
+  // The row height has only two values, so that the diagram does not shift with every new message.
+  const roomy = arrange(ROW.max);
+  return (roomy.bottom + FOOT <= height ? roomy : arrange(ROW.min)).folds;
+}
+
+function spaceByTime(stops: readonly Stop[], { height }: LayoutOptions): Folds {
+  const gapBefore = (i: number) => (stops[i]?.moment.at ?? 0) - (stops[Math.max(0, i - 1)]?.moment.at ?? 0);
+  const totalUs = stops.reduce((sum, { fold }, i) => sum + (fold === undefined ? gapBefore(i) : 0), 0);
+  const foldHeight = FOLD_HEIGHT + ROW.min;
+  const fixed = HEAD_HEIGHT + ROW.min + FOOT + foldHeight * stops.filter(({ fold }) => fold !== undefined).length;
+  const rows = stops.filter(({ needs }) => needs === 'row').length;
+  const perUs = Math.max(height - fixed, rows * ROW.min) / Math.max(1000, totalUs);
+  const folds: Folds[number][] = [];
+  let y = HEAD_HEIGHT + ROW.min;
+  for (const [i, stop] of stops.entries()) {
+    if (stop.fold !== undefined) folds.push({ y: y + foldHeight * 0.45, text: stop.fold });
+    y += stop.fold === undefined ? gapBefore(i) * perUs : foldHeight;
+    stop.y = y;
+  }
+  return folds;
+}
+
+function ticksOf(stops: readonly Stop[]): SequenceLayout['ticks'] {
+  const ticks: { y: number; text: string }[] = [];
+  let origin = stops[0]?.moment.at ?? 0;
+  for (const { moment, fold, y, item } of stops) {
+    if (fold !== undefined || (item.kind === 'arrow' && item.id === undefined && item.tone === 'request'))
+      origin = moment.at;
+    if (y - (ticks.at(-1)?.y ?? 0) >= ROW.min) ticks.push({ y, text: durationText((moment.at - origin) / 1000) });
+  }
+  return ticks;
+}
+
+export const arrowLabel = ({ text, loss }: Arrow): string => (loss === undefined ? text : `${text} · ${loss.text}`);
+
+/** Gives each label the first of its positions that is free. Client messages choose first, and disk accesses last. */
+function placeLabels(placed: readonly Placed[], folds: Folds, options: LayoutOptions, left: number): void {
+  const taken: LabelBox[] = folds.map(({ y }) => ({ x: 0, y, width: options.width }));
+  const isFree = (box: LabelBox) =>
+    taken.every(
+      ({ x, y, width }) => Math.abs(y - box.y) >= LABEL_HEIGHT - 2 || x >= box.x + box.width || box.x >= x + width,
+    );
+  const priority = ({ item }: Placed) => (item.kind === 'arrow' ? Number(item.id !== undefined) : isSpan(item) ? 3 : 2);
+  for (const each of placed.toSorted((a, b) => priority(a) - priority(b))) {
+    const { item } = each;
+    if (item.kind === 'disk' && options.spacing === 'time') continue; // its length shows its duration
+    const width =
+      options.measure(item.kind === 'arrow' ? arrowLabel(item) : item.text) + (item.kind === 'note' ? 14 : 4);
+    const positions =
+      item.kind === 'arrow'
+        ? arrowLabelPositions(each, width, options.spacing)
+        : item.kind === 'banner'
+          ? [[(options.width - width) / 2, each.y1] as const]
+          : laneLabelPositions(each, item, width, placed, options.width);
+    const boxes = positions.map(([x, y]) => ({ x: Math.max(left, Math.min(options.width - width - 1, x)), y, width }));
+    each.label = boxes.find(isFree) ?? (item.kind === 'banner' ? boxes[0] : undefined);
+    if (each.label !== undefined) taken.push(each.label);
+  }
+}
+
+type Position = readonly [x: number, y: number];
+
+function arrowLabelPositions({ x1, y1, x2, y2 }: Placed, width: number, spacing: Spacing): readonly Position[] {
+  const direction = Math.sign(x2 - x1);
+  const nearHead = x2 - direction * (width / 2 + 11);
+  const above = LABEL_HEIGHT / 2 + 1;
+  if (spacing === 'order') return [[nearHead - width / 2, y2 - above]];
+  const along = [Math.max(0.5, (nearHead - x1) / (x2 - x1)), 0.5, 0.75, 0.3, 0.9, 0.15];
+  return [-above, 0, above, 3 * above, -3 * above].flatMap((offset) =>
+    along.map((share): Position => [x1 + share * (x2 - x1) - width / 2, y1 + share * (y2 - y1) + offset]),
+  );
+}
+
+/** A note sits beside its lane, on the side that the arrows of its row leave free. */
+function laneLabelPositions(
+  { x1, y1, y2 }: Placed,
+  item: Note | Span,
+  width: number,
+  all: readonly Placed[],
+  right: number,
+) {
+  if (isSpan(item) && item.kind !== 'disk' && (item.kind === 'wait' ? item.end !== undefined : y1 > HEAD_HEIGHT))
+    return []; // a note names it
+  const y = item.kind === 'disk' ? (y1 + y2) / 2 : item.kind === 'wait' ? y2 - 6 : isSpan(item) ? y1 + 12 : y1;
+  const pull = all.reduce((sum, other) => {
+    if (other.item.kind !== 'arrow') return sum;
+    if (other.x2 === x1 && Math.abs(other.y2 - y1) < LABEL_HEIGHT) return sum + 3 * Math.sign(other.x1 - x1);
+    return other.x1 === x1 && Math.abs(other.y1 - y1) < LABEL_HEIGHT ? sum + Math.sign(other.x2 - x1) : sum;
+  }, 0);
+  const sides = pull > 0 ? [x1 - width - 8, x1 + 8] : [x1 + 8, x1 - width - 8];
+  // A note that the edge pushes onto its lane moves down, so that it does not cover an arrowhead.
+  return [0, 8, -8, LABEL_HEIGHT, -LABEL_HEIGHT, 2 * LABEL_HEIGHT].flatMap((offset) =>
+    sides.map((x): Position => [x, y + offset + (pull !== 0 && (x < -4 || x + width > right + 4) ? 12 : 0)]),
+  );
+}

@@ -1,0 +1,94 @@
+// Chooses what a sequence diagram shows, either the recent story or one request, and the lanes that this needs.
+import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
+import type { ClusterView, RequestView } from '../../../trace/views/views';
+import { type Item, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
+import { type Cited, itemsOf } from './sequence-items';
+import type { StoryEvent } from './story-events';
+
+type Cluster = Pick<ClusterView, 'nodes' | 'cluster' | 'requests'>;
+
+/** The story starts at most this many requests back, and has at most this many items. */
+export const MAX_REQUESTS = 6;
+export const MAX_ITEMS = 240;
+/** Faults of nodes that exchange no message get a lane only while there are fewer lanes than this. */
+const MAX_IDLE_LANES = 8;
+
+const NOTHING_CITED: Cited = { messages: new Set(), events: new Set() };
+
+export function storySequence(events: readonly StoryEvent[], view: Cluster, cited = NOTHING_CITED): Sequence {
+  const all = itemsOf(events, view.requests.recent, cited);
+  const starts = events.filter(({ event }) => event.kind === 'RequestReceived');
+  const from = Math.max(
+    starts.length > MAX_REQUESTS ? (starts.at(-MAX_REQUESTS)?.index ?? 0) : Number.NEGATIVE_INFINITY,
+    all.at(-MAX_ITEMS)?.start.index ?? Number.NEGATIVE_INFINITY,
+  );
+  const items = all.filter((item) => item.start.index >= from || isOutageAt(item, from));
+  return withLanes(items, from, view, undefined);
+}
+
+/** With `omitsLate`, messages sent after the response are left out, as is whatever they cause. */
+export function requestSequence(
+  events: readonly StoryEvent[],
+  view: Cluster,
+  request: RequestView,
+  omitsLate = false,
+): Sequence {
+  const end = (omitsLate && request.answeredAt) || Number.POSITIVE_INFINITY;
+  const early = events.filter(({ event }) => event.kind !== 'MessageSent' || event.at < end);
+  const all = itemsOf(early, view.requests.recent, NOTHING_CITED);
+  const own = all.filter((item) => item.request === request.request);
+  const from = own[0]?.start.index ?? 0;
+  const lastAt = Math.max(request.closedAt ?? Number.POSITIVE_INFINITY, ...own.map(({ start }) => start.at));
+  const lanes = new Set([...own.flatMap(lanesOf), ...request.preference]);
+  const outages = all.flatMap((item) =>
+    isSpan(item) && isOutageAt(item, from) && lanes.has(item.lane) && item.start.at <= lastAt
+      ? { ...item, end: item.end !== undefined && item.end.at <= lastAt ? item.end : undefined }
+      : [],
+  );
+  return withLanes([...own, ...outages], from, view, request);
+}
+
+/** True for a crash or pause that has not ended before the trace index. */
+const isOutageAt = (item: Item, index: number): boolean =>
+  (item.kind === 'down' || item.kind === 'paused') && (item.end?.index ?? index) >= index;
+
+/** The first client is on the left and later ones are on the right, near the nodes that they involved. */
+function withLanes(items: readonly Item[], from: number, view: Cluster, only: RequestView | undefined): Sequence {
+  const requestOf = (id: RequestId | undefined) => id && view.requests.recent.get(id);
+  const ids = new Set<string>();
+  let latest: RequestView | undefined;
+  for (const item of items) {
+    if (item.kind !== 'arrow' && item.request === undefined) continue;
+    latest = requestOf(item.request) ?? latest;
+    for (const lane of [...lanesOf(item), ...(latest?.preference ?? [])]) ids.add(lane);
+  }
+  for (const lane of items.flatMap(lanesOf)) if (ids.size < MAX_IDLE_LANES) ids.add(lane);
+  const lanes = [...ids].map((id): Lane => {
+    const [, client] = /^client (.*)$/s.exec(id) ?? [];
+    if (client !== undefined) return { id, name: client, isClient: true, role: '' };
+    const role = [view.nodes.get(nodeId(id))?.dc, latest && roleOf(nodeId(id), latest, view, only !== undefined)];
+    return { id, name: id, isClient: false, role: role.filter(Boolean).join(' · ') };
+  });
+  const clients = lanes.filter(({ isClient }) => isClient);
+  const nodes = lanes.filter(({ isClient }) => !isClient);
+  const dcOf = ({ id }: Lane) => view.nodes.get(nodeId(id))?.dc;
+  const dcs = nodes.map(dcOf);
+  nodes.sort((a, b) => dcs.indexOf(dcOf(a)) - dcs.indexOf(dcOf(b)));
+  return {
+    lanes: [...clients.slice(0, 1), ...nodes, ...clients.slice(1)],
+    items: items.filter((item) => lanesOf(item).every((lane) => ids.has(lane))),
+    from,
+  };
+}
+
+/** Roles that differ from request to request are named only in the diagram of one request. */
+function roleOf(node: NodeId, request: RequestView, { cluster }: Cluster, isOnlyRequest: boolean): string {
+  const { coordinator, via, replicas, preference } = request;
+  const isReplica = preference.includes(node);
+  if (isReplica && cluster.settings?.replication === 'primary-secondary')
+    return node === preference[0] ? 'primary' : 'secondary';
+  if (isOnlyRequest && node === coordinator) return 'coordinator';
+  if (isReplica || !isOnlyRequest) return isReplica ? 'replica' : '';
+  const standsInFor = replicas.find((each) => each.node === node)?.standsInFor;
+  return standsInFor === undefined ? (node === via ? 'entry node' : '') : `fallback for ${standsInFor}`;
+}

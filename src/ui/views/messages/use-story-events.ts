@@ -1,0 +1,16 @@
+import { useMemo } from 'react';
+import { useLab } from '../../context/lab-context';
+import { StoryEvents } from './story-events';
+
+/** Returns the events about one or two keys before a trace index. */
+export function useStoryEvents(index: number, key: string | undefined, otherKey?: string) {
+  const { trace } = useLab();
+  return useMemo(
+    () =>
+      new StoryEvents(
+        trace,
+        [key, otherKey].filter((each) => each !== undefined),
+      ),
+    [trace, key, otherKey],
+  ).before(index);
+}
