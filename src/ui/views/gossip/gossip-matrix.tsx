@@ -200,8 +200,8 @@ const CELL_LOOKS: Readonly<Record<CellState | 'frozen', string>> = {
   frozen: 'border-dashed border-line text-ink-2',
   unknown: 'border-line bg-panel text-ink-2',
   up: 'border-line bg-panel text-ink-2',
-  suspected: 'border-warn bg-[color-mix(in_srgb,var(--node-1)_16%,var(--panel))] text-warn',
-  down: 'border-bad/50 bg-[color-mix(in_srgb,var(--bad)_8%,var(--panel))] text-bad',
+  suspected: 'border-warn bg-warn-soft text-warn',
+  down: 'border-bad/50 bg-bad-soft text-bad',
 };
 const WORDS = { own: 'own', frozen: 'frozen', unknown: 'no news', suspected: 'suspected', down: 'marked down' };
 const HEIGHTS = { words: 'h-[3.1rem]', numbers: 'h-[1.75rem]', symbols: 'h-[1.25rem]', column: 'h-[1.875rem]' };
@@ -253,7 +253,7 @@ const Cell = memo(function Cell(props: CellProps) {
 });
 
 function SilenceBar({ percent, kind }: Pick<CellProps, 'percent' | 'kind'>) {
-  const colour = kind === 'suspected' || percent >= 60 ? 'bg-warn' : 'bg-ok';
+  const colour = kind === 'suspected' || percent >= 50 ? 'bg-warn' : 'bg-ok';
   return (
     <span className="mx-[10%] block h-1.5 rounded-full bg-line">
       <span className={`block h-full rounded-full ${colour}`} style={{ width: `${percent}%` }} />

@@ -1,27 +1,33 @@
-// The gossip view: each node's membership table, the spread of one node's heartbeat, and the progress of a suspicion.
+// The gossip view: each node's membership table, drawn beside the node or as a matrix. The matrix comes with a plot of
+// one node's heartbeat and the progress of a suspicion.
 import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { type NodeId, nodeId } from '../../../base/ids';
+import type { ObservableLab } from '../../../lab/api/lab-api';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
+import type { ClusterView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
+import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
 import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
-import { traceIndexOf } from '../../state/view-at';
 import type { ShownView } from '../../state/view-source';
+import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { type Focus, type GossipState, MAX_FULLY_MONITORED, resolveFocus, summarizeGossip } from './gossip-focus';
 import { chooseMatrixDetail, GossipMatrix, type MatrixDetail } from './gossip-matrix';
+import { GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
 import { type Exchange, HeartbeatHistory, latestExchange } from './heartbeat-history';
 import { CELL_SHAPES } from './membership-text';
+import { MAX_DRAWN_NODES } from './network-layout';
 import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
@@ -31,23 +37,45 @@ const MIN_TWO_COLUMN_WIDTH = 700;
 const LARGE_CHART_WIDTH = 760;
 const MAX_CHANGES = 4;
 
+type Look = 'nodes' | 'matrix';
+const LOOK_OPTIONS = [
+  { value: 'nodes', label: 'Nodes' },
+  { value: 'matrix', label: 'Matrix and plot' },
+] as const;
+
 export function GossipView() {
   const lab = useLab();
-  const shown = useThrottledView();
+  const current = useView();
+  const hidden = useContext(HiddenParts);
+  const isOnStage = useUiStore((ui) => ui.stage === 'gossip') || hidden !== undefined;
+  const [chosenLook, setLook] = useState<Look>();
+  const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden?.includes('network');
+  const look = canDrawNodes ? (chosenLook ?? (isOnStage ? 'nodes' : 'matrix')) : 'matrix';
+  const shown = useThrottledView(look === 'matrix');
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [chosen, setChosen] = useState<Focus>();
-  const index = useMemo(
-    () => (shown.live ? shown.view.counts.events : traceIndexOf(lab, useUiStore.getState().viewPosition)),
-    [lab, shown],
-  );
+  const index = useMemo(() => shownIndexOf(lab.trace, shown), [lab, shown]);
   const observer = chosen?.subject === selectedNode ? chosen?.observer : undefined;
-  return <GossipPicture shown={shown} index={index} subject={selectedNode} observer={observer} onChoose={setChosen} />;
+  return (
+    <GossipPicture
+      {...{ shown, index, observer, look }}
+      subject={selectedNode}
+      onChoose={setChosen}
+      onLook={canDrawNodes ? setLook : undefined}
+    />
+  );
 }
 
-/** Returns the displayed cluster view, updated only a few times a second during live playback. */
-function useThrottledView(): ShownView {
+/** Membership tables omit removed nodes. */
+function gossipingNodes(view: ClusterView, lab: ObservableLab): readonly NodeId[] {
+  const removed = nodesRemovedBy(view.ring.changes);
+  return nodesInView(view, lab).filter((node) => !removed.has(node));
+}
+
+/** Returns the displayed cluster view. If `throttles`, it updates only twice a second during live playback. */
+function useThrottledView(throttles: boolean): ShownView {
   const shown = useView();
-  const isPlaying = useStatus().transport === 'playing' && shown.live;
+  const isPlaying = useStatus().transport === 'playing' && shown.live && throttles;
   const latest = useRef(shown);
   const [held, setHeld] = useState<ShownView>();
   useEffect(() => {
@@ -71,13 +99,17 @@ interface GossipPictureProps {
   readonly subject: NodeId | undefined;
   readonly observer: NodeId | undefined;
   readonly onChoose: (focus: Focus) => void;
+  readonly look: Look;
+  /** Undefined if the cluster is too large to draw as nodes. */
+  readonly onLook: ((look: Look) => void) | undefined;
 }
 
-const GossipPicture = memo(function GossipPicture({ shown, index, subject, observer, onChoose }: GossipPictureProps) {
+const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
+  const { shown, index, subject, observer, onChoose, look, onLook } = props;
+  const isLesson = useContext(HiddenParts) !== undefined;
   const lab = useLab();
   const { view, at } = shown;
-  const removed = nodesRemovedBy(view.ring.changes); // membership tables omit removed nodes
-  const state = { view, at, nodes: nodesInView(view, lab).filter((node) => !removed.has(node)), settings: lab.config };
+  const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
   const focus = resolveFocus(state, subject, observer);
   if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
   const { headline, detail, unreached, isQuiet } = summarizeGossip(state, focus);
@@ -90,22 +122,28 @@ const GossipPicture = memo(function GossipPicture({ shown, index, subject, obser
     <ViewFrame
       name="gossip"
       headline={headline}
-      detail={<GlossaryText text={detail} />}
-      controls={<Controls nodes={state.nodes} shown={focus.subject} selected={subject} isQuiet={isQuiet} />}
+      detail={look === 'matrix' ? <GlossaryText text={detail} /> : undefined}
+      controls={
+        <Controls nodes={state.nodes} shown={focus.subject} selected={subject} {...{ isQuiet, look, onLook }} />
+      }
     >
-      <GossipPanels {...{ state, focus, index, isUnreachable }} onChoose={chooseFocus} />
+      {look === 'nodes' && !isLesson ? (
+        <GossipNetwork state={state} index={index} />
+      ) : (
+        <GossipPanels {...{ state, focus, index, isUnreachable, look }} onChoose={chooseFocus} />
+      )}
     </ViewFrame>
   );
 });
 
-interface ControlsProps {
+interface ControlsProps extends Pick<GossipPictureProps, 'look' | 'onLook'> {
   readonly nodes: readonly NodeId[];
   readonly shown: NodeId;
   readonly selected: NodeId | undefined;
   readonly isQuiet: boolean;
 }
 
-function Controls({ nodes, shown, selected, isQuiet }: ControlsProps) {
+function Controls({ nodes, shown, selected, isQuiet, look, onLook }: ControlsProps) {
   const { killNode, togglePlay } = useActions();
   const canAct = useCanAct();
   const lab = useLab();
@@ -114,26 +152,32 @@ function Controls({ nodes, shown, selected, isQuiet }: ControlsProps) {
     if (lab.status().transport === 'paused') await togglePlay();
   };
   return (
-    <div data-optional="" className="flex items-center gap-2">
+    <div data-optional="" className="flex flex-wrap items-center gap-2">
       {isQuiet && nodes.length > 1 && (
         <Button look="primary" size="small" disabled={!canAct} onClick={() => void crashNode()}>
           Crash {shown} and watch
         </Button>
       )}
-      <PlainSelect
-        aria-label="Observed node"
-        className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
-        value={selected === shown ? shown : ''}
-        options={nodes.map((node) => [node, `Node: ${node}`])}
-        onChange={(value) => useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })}
-      >
-        <option value="">Node: automatic</option>
-      </PlainSelect>
+      {look === 'matrix' && (
+        <PlainSelect
+          aria-label="Observed node"
+          className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
+          value={selected === shown ? shown : ''}
+          options={nodes.map((node) => [node, `Node: ${node}`])}
+          onChange={(value) => useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })}
+        >
+          <option value="">Node: automatic</option>
+        </PlainSelect>
+      )}
+      {onLook !== undefined && (
+        <SegmentedControl small label="Tables" value={look} options={LOOK_OPTIONS} onChange={onLook} />
+      )}
     </div>
   );
 }
 
 interface PanelsProps {
+  readonly look: Look;
   readonly state: GossipState;
   readonly focus: Focus;
   readonly index: number;
@@ -142,11 +186,10 @@ interface PanelsProps {
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
 
-function GossipPanels({ state, focus, index, isUnreachable, onChoose }: PanelsProps) {
+function GossipPanels({ state, focus, index, isUnreachable, look, onChoose }: PanelsProps) {
   const { trace } = useLab();
   const { scale } = useTheme();
   const [whole, wholeSize] = useSize<HTMLDivElement>();
-  const [matrix, matrixSize] = useSize<HTMLDivElement>();
   const [chart, chartSize] = useSize<HTMLDivElement>();
   const [isListOpen, setListOpen] = useState(false);
   const { subject, observer } = focus;
@@ -158,33 +201,28 @@ function GossipPanels({ state, focus, index, isUnreachable, onChoose }: PanelsPr
   // Use two columns only if the matrix and another panel are both visible; a lesson can hide any panel.
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
-  const width = (matrixSize?.width ?? 0) / scale;
-  const detail = chooseMatrixDetail(state.nodes, width);
   const column = isSplit ? 'flex min-w-0 flex-col gap-3' : 'contents';
   return (
-    <div ref={whole} className={`grow ${isSplit ? 'grid grid-cols-[43fr_57fr] gap-x-8' : 'flex flex-col gap-4'}`}>
+    <div
+      ref={whole}
+      className={`grow ${isSplit ? `grid gap-x-8 ${look === 'nodes' ? 'grid-cols-[3fr_2fr]' : 'grid-cols-[43fr_57fr]'}` : 'flex flex-col gap-4'}`}
+    >
       <div className={column}>
-        <TitledPanel
-          name="matrix"
-          title={
-            detail === 'column'
-              ? `What each peer believes about ${subject}`
-              : 'What each node (row) has heard from each peer'
-          }
-          grows={isWide || !(hasPlot || hasDetector)}
-        >
-          <div ref={matrix} className="@container grid grow">
-            {matrixSize && (
-              <GossipMatrix
-                {...{ state, focus, exchange, detail, width, onChoose }}
-                marksFocus={hasDetector === true}
-              />
-            )}
+        {look === 'nodes' ? (
+          <div data-part="matrix network" className="flex grow flex-col gap-1">
+            <GossipNetwork state={state} index={index} />
           </div>
-          <MatrixLegend subject={subject} detail={detail} state={state} />
-        </TitledPanel>
+        ) : (
+          <MatrixPanel
+            {...{ state, focus, exchange, onChoose }}
+            marksFocus={hasDetector === true}
+            grows={isWide || !(hasPlot || hasDetector)}
+          />
+        )}
         <div className={isWide ? 'empty:hidden' : 'order-1 empty:hidden'}>
-          {!hidden.includes('exchange') && <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />}
+          {look === 'matrix' && !hidden.includes('exchange') && (
+            <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />
+          )}
         </div>
       </div>
       <div className={column}>
@@ -225,6 +263,32 @@ function GossipPanels({ state, focus, index, isUnreachable, onChoose }: PanelsPr
         </details>
       </div>
     </div>
+  );
+}
+
+interface MatrixPanelProps extends Pick<PanelsProps, 'state' | 'focus' | 'onChoose'> {
+  readonly exchange: Exchange | undefined;
+  readonly marksFocus: boolean;
+  readonly grows: boolean;
+}
+
+function MatrixPanel({ grows, ...props }: MatrixPanelProps) {
+  const { scale } = useTheme();
+  const [matrix, size] = useSize<HTMLDivElement>();
+  const { state, focus } = props;
+  const width = (size?.width ?? 0) / scale;
+  const detail = chooseMatrixDetail(state.nodes, width);
+  const title =
+    detail === 'column'
+      ? `What each peer believes about ${focus.subject}`
+      : 'What each node (row) has heard from each peer';
+  return (
+    <TitledPanel name="matrix" title={title} grows={grows}>
+      <div ref={matrix} className="@container grid grow">
+        {size && <GossipMatrix {...props} detail={detail} width={width} />}
+      </div>
+      <MatrixLegend subject={focus.subject} detail={detail} state={state} />
+    </TitledPanel>
   );
 }
 

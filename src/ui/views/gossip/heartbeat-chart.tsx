@@ -2,9 +2,6 @@
 import { scaleLinear } from 'd3';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Size } from '../../browser/use-size';
-import { useLab } from '../../context/lab-context';
-import { colourIndexOf } from '../../context/nodes';
-import { nodeColour, nodeTextColour } from '../../format/node-colours';
 import { countText } from '../../format/numbers';
 import { nodeListText } from '../../selectors/node-summary';
 import { type Focus, type GossipState, lastSuspicion, MAX_FULLY_MONITORED } from './gossip-focus';
@@ -30,15 +27,15 @@ const LINE_HEIGHT = 15;
 const CHARACTER_WIDTH = 7.3;
 /** Space below the lowest line, reserved for the label that marks a suspicion. */
 const FLOOR = 28;
-/** In a chart with more lines than this, only the subject's and the observer's are coloured. */
-const MAX_COLOURED = 8;
+/** In a chart with more lines than this, those of bystanders are thinner. */
+const MAX_BOLD_LINES = 8;
 /** The chart's time range, as a multiple of the suspicion timeout. It grows to keep the start of a fault in view. */
 const SPAN = { min: 2, max: 12 };
 
 export function HeartbeatChart({ state, focus, history, size, scale }: HeartbeatChartProps) {
-  const lab = useLab();
   const { subject, observer } = focus;
   const [width, height] = [size.width / scale, size.height / scale];
+  if (height <= MARGIN.top + MARGIN.bottom) return null; // a lesson has hidden the chart
   const periods = faultPeriodsOf(state, subject, history);
   const [from, to] = chartTimeRange(state, periods, history.since);
   const series = heartbeatSeriesOf(state, focus, history, from);
@@ -52,6 +49,8 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   // Offset lines with equal values so that all stay visible. The offsets total less than one heartbeat.
   const gap = Math.min(2.5, (0.4 * (y(0) - y(1))) / series.length);
   const yOf = (node: NodeId, heartbeat: number) => y(heartbeat) + gap * series.findIndex((one) => one.node === node);
+  const colourOf = (node: NodeId) =>
+    node === subject ? 'var(--accent)' : node === observer ? 'var(--ink)' : undefined;
   const groups = groupByValue(series);
   const labelYs = spreadLabels(
     groups.map(({ heartbeat }) => y(heartbeat)),
@@ -98,10 +97,8 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
             data-part={`heartbeat node:${node}`}
             d={stepLinePath(samples, state.at, x, (heartbeat) => yOf(node, heartbeat))}
             fill="none"
-            stroke={
-              isMain || series.length <= MAX_COLOURED ? nodeColour(colourIndexOf(lab, node)) : 'var(--line-strong)'
-            }
-            strokeWidth={node === subject ? 3 : isMain ? 2 : series.length <= MAX_COLOURED ? 1.5 : 1}
+            stroke={colourOf(node) ?? 'var(--line-strong)'}
+            strokeWidth={node === subject ? 3 : isMain ? 2 : series.length <= MAX_BOLD_LINES ? 1.5 : 1}
             strokeLinejoin="round"
           />
         );
@@ -117,7 +114,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
             </tspan>
             {named.length > 0 ? ' at' : ` at ${countText(nodes.length, 'node')}`}
             {named.map((node) => (
-              <tspan key={node} fill={nodeTextColour(colourIndexOf(lab, node))} fontWeight="600">{` ${node}`}</tspan>
+              <tspan key={node} fill={colourOf(node)} fontWeight="600">{` ${node}`}</tspan>
             ))}
           </text>
         );
@@ -226,7 +223,7 @@ function FaultBands({ periods, subject, x, now, bottom }: FaultBandsProps) {
     const label = kind === 'cut' ? `${subject} has cut links` : `${subject} ${kind}`;
     const next = periods[i + 1];
     const room = (next === undefined ? x(now) + MARGIN.right : x(next.from)) - x(from) - 8;
-    const colour = kind === 'down' ? 'var(--ink-2)' : kind === 'cut' ? 'var(--bad)' : 'var(--warn)';
+    const colour = kind === 'paused' ? 'var(--warn)' : 'var(--bad)';
     return (
       <g key={`${kind} ${from} ${to}`} fill={colour}>
         <rect x={x(from)} y="1" width={Math.max(1.5, x(to ?? now) - x(from))} height={bottom - 1} fillOpacity="0.09" />
