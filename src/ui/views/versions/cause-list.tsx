@@ -1,8 +1,8 @@
 // Lists the events that caused a sibling, an overwritten write or a stale read. Clicking one seeks to it.
 import { create } from 'zustand';
+import { clockText } from '../../format/numbers';
 import { useUiStore, type ViewPosition } from '../../state/ui-store';
 import type { Explanation } from './causes';
-import { stepTimeText } from './lane-layout';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
 
@@ -37,7 +37,7 @@ export function CauseList({ name, explanation }: { readonly name: string; readon
                 goTo(position);
               }}
             >
-              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTimeText(at)}</span>
+              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{clockText(at)}</span>
               <span className="min-w-0 wrap-anywhere">{text}</span>
             </button>
           </li>

@@ -31,6 +31,7 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
   const omitted = relation.rows.length - rows.length;
   const [timeA, timeB] = [a, b].map(({ writtenMs = 0 }) => Math.round(writtenMs * 1000)) as [number, number];
   const decimals = Math.floor(timeA / 1000) === Math.floor(timeB / 1000) ? 6 : 3;
+  const byDots = relation.kind === 'dots';
   const byTime = relation.kind === 'timestamps';
   return (
     <section aria-label="Clock comparison" data-relation={relation.kind} data-part="clock comparison" className={frame}>
@@ -39,7 +40,7 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
         <thead>
           <tr>
             <th scope="col" className="text-left font-sans font-normal text-ink-2">
-              entry
+              {byDots ? 'context' : 'entry'}
             </th>
             <th scope="col">
               <VersionLink version={a} />
@@ -56,19 +57,29 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
               <th scope="row" className="text-left font-normal wrap-anywhere">
                 <NodeName node={actor} />
               </th>
-              <ClockEntry text={String(left)} isAhead={!byTime && left > right} isDot={a.dot.actor === actor} />
-              <td className="text-ink-2">{comparisonSign(left, right)}</td>
-              <ClockEntry text={String(right)} isAhead={!byTime && right > left} isDot={b.dot.actor === actor} />
+              <ClockEntry text={String(left)} isAhead={!byTime && !byDots && left > right} />
+              <td className="text-ink-2">{!byDots && comparisonSign(left, right)}</td>
+              <ClockEntry text={String(right)} isAhead={!byTime && !byDots && right > left} />
             </tr>
           ))}
+          {byDots && (
+            <tr className="border-t border-line">
+              <th scope="row" className="text-left font-sans font-normal text-ink-2">
+                + dot
+              </th>
+              <ClockEntry text={a.id} isAhead />
+              <td />
+              <ClockEntry text={b.id} isAhead />
+            </tr>
+          )}
           {byTime && (
             <tr>
               <th scope="row" className="text-left font-sans font-normal">
                 time
               </th>
-              <ClockEntry text={clockText(timeA, decimals)} isAhead={relation.loser === b} isDot={false} />
+              <ClockEntry text={clockText(timeA, decimals)} isAhead={relation.loser === b} />
               <td className="text-ink-2">{comparisonSign(timeA, timeB)}</td>
-              <ClockEntry text={clockText(timeB, decimals)} isAhead={relation.loser === a} isDot={false} />
+              <ClockEntry text={clockText(timeB, decimals)} isAhead={relation.loser === a} />
             </tr>
           )}
         </tbody>
@@ -85,20 +96,10 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
 
 const comparisonSign = (left: number, right: number): string => (left === right ? '=' : left < right ? '<' : '>');
 
-function ClockEntry({
-  text,
-  isAhead,
-  isDot,
-}: {
-  readonly text: string;
-  readonly isAhead: boolean;
-  readonly isDot: boolean;
-}) {
+function ClockEntry({ text, isAhead }: { readonly text: string; readonly isAhead: boolean }) {
   return (
     <td className="py-px">
-      <span
-        className={`inline-block min-w-9 rounded-md px-1 py-px ${isAhead ? 'bg-[color-mix(in_srgb,var(--node-1)_28%,var(--panel))] font-bold' : ''} ${isDot ? 'underline' : ''}`}
-      >
+      <span className={`inline-block min-w-9 rounded-md px-1 py-px ${isAhead ? 'bg-accent-soft font-bold' : ''}`}>
         {text}
       </span>
     </td>

@@ -1,9 +1,9 @@
 // Notable events for a key: three-way merges, writes lost to last-write-wins, vector clock truncation, tombstone purges
 // and resurrections.
 import type { KeyNote, KeyView } from '../../../trace/views/views';
+import { clockText } from '../../format/numbers';
 import { describeKeyNote, falseSiblingsIn } from '../../selectors/key-notes';
 import { useUiStore } from '../../state/ui-store';
-import { stepTimeText } from './lane-layout';
 
 const MAX_EVENTS = 8;
 
@@ -33,7 +33,7 @@ export function KeyEvents({ keyView }: { readonly keyView: KeyView }) {
                 goTo({ at: note.at });
               }}
             >
-              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{stepTimeText(note.at)}</span>
+              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{clockText(note.at)}</span>
               <span className={`min-w-0 wrap-anywhere ${TONES[note.kind]}`}>
                 {text}
                 {nodes.length > 1 && <span className="text-ink-2"> (at {nodes.join(' ')})</span>}

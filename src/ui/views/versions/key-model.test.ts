@@ -23,7 +23,7 @@ async function open(config: Parameters<typeof create>[0], seed = 1, key = 'k') {
 
 function clocksOf(model: KeyModel) {
   const versions = [...model.key.versions.values()];
-  return versions.map((version) => shownClock(version, model, hasMisleadingClockOrder(versions), 22));
+  return versions.map((version) => shownClock(version, model, hasMisleadingClockOrder(versions)));
 }
 
 /** Returns the Versions view's headline, how the two compared versions relate, and the causes that it lists. */
@@ -81,7 +81,7 @@ describe('the explanation of a key’s versions', () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['a', 'b']) await lab.put('k', value, { via: 'n1' });
     const { relation, causes } = story(model());
-    expect(relation).toMatchObject({ kind: 'dots', rows: [{ actor: 'n1', left: 1, right: 2 }] });
+    expect(relation).toMatchObject({ kind: 'dots', rows: [{ actor: 'n1', left: 0, right: 0 }] }); // the contexts
     expect(causes).toContain('A client wrote D2 via n1 without a context.');
     await lab.close();
   });
@@ -126,13 +126,15 @@ describe('the explanation of a key’s versions', () => {
   });
 
   it.each([
-    ['dotted', ['n1:2 saw nothing', 'n1:3 saw n1:1'], /dots .* decide/],
-    ['plain', ['n1:3 shared', 'n1:3 shared'], /siblings share one clock/],
+    ['dotted', ['[none] + n1:2', '[n1:1] + n1:3'], /Neither context includes/],
+    ['plain', ['[n1:3] shared', '[n1:3] shared'], /siblings share one clock/],
   ] as const)('shows the %s vector clocks of one coordinator’s siblings', async (versioning, clocks, explanation) => {
     const { lab, model } = await open({ ...QUIET, versioning });
     for (const client of ['phone', 'laptop', 'phone']) await lab.client(client).put('k', client, { via: 'n1' });
     await lab.whenIdle();
-    const shown = clocksOf(model()).map(({ clock, note }) => `${vectorClockText(clock)} ${note}`);
+    const shown = clocksOf(model()).map(
+      ({ clock, dot, note }) => `[${vectorClockText(clock)}] ${dot ? `+ ${versionId(dot)}` : note}`,
+    );
     expect(shown.slice(1)).toEqual(clocks);
     expect(story(model()).relation?.explanation).toMatch(explanation);
     await lab.close();

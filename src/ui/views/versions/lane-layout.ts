@@ -62,10 +62,6 @@ const ARRIVALS: Readonly<Record<Arrival, string>> = {
 const widthOf = (text: string): number => text.length * 6.6 + 16;
 const READ_MARK = 14;
 
-/** Formats a column's time: `1.285 s` during the first minute, and in minutes and seconds after that. */
-export const stepTimeText = (at: number): string =>
-  at < 60_000_000 ? `${(Math.floor(at / 1000) / 1000).toFixed(3)} s` : clockText(at);
-
 export const readMarkerText = ({ key }: KeyModel, { returned, missed }: Read): string =>
   `${missed === undefined ? 'get' : 'stale get'}: ${labelsWithValue(key, returned)}`;
 
@@ -101,7 +97,7 @@ function measureLanesFrom(model: KeyModel, all: readonly Lane[], first: number) 
     .map((lane) => ({ ...lane, segments: lane.segments.flatMap(clipSegment) }))
     .filter(({ role, segments }) => role === 'home' || segments.some(({ holds }) => holds.length > 0));
   const widths = steps.map(({ at, read }) =>
-    Math.max(widthOf(stepTimeText(at)) - 6, read === undefined ? 0 : widthOf(readMarkerText(model, read))),
+    Math.max(widthOf(clockText(at)) - 6, read === undefined ? 0 : widthOf(readMarkerText(model, read))),
   );
   for (const { from, to, label, note } of lanes.flatMap(({ segments }) => segments).sort((a, b) => b.from - a.from)) {
     // A label may extend into later columns of its segment, but must end before the first read marker.

@@ -14,7 +14,7 @@ export interface Relation {
   readonly kind: 'descends' | 'concurrent' | 'dots' | 'truncated' | 'timestamps' | 'counters';
   readonly title: string;
   readonly explanation: string;
-  /** Each actor's counter in the two clocks. */
+  /** Each actor's counter in the two clocks or, if `kind` is `dots`, in the two contexts. */
   readonly rows: readonly { readonly actor: string; readonly left: number; readonly right: number }[];
   /** Set if one version is discarded although the other does not descend from it. */
   readonly loser?: VersionNode;
@@ -22,7 +22,9 @@ export interface Relation {
 
 export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key' | 'settings'>): Relation {
   const actors = [...new Set([...a.clock, ...b.clock].map(({ actor }) => actor))].sort(byNumber.compare);
-  const rows = actors.map((actor) => ({ actor, left: counterOf(a.clock, actor), right: counterOf(b.clock, actor) }));
+  const rowsOf = (part: 'clock' | 'context') =>
+    actors.map((actor) => ({ actor, left: counterOf(a[part], actor), right: counterOf(b[part], actor) }));
+  const rows = rowsOf('clock');
   const [early, late] = covers(a.context, b.dot) ? [b, a] : [a, b];
   const descends = covers(late.context, early.dot);
   const hasTimes = a.writtenMs !== undefined && b.writtenMs !== undefined;
@@ -51,7 +53,9 @@ export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 
     const explanation = `The writes were concurrent. CP mode keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
     return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
   }
-  return { rows, title: `${a.label} and ${b.label} are concurrent`, ...explainConcurrency(a, b, rows) };
+  const reason = explainConcurrency(a, b, rows);
+  const title = `${a.label} and ${b.label} are concurrent`;
+  return { rows: reason.kind === 'dots' ? rowsOf('context') : rows, title, ...reason };
 }
 
 /** True if `late` descends from `early`, but truncated or plain vector clocks make the two look concurrent. */
@@ -88,7 +92,7 @@ function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows
   const [small, large] = left.length > 0 ? [b, a] : [a, b];
   const seen = counterOf(large.context, small.dot.actor);
   const context = seen === 0 ? `has no entry for ${small.dot.actor}` : `ends at ${small.dot.actor}:${seen}`;
-  const explanation = `${large.label}’s clock looks newer, but the dots (underlined) decide: its context ${context}, so its writer had not seen ${small.label} (${small.id}).`;
+  const explanation = `Neither context includes the other version’s dot. ${large.label}’s context ${context}, so its writer had not seen ${small.label} (${small.id}).`;
   return { kind: 'dots', explanation } as const;
 }
 

@@ -1,4 +1,5 @@
 // One lane per replica and hint: which versions it held over time and how they arrived, with cut links and reads.
+
 import type { CSSProperties } from 'react';
 import { labTime } from '../../../base/ids';
 import type { HintView } from '../../../trace/views/views';
@@ -8,15 +9,7 @@ import { clockText } from '../../format/numbers';
 import { versionLabelsText } from '../../selectors/key-summary';
 import { useUiStore } from '../../state/ui-store';
 import type { KeyModel } from './key-model';
-import {
-  type Lane,
-  type LaneLayout,
-  layoutLanes,
-  readMarkerText,
-  type Segment,
-  type Span,
-  stepTimeText,
-} from './lane-layout';
+import { type Lane, type LaneLayout, layoutLanes, readMarkerText, type Segment, type Span } from './lane-layout';
 import { CURRENT_LOOKS } from './version-status';
 
 /** Below this width, in px, the lane labels omit the node's role, such as "home". */
@@ -88,7 +81,7 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
                     onClick={() => select({ selectedRequest: read.request.request })}
                   >
                     <span
-                      className={`truncate rounded-full px-1.5 py-px font-medium text-accent-ink ${read.missed === undefined ? 'bg-accent' : 'bg-bad'}`}
+                      className={`truncate rounded-full px-1.5 py-px font-medium text-accent-ink ${read.missed === undefined ? 'bg-accent' : 'bg-warn'}`}
                     >
                       {readMarkerText(model, read)}
                     </span>
@@ -113,7 +106,7 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
             className="absolute inset-y-0 truncate border-l border-line-strong pl-1 text-left text-ink-2 tabular-nums hover:text-accent"
             onClick={() => goTo({ at })}
           >
-            {stepTimeText(at)}
+            {clockText(at)}
           </button>
         ))}
       </div>
@@ -135,7 +128,7 @@ interface LaneRowProps {
   readonly right: string;
 }
 
-const STATUS_TONES = { current: 'text-ok', sibling: 'text-warn', stale: 'text-bad', empty: 'text-ink-2' } as const;
+const STATUS_TONES = { current: 'text-ok', sibling: 'text-warn', stale: 'text-warn', empty: 'text-ink-2' } as const;
 
 function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }: LaneRowProps) {
   const { node, role, status, segments } = lane;
@@ -190,7 +183,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
                 role="img"
                 aria-label={`answered the ${readMarkerText(model, read)}`}
                 style={{ right: `${100 * (1 - (edges[i + 1] ?? 1))}%` }}
-                className={`absolute inset-y-0 my-auto mr-2 size-2.5 rounded-full ${read.missed === undefined ? 'bg-accent' : 'bg-bad'}`}
+                className={`absolute inset-y-0 my-auto mr-2 size-2.5 rounded-full ${read.missed === undefined ? 'bg-accent' : 'bg-warn'}`}
               />
             ),
         )}
@@ -217,7 +210,7 @@ const hintDeliveryText = (hint: HintView | undefined): string =>
   hint === undefined ? '' : hint.sentAttempts > 0 ? `sent ${hint.sentAttempts}×` : 'waiting';
 
 function segmentClasses({ holds }: Segment, isStale: boolean, { summary: { siblings } }: KeyModel): string {
-  if (isStale) return 'border-bad bg-panel';
+  if (isStale) return 'border-dashed border-warn bg-panel';
   if (holds.length === 0) return 'border-line';
   if (!siblings.some(({ id }) => holds.includes(id))) return 'border-line-strong bg-panel';
   return CURRENT_LOOKS[siblings.length > 1 ? 'sibling' : 'current'];

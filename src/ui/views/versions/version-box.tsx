@@ -93,7 +93,10 @@ export function VersionBox({
       onClick={() => onPick(version)}
     >
       <span className="flex w-full items-baseline justify-between gap-2">
-        <span className={`shrink-0 rounded-sm font-semibold ${isCompared ? 'bg-accent px-1 text-accent-ink' : ''}`}>
+        <span
+          data-part="label"
+          className={`shrink-0 rounded-sm font-semibold ${isCompared ? 'bg-accent px-1 text-accent-ink' : ''}`}
+        >
           {version.label}
         </span>
         <span className={`truncate ${tag === undefined ? 'text-ink-2' : 'font-semibold'}`}>

@@ -1,11 +1,13 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
+
 import { useContext, useLayoutEffect, useState } from 'react';
+import { versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
-import { valuePreviewText } from '../../format/values';
+import { valuePreviewText, vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
@@ -66,13 +68,17 @@ function planVersionBox(
     timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
     value: isShort && isStructured && !hidden.includes('change'),
   };
-  const width = Math.max(COMFORTABLE_WIDTH, isShort ? Math.ceil(longest * CHARACTER) + 18 : 0);
+  const recent = [...key.versions.values()].slice(-MAX_VERSIONS);
+  const splitsDot = has.clock && settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
+  const clocks = splitsDot ? recent.map(({ context, dot }) => `[${vectorClockText(context)}] + ${versionId(dot)}`) : [];
+  const widest = Math.min(SHORT.characters, Math.max(isShort ? longest : 0, ...clocks.map(({ length }) => length)));
+  const width = Math.max(COMFORTABLE_WIDTH, Math.ceil(widest * CHARACTER) + 18);
   const merges = isShort ? [...key.versions.values()].map(({ parents }) => parents.length) : [];
   const tracks = Math.max(summary.siblings.length, ...merges);
   const wraps = fills && isShort && tracks > 1 && Math.min(3, tracks) * (longest * CHARACTER + 18 + GAP.track) > room;
   const lines = 2 + [...Object.values(has), wraps].filter(Boolean).length;
   const gap = hidden.includes('ancestry') ? GAP.track : GAP.rank;
-  return { has, wraps, width, gap, height: BOX.frame + lines * BOX.line };
+  return { has, splitsDot, wraps, width, gap, height: BOX.frame + lines * BOX.line };
 }
 
 type Box = ReturnType<typeof planVersionBox>;
@@ -144,11 +150,6 @@ export function VersionGraph(props: VersionGraphProps) {
   };
   const merge = findMergeNote(key, summary.siblings);
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
-  // The node that created each shown sibling. If one repeats, the clocks look ordered, so a caption explains dots.
-  const actors = shown.versions.filter((one) => summary.siblings.includes(one)).map(({ dot }) => dot.actor);
-  const hasDots = box.has.clock && model.settings.versioning !== 'plain';
-  const splitsDot = hasDots && hasMisleadingClockOrder(shown.versions);
-  const explainsDots = hasDots && (picked.length > 1 || new Set(actors).size < actors.length);
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
   return (
     <div className={`flex min-h-0 flex-col ${fills ? 'flex-1' : ''}`}>
@@ -168,7 +169,7 @@ export function VersionGraph(props: VersionGraphProps) {
               key={version.id}
               version={version}
               model={model}
-              clock={box.has.clock ? shownClock(version, model, splitsDot, characters) : undefined}
+              clock={box.has.clock ? shownClock(version, model, box.splitsDot) : undefined}
               value={box.has.value ? textOf(version)?.text : undefined}
               wraps={box.wraps}
               hasTimestamp={box.has.timestamp}
@@ -193,10 +194,13 @@ export function VersionGraph(props: VersionGraphProps) {
         </fieldset>
       </div>
       <p className="flex min-h-4 flex-wrap justify-center gap-x-3 text-xs text-ink-2">
-        {explainsDots && (
-          <span>Underlined: the write’s own ID (its dot). Unlike a context entry, it covers only that one write.</span>
+        {box.splitsDot && (
+          <span>
+            [context] + dot: what the writer had seen, plus the ID of its own write. A version replaces another only if
+            its context includes that version’s dot.
+          </span>
         )}
-        {shown.versions.length > 1 && !explainsDots && (
+        {shown.versions.length > 1 && !box.splitsDot && (
           <span data-optional="" data-controls="">
             Select two versions to compare.
           </span>
@@ -213,12 +217,17 @@ export function VersionGraph(props: VersionGraphProps) {
   );
 }
 
-function gridCapacity({ height: boxHeight }: Box, width: number, height: number, isSideways: boolean): Room {
+function gridCapacity(
+  { height: boxHeight, splitsDot, width: boxWidth }: Box,
+  width: number,
+  height: number,
+  isSideways: boolean,
+): Room {
   const countFittingBoxes = (length: number, box: number, gap: number) =>
     Math.max(2, Math.floor((length + gap) / (box + gap)));
   return isSideways
     ? {
-        ranks: countFittingBoxes(width, BOX.sidewaysWidth, GAP.rank),
+        ranks: countFittingBoxes(width, splitsDot ? boxWidth : BOX.sidewaysWidth, GAP.rank),
         tracks: countFittingBoxes(height, boxHeight, GAP.track),
       }
     : {

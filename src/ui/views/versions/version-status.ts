@@ -8,8 +8,8 @@ export type VersionStatus = 'current' | 'sibling' | 'false-sibling' | 'supersede
 
 /** CSS classes for a graph box or lane segment that holds a current version. */
 export const CURRENT_LOOKS = {
-  current: 'border-ok bg-[color-mix(in_srgb,var(--node-6)_10%,var(--panel))]',
-  sibling: 'border-warn bg-[color-mix(in_srgb,var(--node-1)_12%,var(--panel))]',
+  current: 'border-ok bg-ok-soft',
+  sibling: 'border-warn bg-warn-soft',
 } as const;
 
 export type VersionClassifier = (version: VersionNode) => VersionStatus;

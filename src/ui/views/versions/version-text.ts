@@ -22,6 +22,7 @@ export function mergedClock(clocks: readonly Clock[]): Clock {
 
 export interface ShownClock {
   readonly clock: Clock;
+  /** Set if the version is drawn as its context plus its dot. `clock` is then the context. */
   readonly dot?: VersionNode['dot'];
   /** The actors whose entries were dropped when the vector clock was truncated. */
   readonly dropped?: readonly string[];
@@ -35,15 +36,11 @@ export interface ShownClock {
 export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boolean =>
   versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 
-/**
- * Returns a version's clock as the replicas store it. With `splitsDot`, shows the dot and the context separately if
- * they fit in `characters`.
- */
+/** Returns a version's clock as the replicas store it or, with `splitsDot`, its context and its dot. */
 export function shownClock(
   { id, clock, dot, context, mintedAt }: VersionNode,
   { key, settings }: Pick<KeyModel, 'key' | 'settings'>,
   splitsDot: boolean,
-  characters: number,
 ): ShownClock {
   if (settings.versioning === 'plain') {
     const holder = [...key.holders.values()].find(({ holds }) => holds.length > 1 && holds.includes(id));
@@ -55,12 +52,8 @@ export function shownClock(
   );
   const lost = truncation?.kind === 'truncated' ? truncation.dropped.map(({ actor }) => actor) : [];
   const dropped = lost.filter((actor) => clock.some((entry) => entry.actor === actor));
-  if (dropped.length > 0) return { clock, dot, dropped, note: 'dropped' };
-  const note = `saw ${context.length === 0 ? 'nothing' : vectorClockText(context)}`;
-  const own = clock.filter(isOwnDot);
-  return splitsDot && own.length > 0 && `${id} ${note}`.length <= characters
-    ? { clock: own, dot, note }
-    : { clock, dot };
+  const shown = splitsDot ? { clock: context, dot } : { clock };
+  return dropped.length > 0 ? { ...shown, dropped, note: 'dropped' } : shown;
 }
 
 /** Lets compact JSON wrap after its commas. */
@@ -103,5 +96,5 @@ export function describeVersion(version: VersionNode, status: VersionStatus): st
   const of = version.client === undefined ? '' : ` from ${version.client}`;
   const value = version.value === undefined ? '✝ deleted' : truncateMiddle(valuePreviewText(version.value), 80);
   const { actor, counter } = version.dot;
-  return `${version.label} is write ${actor}:${counter}, clock [${vectorClockText(version.clock)}], ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
+  return `${version.label} has the context [${version.context.length === 0 ? '' : vectorClockText(version.context)}] and the dot ${actor}:${counter}, ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
 }
