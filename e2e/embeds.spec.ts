@@ -37,7 +37,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
   const hashes = [
     '#exercise=two-truths',
     '#exercise=two-truths',
-    '#lesson=vector-clocks/4',
+    '#lesson=crdt-counter/4',
     '#lesson=consistent-hashing',
   ];
   const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
@@ -109,6 +109,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
     await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
+    await button(ring, 'Choose oslo').click();
     await button(ring, 'Next').click();
     await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
       'href',
@@ -170,7 +171,7 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   await page.getByRole('textbox', { name: 'Name' }).fill('"><b>Week 5');
   await page.getByRole('radio', { name: 'Embed' }).click();
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
-  const others = ['#lesson=vector-clocks/4', '#exercise=two-truths', '#lesson=missing'].map((hash) =>
+  const others = ['#lesson=crdt-counter/4', '#exercise=two-truths', '#lesson=missing'].map((hash) =>
     iframe(`${baseURL}?embed${hash}`),
   );
   const before = await readStorage();

@@ -18,26 +18,26 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
   const question = card.getByRole('radiogroup');
   await openPage(page);
   await press(page, 'Lessons');
-  await press(page, 'Take the first lesson');
-  await expect(card).toContainText('The key-value model');
+  await press(page, 'Start with chapter 1');
+  await expect(card).toContainText('The only server dies');
 
   await test.step('the page does not reveal the outcome before the question is answered', async () => {
     await expect(async () => {
-      if (await next.isVisible()) await page.keyboard.press('PageDown');
+      await page.keyboard.press('PageDown'); // shows each solution, and stops at the question
       await expect(question).toBeVisible({ timeout: 100 });
     }).toPass();
     const labNow = () => page.evaluate(() => Number(window.ringside?.now()));
-    const [before, clock] = [await labNow(), await page.getByTestId('lab-clock').textContent()];
+    const before = await labNow();
     await page.keyboard.press('a');
     await expect(question.getByRole('radio').first()).toBeChecked();
     expect(await labNow()).toBe(before);
-    expect(await page.getByTestId('lab-clock').textContent()).toBe(clock);
+    await expect(page.locator('[data-ring] [data-node=n1]')).toHaveAttribute('data-state', 'dead');
   });
 
   await test.step('a wrong answer is explained from the trace', async () => {
     await page.keyboard.press('PageDown');
     await expect(next).toBeVisible();
-    await expect(card).toContainText('Incorrect. The answer is C');
+    await expect(card).toContainText(/Incorrect\..*The answer is C/);
   });
 
   await test.step('the user experiments and returns to the same step', async () => {
@@ -49,14 +49,14 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
   });
 
   await expect(async () => {
-    if (await next.isVisible()) await page.keyboard.press('PageDown');
+    for (const key of ['a', 'PageDown']) await page.keyboard.press(key);
     await expect(card.getByText('done', { exact: true })).toBeVisible({ timeout: 100 });
   }).toPass();
-  await expect(card).toContainText('Takeaway:');
+  await expect(card).toContainText('A key-value store has two operations');
   await press(page, 'All lessons');
-  await expect(page.getByRole('listitem').filter({ hasText: 'The key-value model' }).getByLabel('done')).toBeVisible();
+  await expect(page.locator('[data-chapter="1"]')).toContainText('Task skipped');
   await page.getByRole('searchbox').fill('clock skew');
-  await expect(page.getByRole('region', { name: 'Conflicts' }).getByRole('listitem')).toHaveText([/Last-write-wins/]);
+  await expect(page.getByRole('list', { name: 'Lessons' }).getByRole('listitem')).toHaveText([/Last-write-wins/]);
   await press(page, 'Try it yourself');
   await expect(page.getByText('No requests yet.')).toBeVisible(); // back in the user's own cluster
 });

@@ -69,7 +69,8 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   const links = page.locator('a[href^="#lesson="]');
   await expect(links.first()).toBeVisible();
   const hashes = new Set(await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? '')));
-  expect(hashes.size).toBeGreaterThan(30);
+  expect(hashes.size).toBeGreaterThan(25);
+  await expect(page.locator('[data-chapter]')).toHaveCount(12);
   // Each lesson starts its own workers, so only a sample opens unless ALL_LESSONS is set.
   for (const hash of [...hashes].filter((_, index) => index % 15 === 0 || process.env.ALL_LESSONS !== undefined)) {
     const file = new URL(`../src/course/content/lessons/${hash.split('=')[1]}.json`, import.meta.url);
@@ -78,6 +79,9 @@ test('after one visit, a reload, lessons and the editor work with the server sto
       JSON.parse(readFileSync(file, 'utf8')).title,
     );
   }
+  await page.evaluate(() => location.assign('#chapter=4/5'));
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.locator('[data-task=shown]')).toBeVisible();
   await solveCodingExercise(page);
 });
 

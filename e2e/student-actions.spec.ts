@@ -25,7 +25,7 @@ const PLACES = [
   '#exercise=even-load',
   '#exercise=two-truths',
   ...CODING.map(({ name }) => `#code=${name}`),
-  '#lesson=merging-carts/1',
+  '#lesson=crdt-counter/1',
   '#lessons',
 ];
 

@@ -43,24 +43,24 @@ export async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene?: 
   const bar = classBar(teacher);
   await teacher.evaluate(() => location.assign('#lesson=quorum-overlap/2'));
   await clickButton(bar, 'Bring everyone to this step');
-  await clickButton(ann, 'A. Neither');
-  await clickButton(bo, 'B. Only R = W = 1');
-  await clickButton(cy, 'C. Both');
-  await clickButton(cy, 'B. Only R = W = 1');
+  await clickButton(ann, 'B. 12');
+  await clickButton(bo, 'A. 10');
+  await clickButton(cy, 'C. An error');
+  await clickButton(cy, 'A. 10');
   await waitForText(bar, '3 of 3 voted');
   await cy.reload();
-  await waitForText(cy, 'You voted B.');
+  await waitForText(cy, 'You voted A.');
   await onScene?.('poll-open');
   await clickButton(bar, 'Reveal the votes');
-  await waitForText(bar, /^B\. Only R = W = 12$/);
-  await waitForText(ann, /^B\. Only R = W = 167%$/);
+  await waitForText(bar, /^A\. 102$/);
+  await waitForText(ann, /^A\. 1067%$/);
   await onScene?.('poll-revealed');
   await clickButton(bar, 'Run the cluster');
-  await waitForText(ann, 'You voted A. The answer is B.');
-  await waitForText(bo, 'You voted B. Correct.');
+  await waitForText(ann, 'You voted B. The answer is A.');
+  await waitForText(bo, 'You voted A. Correct.');
   await onScene?.('poll-answered');
   await clickButton(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
-  await waitForText(cy, 'Overlap costs latency');
+  await waitForText(cy, 'Make the put wait');
 }
 
 export async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene?: OnScene): Promise<void> {

@@ -1,7 +1,7 @@
 // Formats a lesson for the terminal: its text, its questions and answers, and any claims that the trace contradicts.
 
 import { parseLesson } from '../course/lessons/lesson';
-import { answerLetter, closingNotes } from '../course/lessons/lesson-text';
+import { answerLetter, closingNotes, solutionText } from '../course/lessons/lesson-text';
 import { type NarratedStep, narrateLesson } from '../course/lessons/narrate-lesson';
 import type { ObservableLab } from '../lab/api/lab-api';
 import { replay } from '../lab/node-lab';
@@ -27,7 +27,16 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
   const { title, about, terms, takeaway, differences, reading } = lesson;
   return {
     lab: await replay(run),
-    data: { title, about, steps, try: last, terms, takeaway, differences, reading },
+    data: {
+      title,
+      about,
+      steps: steps.map(({ run: _run, moves: _moves, ...step }) => step),
+      try: last,
+      terms,
+      takeaway,
+      differences,
+      reading,
+    },
     lines: [
       title,
       lesson.version >= 2 ? `Objective: ${about}` : about,
@@ -35,13 +44,13 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
       ...steps.flatMap((step, i) => stepLines(step, `${i + 1} of ${steps.length}`)),
       '',
       ...closingNotes(lesson).map(({ label, text }) => `${label}: ${text}`),
-      `Try: ${last}`,
+      ...(last === undefined ? [] : [`Try: ${last}`]),
     ],
     hasFailed: steps.some(({ wrong }) => wrong.length > 0),
   };
 }
 
-const stepLines = ({ to, ask, say, more, wrong }: NarratedStep, place: string): readonly string[] => [
+const stepLines = ({ to, ask, task, say, more, wrong }: NarratedStep, place: string): readonly string[] => [
   '',
   `${place}, to ${(to / 1_000_000).toFixed(3)} s`,
   ...(ask === undefined
@@ -51,6 +60,7 @@ const stepLines = ({ to, ask, say, more, wrong }: NarratedStep, place: string): 
         ...ask.answers.map((answer, i) => `  ${i === ask.right ? '✓' : '·'} ${answerLetter(i)}. ${answer}`),
         ask.because,
       ]),
+  ...(task === undefined ? [] : [task.prompt, `  ✓ ${solutionText(task)}`]),
   say,
   ...(more === undefined ? [] : [more]),
   ...wrong.map((claim) => `✗ ${claim}`),

@@ -61,7 +61,7 @@ function resolveIdentifier(name: string, scope: FormulaScope, event: LabEvent | 
 
 function evaluateBinding(name: string, binding: Binding, scope: FormulaScope): unknown {
   switch (binding.kind) {
-    case 'number':
+    case 'value':
       return binding.value;
     case 'let':
       return evaluate(binding.expression, { ...scope, from: binding.from, to: binding.to });
@@ -215,6 +215,8 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
       return [...(view.versions.get(String(first))?.holders ?? [])]
         .flatMap(([node, { hasValue }]) => (hasValue ? [node] : []))
         .sort();
+    case 'hash':
+      return String(BigInt.asUintN(64, currentRing(view).tokenOf(String(first))));
     case 'share':
       return ownedShares(currentRing(view)).get(nodeId(String(first))) ?? 0;
     case 'keysOf': {

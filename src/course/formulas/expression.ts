@@ -76,6 +76,7 @@ const FUNCTIONS: Readonly<Record<string, readonly [least: number, most: number]>
   walk: [1, 1],
   tokens: [1, 1],
   holders: [1, 1],
+  hash: [1, 1],
   share: [1, 1],
   keysOf: [1, 1],
   percent: [1, 1],
@@ -92,8 +93,9 @@ const FUNCTIONS: Readonly<Record<string, readonly [least: number, most: number]>
   beside: [2, 2],
 };
 
+/** `hash` is not reserved, because lessons older than that function may use it as a name. */
 export const isReservedName = (name: string): boolean =>
-  isViewName(name) || isEventKind(name) || Object.hasOwn(FUNCTIONS, name);
+  isViewName(name) || isEventKind(name) || (Object.hasOwn(FUNCTIONS, name) && name !== 'hash');
 
 /** `names` are the request and variable names that the lesson has defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {

@@ -5,13 +5,13 @@ import type { ClusterView } from '../../trace/views/views';
 import type { Expression } from './expression';
 
 /**
- * What a name in a formula refers to: a request named with `as`, a `let` expression, or a number. A `let` expression is
- * evaluated over the trace interval in which it was defined.
+ * What a name in a formula refers to: a request named with `as`, a `let` expression, or a control's value or loop counter. A `let`
+ * expression is evaluated over the trace interval in which it was defined.
  */
 export type Binding =
   | { readonly kind: 'request'; readonly request: RequestId }
   | { readonly kind: 'let'; readonly expression: Expression; readonly from: LabTime; readonly to: LabTime }
-  | { readonly kind: 'number'; readonly value: number };
+  | { readonly kind: 'value'; readonly value: unknown };
 
 export interface FormulaScope {
   readonly trace: TraceLog;

@@ -32,7 +32,7 @@ export const interpolate = (text: string, scope: FormulaScope): string =>
     .map((part) => (typeof part === 'string' ? part : formatForLesson(evaluate(part, scope))))
     .join('');
 
-/** Interpolates every string in a nested value. A string that is just one numeric placeholder becomes a number. */
+/** Interpolates every string in a nested value. A lone placeholder keeps the type of a number or a control's value. */
 export function interpolateDeep(given: unknown, scope: FormulaScope): unknown {
   if (typeof given === 'string') return /[{}]/.test(given) ? interpolateArgument(given, scope) : given;
   if (Array.isArray(given)) return given.map((one) => interpolateDeep(one, scope));
@@ -44,5 +44,6 @@ function interpolateArgument(text: string, scope: FormulaScope): unknown {
   const [only, ...more] = parseTemplate(text, new Set(scope.names.keys()));
   if (typeof only !== 'object' || more.length > 0) return interpolate(text, scope);
   const value = evaluate(only, scope);
-  return typeof value === 'number' ? value : formatForLesson(value);
+  const isControl = only.type === 'Identifier' && scope.names.get(only.name)?.kind === 'value';
+  return typeof value === 'number' || isControl ? value : formatForLesson(value);
 }

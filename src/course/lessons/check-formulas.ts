@@ -6,6 +6,7 @@ import { isReservedName, parseExpression } from '../formulas/expression';
 import { parseTemplate } from '../formulas/template';
 import type { Action } from './lesson-actions';
 import type { Lesson, LessonStep } from './lesson-schema';
+import type { LessonTask } from './task-schema';
 
 type Path = readonly PropertyKey[];
 
@@ -14,7 +15,7 @@ export function checkFormulas({ steps, try: last }: Pick<Lesson, 'steps' | 'try'
   steps.forEach((step, i) => {
     check.checkStep(step, ['steps', i]);
   });
-  check.checkTemplate(last, ['try']);
+  if (last !== undefined) check.checkTemplate(last, ['try']);
 }
 
 class FormulaValidator {
@@ -25,11 +26,25 @@ class FormulaValidator {
     this.#reject = reject;
   }
 
-  checkStep({ ask, do: actions, say, more, show, confirm }: LessonStep, path: Path): void {
+  checkStep(step: LessonStep, path: Path): void {
+    const { scene, setup, task, captions, ask, do: actions, say, more, show, confirm } = step;
+    const taskPath = [...path, task?.isChecked ? 'task' : 'act'];
+    if (scene !== undefined) this.#names.clear();
+    for (const [i, { name }] of task?.controls.entries() ?? [])
+      this.#declareName(name, [...taskPath, 'controls', i, 'name']);
+    this.#checkNestedTemplates(scene?.config, [...path, 'scene', 'config']);
+    this.#checkActions(setup, [...path, 'setup']);
+    for (const [i, control] of task?.controls.entries() ?? []) {
+      this.checkTemplate(control.label, [...taskPath, 'controls', i, 'label']);
+      this.#checkActions(control.do, [...taskPath, 'controls', i, 'do']);
+    }
     if (ask !== undefined) this.checkTemplate(ask.question, [...path, 'ask', 'question']);
     this.#checkShow(ask?.show, [...path, 'ask', 'show']);
     this.#checkActions(actions, [...path, 'do']);
-    ask?.answers.forEach(({ answer, if: condition }, i) => {
+    if (task !== undefined) this.#checkTask(task, taskPath);
+    this.#checkNestedTemplates(captions, [...path, 'captions']);
+    ask?.answers.forEach(({ answer, why, if: condition }, i) => {
+      this.#checkNestedTemplates(why, [...path, 'ask', 'answers', i, 'why']);
       this.checkTemplate(answer, [...path, 'ask', 'answers', i, 'answer']);
       this.#checkFormula(condition, [...path, 'ask', 'answers', i, 'if']);
     });
@@ -40,6 +55,16 @@ class FormulaValidator {
       this.#checkFormula(claim, [...path, 'confirm', i]);
     });
     this.#checkShow(show, [...path, 'show']);
+  }
+
+  #checkTask({ prompt, note, hints, goal, when, misses }: LessonTask, path: Path): void {
+    this.#checkNestedTemplates({ prompt, note, hints }, path);
+    if (goal !== undefined) this.#checkFormula(goal, [...path, 'goal']);
+    if (when !== undefined) this.#checkFormula(when, [...path, 'when']);
+    misses.forEach((miss, i) => {
+      this.#checkFormula(miss.if, [...path, 'misses', i, 'if']);
+      this.checkTemplate(miss.say, [...path, 'misses', i, 'say']);
+    });
   }
 
   #checkShow(show: LessonStep['show'], path: Path): void {
@@ -71,7 +96,8 @@ class FormulaValidator {
   #checkAction(action: Action, path: Path): void {
     switch (action.kind) {
       case 'until':
-        this.#checkFormula(action.formula, [...path, 'until']);
+      case 'stopIf':
+        this.#checkFormula(action.formula, [...path, action.kind]);
         return;
       case 'at':
         return;

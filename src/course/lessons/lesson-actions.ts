@@ -1,4 +1,5 @@
-// Parses a lesson step's actions: script steps plus `begin` (send without waiting), `until`, `at`, `let` and `repeat`.
+// Parses a lesson step's actions: script steps plus `begin` (send without waiting), `until`, `at`, `let`,
+// `repeat` and `stopIf`.
 
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
@@ -19,6 +20,7 @@ const repeatSchema = exactObject('field', {
   repeat: z.int().min(1).max(MAX_REPEATS),
   do: z.array(z.unknown()).min(1),
 });
+const stopSchema = exactObject('field', { stopIf: formula });
 const beginSchema = exactObject('field', { begin: z.unknown() });
 
 export type Action =
@@ -27,6 +29,8 @@ export type Action =
   /** Advances to this lab time. As the last action, it ends the step even with requests in flight. */
   | { readonly kind: 'at'; readonly ms: number }
   | { readonly kind: 'until'; readonly formula: string; readonly withinMs: number }
+  /** Skips the rest of the list if the formula is true. */
+  | { readonly kind: 'stopIf'; readonly formula: string }
   | { readonly kind: 'let'; readonly name: string; readonly formula: string }
   /** `i` counts the rounds from 1. */
   | { readonly kind: 'repeat'; readonly rounds: number; readonly actions: readonly Action[] };
@@ -42,6 +46,7 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
     return [{ kind: 'until', formula: until, withinMs }];
   }
   if ('at' in fields) return [{ kind: 'at', ms: validateFields(atSchema, given, reject).at }];
+  if ('stopIf' in fields) return [{ kind: 'stopIf', formula: validateFields(stopSchema, given, reject).stopIf }];
   if ('let' in fields)
     return Object.entries(validateFields(letSchema, given, reject).let).map(([name, text]) => ({
       kind: 'let',
@@ -65,8 +70,8 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
 
 function readRepeatBody(given: readonly unknown[], reject: RejectAt): readonly Action[] {
   const actions = readActions(given, (path, message) => reject(['do', ...path], message));
-  const nested = actions.findIndex(({ kind }) => kind === 'repeat');
-  return nested === -1 ? actions : reject(['do', nested], 'repeat cannot be nested');
+  const nested = actions.findIndex(({ kind }) => kind === 'repeat' || kind === 'stopIf');
+  return nested === -1 ? actions : reject(['do', nested], `${actions[nested]?.kind} cannot be nested`);
 }
 
 const validateFields = <Schema extends z.ZodType>(schema: Schema, given: unknown, reject: RejectAt): z.output<Schema> =>

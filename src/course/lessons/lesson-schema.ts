@@ -3,19 +3,29 @@
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import type { Action } from './lesson-actions';
+import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
 export const LESSON_FORMAT = 'ringside-lesson';
 export const MAX_STEPS = 50;
 
 const TABS = ['versions', 'gossip', 'merkle', 'storage', 'events'] as const;
-/** What a step can show in the main area: one of five cluster views, the request history, or one request's timing. */
-export const LESSON_STAGES = ['ring', 'versions', 'gossip', 'merkle', 'storage', 'history', 'waterfall'] as const;
+/** What a step can show in the main area: a cluster view, the request history, a request's timing or each node's keys. */
+export const LESSON_STAGES = [
+  'ring',
+  'messages',
+  'versions',
+  'gossip',
+  'merkle',
+  'storage',
+  'history',
+  'waterfall',
+  'keys',
+] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
-const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers'] as const;
+const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers', 'clocks'] as const;
 export type LessonPanel = (typeof PANELS)[number];
 const VIEWS = ['ring', 'placement'] as const;
 
-const boundedTextSchema = (maxLength: number) => z.string().min(1, 'must not be empty').max(maxLength);
 const name = z
   .string()
   .regex(
@@ -31,7 +41,7 @@ const showSchema = exactObject('field', {
   /** The parts of the view to highlight, by their `data-part` attribute, such as `node:n1` or `hint`. */
   highlight: z.array(boundedTextSchema(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
-  hide: z.array(boundedTextSchema(60)).max(12).optional(),
+  hide: z.array(boundedTextSchema(60)).max(16).optional(),
   tab: z.enum(TABS).optional(),
   key: boundedTextSchema(1024).optional(),
   node: boundedTextSchema(200).optional(),
@@ -42,9 +52,15 @@ const showSchema = exactObject('field', {
 
 const askSchema = exactObject('field', {
   question: boundedTextSchema(300),
-  /** The possible answers. After the step, exactly one `if` formula must hold, and its answer is the correct one. */
+  /** After the step, exactly one `if` formula must hold, and its answer is correct. `why` explains a wrong answer. */
   answers: z
-    .array(exactObject('field', { answer: boundedTextSchema(100), if: boundedTextSchema(300) }))
+    .array(
+      exactObject('field', {
+        answer: boundedTextSchema(100),
+        if: boundedTextSchema(300),
+        why: boundedTextSchema(300).optional(),
+      }),
+    )
     .min(2)
     .max(5),
   because: boundedTextSchema(400),
@@ -54,8 +70,18 @@ const askSchema = exactObject('field', {
   show: showSchema.optional(),
 });
 
+const seedSchema = z.int('must be a whole number of at most 15 digits');
+
 const stepSchema = exactObject('field', {
+  /** Starts a new cluster. Its config overrides the lesson's, and may contain the values of this step's controls. */
+  scene: exactObject('field', { config: z.unknown().optional(), seed: seedSchema.optional() }).optional(),
+  /** Actions that run before the step appears. */
+  setup: z.array(z.unknown()).default([]),
   ask: askSchema.optional(),
+  act: taskSchema.optional(),
+  task: taskSchema.optional(),
+  /** Replaces the generated captions of these kinds of beat. An empty text removes them. */
+  captions: z.record(z.string(), z.string().max(200)).optional(),
   do: z.array(z.unknown()).default([]),
   say: boundedTextSchema(400),
   more: boundedTextSchema(600).optional(),
@@ -65,7 +91,7 @@ const stepSchema = exactObject('field', {
 
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
-  version: z.literal([1, 2, 3], 'must be the number 1, 2 or 3: this Ringside reads no other version'),
+  version: z.literal([1, 2, 3, 4], 'must be the number 1, 2, 3 or 4: this Ringside reads no other version'),
   name,
   title: boundedTextSchema(80),
   about: boundedTextSchema(200),
@@ -81,7 +107,7 @@ export const lessonSchema = exactObject('field', {
   minutes: z.number().positive().max(60),
   after: z.array(name).default([]),
   config: z.unknown().optional(),
-  seed: z.int('must be a whole number of at most 15 digits').default(1),
+  seed: seedSchema.default(1),
   /** Title of the lesson's main cluster when comparison clusters are shown. */
   here: boundedTextSchema(60).optional(),
   beside: z
@@ -89,11 +115,20 @@ export const lessonSchema = exactObject('field', {
     .max(2)
     .default([]),
   steps: z.array(stepSchema).min(1).max(MAX_STEPS),
-  try: boundedTextSchema(400),
+  /** Required before version 4. */
+  try: boundedTextSchema(400).optional(),
 });
 
 /** A lesson as written in its file, before defaults are applied. */
 export type LessonFile = z.input<typeof lessonSchema>;
 type ParsedLesson = z.output<typeof lessonSchema>;
-export type LessonStep = Omit<ParsedLesson['steps'][number], 'do'> & { readonly do: readonly Action[] };
+export type ParsedStep = ParsedLesson['steps'][number];
+
+export interface LessonStep extends Omit<ParsedStep, 'do' | 'setup' | 'act' | 'task'> {
+  readonly setup: readonly Action[];
+  readonly do: readonly Action[];
+  /** The file's `act` or `task`. */
+  readonly task: LessonTask | undefined;
+}
+
 export type Lesson = Omit<ParsedLesson, 'steps'> & { readonly steps: readonly LessonStep[] };

@@ -1,12 +1,16 @@
 // Parses and validates a lesson before it runs. Errors give the line and the violated rule.
 
+import { didYouMean } from '../../base/text/did-you-mean';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
-import { createErrorThrower, validate } from '../../base/text/parse-file';
+import { createErrorThrower, type RejectAt, validate } from '../../base/text/parse-file';
 import { settingsFrom } from '../../protocol/settings';
+import { EXERCISES } from '../content/exercises';
 import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
-import { type Lesson, lessonSchema } from './lesson-schema';
+import { type Lesson, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
+import { mergedConfig, sceneConfig } from './scene-config';
+import type { LessonTask, ParsedTask } from './task-schema';
 
 export type { Lesson, LessonStep } from './lesson-schema';
 
@@ -38,17 +42,66 @@ export function validateLesson(given: unknown, where: PathLocator = pathText): L
         'the fields stage, panels, highlight and hide, and show inside a question, need lesson version 3',
       );
   });
-  const steps = written.steps.map((step, i) => ({
-    ...step,
-    do: readActions(step.do, (path, message) => reject(['steps', i, 'do', ...path], message)),
-  }));
+  if (written.version < 4 && written.try === undefined) reject(['try'], 'try is missing');
+  const steps = written.steps.map((step, i) => {
+    const rejectInStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
+    const added = version4Field(step);
+    if (added !== undefined && written.version < 4) rejectInStep([added], `${added} needs lesson version 4`);
+    if ((step.scene ?? step.act ?? step.task) !== undefined && written.beside.length > 0)
+      rejectInStep([], 'a lesson with comparison clusters (beside) cannot have scene, act or task');
+    return readLessonStep(step, rejectInStep);
+  });
   const lesson = { ...written, steps };
   checkFormulas(lesson, reject);
+  steps.forEach(({ scene, task }, i) => {
+    if (scene === undefined) return;
+    for (const moves of [[], task?.solution ?? []])
+      settingsFrom(sceneConfig(lesson, i, moves), 'in-process', (path) =>
+        where(['steps', i, 'scene', 'config', ...path]),
+      );
+  });
   return lesson;
 }
 
-/** Returns a comparison cluster's settings: the lesson's config plus its overrides. */
-export const mergedConfig = (config: unknown, changes: unknown): unknown => ({
-  ...(config as object | undefined),
-  ...(changes as object | undefined),
-});
+function version4Field(step: ParsedStep): string | undefined {
+  if (step.setup.length > 0) return 'setup';
+  if (step.ask?.answers.some(({ why }) => why !== undefined)) return 'why';
+  return (['scene', 'act', 'task', 'captions'] as const).find((field) => step[field] !== undefined);
+}
+
+function readLessonStep({ act, task, ...step }: ParsedStep, reject: RejectAt): LessonStep {
+  if ([step.ask, act, task].filter((each) => each !== undefined).length > 1)
+    reject([], 'a step can have only one of ask, act and task');
+  const within =
+    (field: string): RejectAt =>
+    (path, message) =>
+      reject([field, ...path], message);
+  return {
+    ...step,
+    setup: readActions(step.setup, within('setup')),
+    do: readActions(step.do, within('do')),
+    task: task ? readTask(task, true, within('task')) : act && readTask(act, false, within('act')),
+  };
+}
+
+function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): LessonTask {
+  if (isChecked && (task.goal ?? task.exercise) === undefined) reject([], 'a task needs a goal or an exercise');
+  const exercises = EXERCISES.map(({ name }) => name);
+  if (task.exercise !== undefined && !exercises.includes(task.exercise))
+    reject(['exercise'], `there is no exercise '${task.exercise}'${didYouMean(task.exercise, exercises)}`);
+  const names = task.controls.map(({ name }) => name);
+  task.solution.forEach((move, i) => {
+    const unknown = Object.keys(move).find((name) => !names.includes(name));
+    if (unknown !== undefined) reject(['solution', i], `there is no control '${unknown}'${didYouMean(unknown, names)}`);
+  });
+  const controls = task.controls.map((control, i) => {
+    if (names.indexOf(control.name) < i) reject(['controls', i, 'name'], `two controls are named '${control.name}'`);
+    if (['stepper', 'slider', 'choice', 'checkboxes'].includes(control.type) && control.options.length < 2)
+      reject(['controls', i], `a ${control.type} control needs at least two options`);
+    return {
+      ...control,
+      do: readActions(control.do, (path, message) => reject(['controls', i, 'do', ...path], message)),
+    };
+  });
+  return { ...task, controls, isChecked };
+}

@@ -1,32 +1,38 @@
 // Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
 // its claims. The page later replays the same run on Web Workers.
 
-import { type LabTime, labTime, nodeId } from '../../base/ids';
+import { type LabTime, nodeId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
-import { evaluate, toBoolean } from '../formulas/evaluate';
-import { type Expression, parseExpression } from '../formulas/expression';
+import { checkClaim, holds } from '../formulas/claims';
 import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
-import { formatForError } from '../formulas/values';
-import { type Lesson, type LessonStep, mergedConfig } from './lesson';
+import type { Lesson, LessonStep } from './lesson';
+import { type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
+import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
+import type { Move } from './task-schema';
 import { splitTermLinks, type TextSpan } from './term-links';
 
 export interface NarratedLesson {
+  /** The run of the last scene. */
   readonly run: Run;
   /** Comparison runs: the same commands under other settings. */
   readonly beside: readonly { readonly title: string; readonly run: Run }[];
   readonly steps: readonly NarratedStep[];
-  readonly try: string;
+  readonly try: string | undefined;
 }
 
 export interface NarratedStep {
-  /** Start of the step, exclusive. */
+  /** The run that contains the step. The steps of one scene share this object. */
+  readonly run: Run;
+  /** The learner's moves in that run, by step. Its other tasks were played with their solutions. */
+  readonly moves: ReadonlyMap<number, readonly Move[]>;
+  /** Start of the step, exclusive, after its set-up. */
   readonly from: LabTime;
   /** End of the step, inclusive; equal to `from` for a step without actions. */
   readonly to: LabTime;
@@ -35,6 +41,8 @@ export interface NarratedStep {
   /** The step's texts, split at explicit glossary links. Undefined if the lesson links its terms automatically. */
   readonly spans: Readonly<Record<'say' | 'more', readonly TextSpan[]>> | undefined;
   readonly ask: NarratedQuestion | undefined;
+  readonly task: NarratedTask | undefined;
+  readonly captions: Readonly<Record<string, string>>;
   readonly show: NarratedShow | undefined;
   /** One message for each false claim. */
   readonly wrong: readonly string[];
@@ -49,71 +57,131 @@ export interface NarratedQuestion {
   /** Index of the answer that the trace confirms. */
   readonly right: number;
   readonly because: string;
+  /** Why each answer is wrong, where the lesson says so. */
+  readonly whys: readonly (string | undefined)[];
   /** Label of the button that plays the step. */
   readonly go: string | undefined;
   readonly show: NarratedShow | undefined;
 }
 
-/** Rejects with LabError `lesson-stops` if a step cannot run. */
+/** Plays every task with its solution. Rejects with LabError `lesson-stops` if a step cannot run. */
 export async function narrateLesson(lesson: Lesson, where: PathLocator = pathText): Promise<NarratedLesson> {
-  const lab = await create(lesson.config, { seed: lesson.seed });
+  let played = await playScene(lesson, { last: sceneRange(lesson, 0)[1], where });
+  while (played.steps.length < lesson.steps.length) {
+    const next = await playScene(lesson, { last: sceneRange(lesson, played.steps.length)[1], where });
+    played = { ...next, steps: [...played.steps, ...next.steps] };
+  }
+  return played;
+}
+
+/**
+ * Plays the task of step `index` with the learner's moves, which are given by step. Returns that step and, if its goal
+ * is met, the rest of its scene. If the goal is missed with one of the task's other seeds, returns that run instead.
+ */
+export async function narrateAttempt(
+  lesson: Lesson,
+  index: number,
+  moves: ReadonlyMap<number, readonly Move[]>,
+): Promise<readonly NarratedStep[]> {
+  const [first, last] = sceneRange(lesson, index);
+  const play = async (options: Partial<SceneOptions>) =>
+    (await playScene(lesson, { last: index, moves, where: pathText, ...options })).steps.slice(index - first);
+  const attempt = await play({});
+  if (!attempt[0]?.task?.verdict?.isMet) return attempt;
+  const seeds = lesson.steps[index]?.task?.seeds ?? 1;
+  for (let seedOffset = 1; seedOffset < seeds; seedOffset++) {
+    const [step] = await play({ seedOffset });
+    if (step?.task === undefined || step.task.verdict?.isMet) continue;
+    const text = `${step.task.verdict?.text ?? ''} This is run ${seedOffset + 1} of ${seeds}, each with different network delays. The earlier ones passed by luck.`;
+    return [{ ...step, task: { ...step.task, verdict: { isMet: false, text } } }];
+  }
+  if (last === index) return attempt;
+  // If the later steps do not fit the learner's solution, they continue from the lesson's own.
+  const continued = await play({ last }).catch((thrown: unknown) =>
+    thrown instanceof LabError ? attempt : Promise.reject(thrown),
+  );
+  return continued.slice(1).every(({ wrong }) => wrong.length === 0) ? continued : attempt;
+}
+
+interface SceneOptions {
+  /** The scene is played from its first step to this one. */
+  readonly last: number;
+  /** The learner's moves, by step. Other tasks are played with their solutions. */
+  readonly moves?: ReadonlyMap<number, readonly Move[]>;
+  readonly seedOffset?: number;
+  readonly where: PathLocator;
+}
+
+async function playScene(
+  lesson: Lesson,
+  { last, moves, seedOffset = 0, where }: SceneOptions,
+): Promise<NarratedLesson> {
+  const [first] = sceneRange(lesson, last);
+  const movesIn = (i: number) => moves?.get(i) ?? lesson.steps[i]?.task?.solution ?? [];
+  const seed = (lesson.steps[first]?.scene?.seed ?? lesson.seed) + seedOffset;
+  const lab = await create(sceneConfig(lesson, first, movesIn(first)), { seed });
   const others: ObservableLab[] = [];
   try {
     const player = new Player(lab);
-    const ends = await playSteps(lesson.steps, player, where);
+    const played: PlayedStep[] = [];
+    const start = await player.processCurrentEvents();
+    for (const [i, step] of [...lesson.steps.entries()].slice(first, last + 1)) {
+      try {
+        played.push(await playStep(step, movesIn(i), player, played.at(-1)?.to ?? start));
+      } catch (thrown) {
+        throw toLessonStopError(where(['steps', i, 'do']), thrown);
+      }
+    }
     const run = await captureRun(lab, lesson.title);
     for (const { config } of lesson.beside)
       others.push(
         await replay({ ...run, settings: settingsFrom(mergedConfig(lesson.config, config)), trace: undefined }),
       );
     const beside = new Map(lesson.beside.map(({ title }, i) => [title, (others[i] ?? lab).trace]));
-    const scopeOfStep = (i: number): FormulaScope => ({
-      trace: lab.trace,
-      from: ends[i] ?? labTime(0),
-      to: ends[i + 1] ?? labTime(0),
-      names: player.names,
-      beside,
-    });
+    const scopeOf = ({ from, to, names }: PlayedStep): FormulaScope => ({ trace: lab.trace, from, to, names, beside });
+    const end = moves === undefined && last === lesson.steps.length - 1 ? played.at(-1) : undefined;
     return {
       run,
       beside: await Promise.all(
         lesson.beside.map(async ({ title }, i) => ({ title, run: await captureRun(others[i] ?? lab, title) })),
       ),
-      steps: lesson.steps.map((step, i) => narrateStep(step, scopeOfStep(i), hasExplicitTermLinks(lesson))),
-      try: interpolate(lesson.try, scopeOfStep(lesson.steps.length - 1)),
+      steps: played.map((step) => ({
+        run,
+        moves: moves ?? new Map(),
+        ...narrateStep(step, scopeOf(step), hasExplicitTermLinks(lesson)),
+      })),
+      try: end && lesson.try && interpolate(lesson.try, scopeOf(end)),
     };
   } finally {
     for (const each of [lab, ...others]) await each.close();
   }
 }
 
-/** Version 2 lessons mark glossary links explicitly, and version 3 lessons may. Others are linked automatically. */
+/** Version 2 lessons mark glossary links explicitly, and later versions may. Others are linked automatically. */
 const hasExplicitTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
-  (version === 3 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));
+  (version > 2 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));
 
-/** Returns the start time of the first step, followed by the end time of each step. */
-async function playSteps(
-  steps: readonly LessonStep[],
-  player: Player,
-  where: PathLocator,
-): Promise<readonly LabTime[]> {
-  const ends = [await player.processCurrentEvents()];
-  for (const [i, step] of steps.entries()) {
-    try {
-      ends.push(await player.play(step.do, ends[i] ?? labTime(0)));
-    } catch (thrown) {
-      throw toLessonStopError(where(['steps', i, 'do']), thrown);
-    }
-  }
-  return ends;
+interface PlayedStep extends Pick<FormulaScope, 'from' | 'to' | 'names'>, Pick<NarratedTask, 'moves' | 'playFrom'> {
+  readonly step: LessonStep;
 }
 
-function narrateStep(
-  { say, more, ask, show, confirm }: LessonStep,
-  scope: FormulaScope,
-  hasLinks: boolean,
-): NarratedStep {
+/** Plays the step's set-up, then the learner's moves, then its actions. A task's actions wait for the first move. */
+async function playStep(step: LessonStep, moves: readonly Move[], player: Player, start: LabTime): Promise<PlayedStep> {
+  const { task } = step;
+  for (const [name, binding] of controlBindings(task, moves)) player.names.set(name, binding);
+  const from = await player.play(step.setup, start);
+  let [playFrom, to] = [from, from];
+  for (const move of moves) {
+    const end = await player.playMove(move, task?.controls ?? [], from);
+    [playFrom, to] = end === undefined ? [from, to] : [to, end];
+  }
+  if (step.do.length > 0 && (task === undefined || moves.length > 0)) to = await player.play(step.do, from);
+  return { step, moves, from, playFrom, to, names: new Map(player.names) };
+}
+
+function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean): Omit<NarratedStep, 'run' | 'moves'> {
+  const { say, more, ask, show, confirm, captions = {} } = played.step;
   const wrong: string[] = [];
   const render = (text: string, at = scope): string => {
     try {
@@ -125,6 +193,9 @@ function narrateStep(
   };
   for (const claim of confirm) wrong.push(...checkClaim(claim, scope));
   const question = ask && narrateQuestion(ask, scope, render, wrong);
+  const task = played.step.task && narrateTask(played.step.task, played, scope, render);
+  if (task !== undefined && !task.verdict?.isMet)
+    wrong.push(`the moves do not meet the goal: ${task.verdict?.text ?? '“when” is false'}`);
   const renderSpans = (text: string): readonly TextSpan[] =>
     (hasLinks ? splitTermLinks(text) : [{ text }]).map((span) => ({ ...span, text: render(span.text) }));
   const spans = { say: renderSpans(say), more: renderSpans(more ?? '') };
@@ -135,6 +206,8 @@ function narrateStep(
     more: more && plainText(spans.more),
     spans: hasLinks ? spans : undefined,
     ask: question,
+    task,
+    captions: Object.fromEntries(Object.entries(captions).map(([kind, text]) => [kind, render(text)])),
     show: show && resolveShow(show, scope, render),
     wrong,
   };
@@ -142,15 +215,13 @@ function narrateStep(
 
 const plainText = (spans: readonly TextSpan[]): string => spans.map(({ text }) => text).join('');
 
-type Render = (text: string, at?: FormulaScope) => string;
-
 function narrateQuestion(
   { question, answers, because, go, show }: NonNullable<LessonStep['ask']>,
   scope: FormulaScope,
   render: Render,
   wrong: string[],
 ): NarratedQuestion {
-  const right = answers.flatMap(({ if: condition }, i) => (checkClaim(condition, scope).length === 0 ? [i] : []));
+  const right = answers.flatMap(({ if: condition }, i) => (holds(condition, scope) ? [i] : []));
   if (right.length !== 1)
     wrong.push(
       `“${question}” has ${right.length} correct answers but needs exactly one: ${answers.map(({ if: condition }) => condition).join('; ')}`,
@@ -160,6 +231,7 @@ function narrateQuestion(
     answers: answers.map(({ answer }) => render(answer)),
     right: right[0] ?? -1,
     because: render(because),
+    whys: answers.map(({ why }) => why && render(why)),
     go: go && render(go),
     show: show && resolveShow(show, scope, (text) => render(text, { ...scope, to: scope.from })),
   };
@@ -178,20 +250,4 @@ function resolveShow(
     node: node === undefined ? undefined : nodeId(render(node)),
     request: named?.kind === 'request' ? named.request : undefined,
   };
-}
-
-/** Returns an empty list if the claim holds, otherwise the reason it fails. */
-function checkClaim(claim: string, scope: FormulaScope): readonly string[] {
-  try {
-    const expression = parseExpression(claim, new Set(scope.names.keys()));
-    return toBoolean(evaluate(expression, scope)) ? [] : [`${claim}${actualValueText(expression, scope)}`];
-  } catch (thrown) {
-    if (!(thrown instanceof LabError)) throw thrown;
-    return [`${claim}: ${thrownMessage(thrown)}`];
-  }
-}
-
-function actualValueText(expression: Expression, scope: FormulaScope): string {
-  if (expression.type !== 'BinaryExpression' || ['and', 'or'].includes(expression.operator)) return ': it is false';
-  return `: the left side is ${formatForError(evaluate(expression.left, scope))}`;
 }

@@ -3,7 +3,8 @@
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
-import { type NarratedLesson, narrateLesson } from './narrate-lesson';
+import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
+import type { Move } from './task-schema';
 
 /** A lesson ready to display: its interpolated text, its questions and its run. */
 export interface PreparedLesson
@@ -29,6 +30,8 @@ const narrator = {
       reading,
     };
   },
+  attempt: (text: string, step: number, moves: ReadonlyMap<number, readonly Move[]>) =>
+    narrateAttempt(parseLesson(text).lesson, step, moves),
 };
 
 export type Narrator = typeof narrator;

@@ -1,15 +1,17 @@
 // Runs a lesson's actions on an in-process lab, and records the request and variable names that they define.
 
-import { type LabTime, labTime, requestId } from '../../base/ids';
+import { type LabTime, labTime, nodeId, requestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { runStep, sendRequestStep } from '../../lab/scripts/script';
 import { readStep, type ScriptStep } from '../../lab/scripts/script-steps';
+import { holds } from '../formulas/claims';
 import { evaluate, toBoolean } from '../formulas/evaluate';
 import { parseExpression } from '../formulas/expression';
 import { BEGINNING, type Binding, type FormulaScope, NOW } from '../formulas/scope';
 import { interpolateDeep } from '../formulas/template';
 import type { Action } from './lesson-actions';
+import { type Control, type ControlValue, isActionControl, type Move } from './task-schema';
 
 /** Bounds of the polling interval of an `until` action. The interval grows with the time waited. */
 const POLL_INTERVAL_MS = { least: 0.5, most: 10 };
@@ -38,10 +40,37 @@ export class Player {
   /** Plays one lesson step and returns its end time. */
   async play(actions: readonly Action[], from: LabTime): Promise<LabTime> {
     this.#from = from;
-    for (const action of actions) await this.#playAction(action);
+    for (const action of actions) {
+      if (action.kind === 'stopIf' && holds(action.formula, this.#currentScope())) break;
+      await this.#playAction(action);
+    }
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
     for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
     return actions.length === 0 ? from : this.processCurrentEvents();
+  }
+
+  /** Plays the actions of the controls that the move uses. Returns their end time, or undefined if there are none. */
+  async playMove(move: Move, controls: readonly Control[], from: LabTime): Promise<LabTime | undefined> {
+    let end: LabTime | undefined;
+    for (const control of controls.filter(isActionControl)) {
+      const value = Object.hasOwn(move, control.name) ? move[control.name] : undefined;
+      if (value === undefined) continue;
+      this.names.set(control.name, { kind: 'value', value });
+      const fault = this.#faultFor(control, value);
+      if (fault !== undefined) await runStep(this.#lab, fault, this.#results);
+      end = await this.play(control.do, from);
+      if (control.do.length === 0) end = await this.processCurrentEvents();
+    }
+    return end;
+  }
+
+  /** Returns the script step that toggles the tapped node or link. */
+  #faultFor({ type }: Control, value: ControlValue): ScriptStep | undefined {
+    const { nodes, links } = this.#lab.trace.latest();
+    const [a = '', b = ''] = [value].flat().map(String);
+    if (type === 'crash') return nodes.get(nodeId(a))?.state === 'live' ? { kill: a } : { start: a };
+    if (type === 'cut') return links.cut.has(`${a}>${b}`) ? { heal: [a, b] } : { cut: [a, b] };
+    return undefined;
   }
 
   async #recordResult(as: string | undefined, answer: Promise<OperationResult>): Promise<void> {
@@ -65,6 +94,8 @@ export class Player {
       case 'at':
         await this.#lab.runFor(Math.max(0, action.ms - this.#lab.now() / 1000));
         return;
+      case 'stopIf':
+        return;
       case 'until':
         return this.#runUntil(action.formula, action.withinMs);
       case 'let': {
@@ -79,7 +110,7 @@ export class Player {
       }
       case 'repeat':
         for (let i = 1; i <= action.rounds; i++) {
-          this.names.set('i', { kind: 'number', value: i });
+          this.names.set('i', { kind: 'value', value: i });
           for (const inner of action.actions) await this.#playAction(inner);
         }
         this.names.delete('i');

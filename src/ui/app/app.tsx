@@ -13,7 +13,7 @@ import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/file-import/drop-handler';
 import { LessonLoadingPage } from '../features/lessons/lesson-loading-page';
 import { useRoute } from '../features/lessons/lesson-routes';
-import { useIsLessonLoading } from '../state/lesson-player';
+import { useIsLessonLoading, useShownLesson } from '../state/lesson-player';
 import { useTeaching } from '../state/teaching';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
@@ -41,6 +41,7 @@ export function App() {
   useLiveClass();
   const route = useRoute();
   const opensLesson = useIsLessonLoading();
+  const isLesson = useShownLesson() !== undefined;
   const isCluster = route.is === 'cluster' && !opensLesson;
   return (
     <PageContext value={page}>
@@ -52,7 +53,8 @@ export function App() {
       {route.is === 'grading' && <GradingPage />}
       {route.is === 'handout' && <HandoutPage name={route.lesson} />}
       {isCluster && state.is === 'open' && (
-        <LabProvider key={state.generation} lab={state.lab}>
+        // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.
+        <LabProvider key={isLesson ? 'lesson' : state.generation} lab={state.lab}>
           <LabPage />
         </LabProvider>
       )}

@@ -1,5 +1,15 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { importProgress, markExerciseSolved, markLessonDone, serializeProgress, useProgress } from './course-progress';
+import {
+  importProgress,
+  markExerciseSolved,
+  markLessonDone,
+  markTask,
+  missedPredictions,
+  NO_PROGRESS,
+  recordPrediction,
+  serializeProgress,
+  useProgress,
+} from './course-progress';
 
 const refusalOf = (text: string): string => {
   try {
@@ -11,7 +21,7 @@ const refusalOf = (text: string): string => {
 };
 
 describe('course progress', () => {
-  beforeEach(() => useProgress.setState({ lessons: [], exercises: {} }));
+  beforeEach(() => useProgress.setState(NO_PROGRESS));
 
   it('records each lesson once and keeps the lowest command count per exercise', () => {
     markLessonDone('consistent-hashing');
@@ -19,7 +29,11 @@ describe('course progress', () => {
     markExerciseSolved('two-truths', { commands: 6 });
     markExerciseSolved('two-truths', { commands: 5 });
     markExerciseSolved('two-truths', { commands: 9 });
-    expect(useProgress.getState()).toEqual({ lessons: ['consistent-hashing'], exercises: { 'two-truths': 5 } });
+    expect(useProgress.getState()).toEqual({
+      ...NO_PROGRESS,
+      lessons: ['consistent-hashing'],
+      exercises: { 'two-truths': 5 },
+    });
   });
 
   it('exports to a file and merges on import', () => {
@@ -29,6 +43,7 @@ describe('course progress', () => {
     useProgress.setState({ lessons: ['virtual-nodes'], exercises: { 'two-truths': 4 } });
     importProgress(file);
     expect(useProgress.getState()).toEqual({
+      ...NO_PROGRESS,
       lessons: ['virtual-nodes', 'consistent-hashing'],
       exercises: { 'two-truths': 4 },
     });
@@ -36,8 +51,34 @@ describe('course progress', () => {
 
   it('imports a lesson that was completed under its former name', () => {
     markLessonDone('consistent-hashing');
-    importProgress(serializeProgress({ lessons: ['the-ring', 'copies', 'my-lesson'], exercises: {} }));
+    importProgress(
+      JSON.stringify({
+        format: 'ringside-progress',
+        version: 1,
+        lessons: ['the-ring', 'copies', 'my-lesson'],
+        exercises: {},
+      }),
+    );
     expect(useProgress.getState().lessons).toEqual(['consistent-hashing', 'replication', 'my-lesson']);
+  });
+
+  it('keeps a solved task solved, and upgrades a skipped one', () => {
+    markTask('replication', 'solved');
+    markTask('replication', 'skipped');
+    markTask('cap-theorem', 'skipped');
+    expect(useProgress.getState().tasks).toEqual({ replication: 'solved', 'cap-theorem': 'skipped' });
+    markTask('cap-theorem', 'solved');
+    expect(useProgress.getState().tasks['cap-theorem']).toBe('solved');
+  });
+
+  it('offers a wrong prediction for review until it is answered correctly, even after importing an older file', () => {
+    recordPrediction('replication', 1, true);
+    recordPrediction('cap-theorem', 2, false);
+    expect(missedPredictions(useProgress.getState())).toEqual([{ lesson: 'cap-theorem', step: 2 }]);
+    const older = serializeProgress(useProgress.getState());
+    recordPrediction('cap-theorem', 2, true);
+    importProgress(older);
+    expect(missedPredictions(useProgress.getState())).toEqual([]);
   });
 
   it('rejects an invalid file with the error location and leaves progress unchanged', () => {
@@ -48,7 +89,7 @@ describe('course progress', () => {
     expect(refusalOf('[1]')).toContain('Choose a file saved with “Export progress”');
     expect(refusalOf(file.slice(0, 40))).toMatch(/invalid at line \d/);
     expect(refusalOf(file.replace('"exercises": {}', '"exercises": {"a": -1}'))).toMatch(/line 7.*at least 0/);
-    expect(refusalOf(file.replace('"version": 1', '"version": 2'))).toContain('reads version 1');
+    expect(refusalOf(file.replace('"version": 2', '"version": 3'))).toContain('reads versions 1 to 2');
     expect(useProgress.getState()).toBe(before);
   });
 });

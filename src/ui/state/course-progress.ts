@@ -11,11 +11,15 @@ export interface Progress {
   readonly lessons: readonly string[];
   /** The number of commands in the student's shortest solution, by exercise name. */
   readonly exercises: Readonly<Record<string, number>>;
+  /** How each lesson's checked task ended. `skipped` includes watching the solution. */
+  readonly tasks: Readonly<Record<string, 'solved' | 'skipped'>>;
+  /** The predictions that were ever wrong, by `lesson/step` from 0: how often they were answered since, and the result. */
+  readonly predictions: Readonly<Record<string, { readonly answers: number; readonly isRight: boolean }>>;
 }
 
 const STORAGE_KEY = 'ringside.progress';
 const FORMAT = 'ringside-progress';
-const VERSION = 1;
+const VERSION = 2;
 const MAX_LESSONS = 1000;
 
 const name = z.string().min(1).max(200);
@@ -23,25 +27,54 @@ const commands = z.int().min(0).max(1_000_000);
 const done = {
   lessons: z.array(name.transform(currentLessonName)).max(MAX_LESSONS),
   exercises: z.record(name, commands),
+  tasks: z.record(name, z.enum(['solved', 'skipped'])).default({}),
+  predictions: z.record(name, exactObject('field', { answers: commands, isRight: z.boolean() })).default({}),
 };
 const storedSchema = z.object(done);
 const fileSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal(VERSION, `this version is not supported: Ringside reads version ${VERSION}`),
+  version: z.literal([1, VERSION], `this version is not supported: Ringside reads versions 1 to ${VERSION}`),
   ...done,
 });
 
-const loadProgress = (): Progress => readStored(STORAGE_KEY, storedSchema) ?? { lessons: [], exercises: {} };
+export const NO_PROGRESS: Progress = { lessons: [], exercises: {}, tasks: {}, predictions: {} };
+
+const loadProgress = (): Progress => readStored(STORAGE_KEY, storedSchema) ?? NO_PROGRESS;
 
 export const useProgress = create<Progress>()(loadProgress);
 
-export const markLessonDone = (lesson: string): void => addProgress({ lessons: [lesson], exercises: {} });
+export const markLessonDone = (lesson: string): void => addProgress({ lessons: [lesson] });
 
 export const markExerciseSolved = (exercise: string, solved: { readonly commands: number }): void =>
-  addProgress({ lessons: [], exercises: { [exercise]: solved.commands } });
+  addProgress({ exercises: { [exercise]: solved.commands } });
 
-export const serializeProgress = ({ lessons, exercises }: Progress): string =>
-  `${JSON.stringify({ format: FORMAT, version: VERSION, lessons, exercises }, undefined, 2)}\n`;
+/** A solved task stays solved. */
+export const markTask = (lesson: string, result: Progress['tasks'][string]): void =>
+  addProgress({ tasks: { [lesson]: result } });
+
+export function recordPrediction(lesson: string, step: number, isRight: boolean): void {
+  const id = `${lesson}/${step}`;
+  const answers = mergeProgress(useProgress.getState(), loadProgress()).predictions[id]?.answers ?? 0;
+  if (answers > 0 || !isRight) addProgress({ predictions: { [id]: { answers: answers + 1, isRight } } });
+}
+
+export interface MissedPrediction {
+  readonly lesson: string;
+  readonly step: number;
+}
+
+/** Returns the predictions whose latest answer was wrong, those with the fewest answers first. */
+export const missedPredictions = ({ predictions }: Progress): readonly MissedPrediction[] =>
+  Object.entries(predictions)
+    .filter(([, { isRight }]) => !isRight)
+    .sort(([, a], [, b]) => a.answers - b.answers)
+    .map(([id]) => {
+      const [lesson = '', step] = id.split('/');
+      return { lesson, step: Number(step) };
+    });
+
+export const serializeProgress = (progress: Progress): string =>
+  `${JSON.stringify({ format: FORMAT, version: VERSION, ...progress }, undefined, 2)}\n`;
 
 /** Merges an exported file into the current progress. Throws LabError `bad-progress` if the file is invalid. */
 export function importProgress(text: string): void {
@@ -57,8 +90,8 @@ export function syncProgressAcrossTabs(): () => void {
   return () => window.removeEventListener('storage', reloadProgress);
 }
 
-function addProgress(more: Progress): void {
-  const all = mergeProgress(mergeProgress(useProgress.getState(), loadProgress()), more);
+function addProgress(more: Partial<Progress>): void {
+  const all = mergeProgress(mergeProgress(useProgress.getState(), loadProgress()), { ...NO_PROGRESS, ...more });
   useProgress.setState(all);
   writeStored(STORAGE_KEY, all);
 }
@@ -67,5 +100,10 @@ function mergeProgress(one: Progress, other: Progress): Progress {
   const exercises = { ...one.exercises };
   for (const [exercise, count] of Object.entries(other.exercises))
     exercises[exercise] = Math.min(count, exercises[exercise] ?? count);
-  return { lessons: [...new Set([...one.lessons, ...other.lessons])], exercises };
+  const tasks = { ...one.tasks };
+  for (const [lesson, result] of Object.entries(other.tasks)) if (tasks[lesson] !== 'solved') tasks[lesson] = result;
+  const predictions = { ...one.predictions };
+  for (const [id, latest] of Object.entries(other.predictions))
+    if (latest.answers > (predictions[id]?.answers ?? 0)) predictions[id] = latest;
+  return { lessons: [...new Set([...one.lessons, ...other.lessons])], exercises, tasks, predictions };
 }

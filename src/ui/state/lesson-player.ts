@@ -1,30 +1,49 @@
 // Plays a lesson in its own run. The run advances only to the current step, so no panel can reveal a later outcome.
 import { create } from 'zustand';
 import { addTime, type LabTime, labTime } from '../../base/ids';
-import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
+import type { NarratedStep } from '../../course/lessons/narrate-lesson';
+import { type PreparedLesson, prepareLesson, startNarrator } from '../../course/lessons/narration-client';
+import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast, withErrorToast } from '../browser/toast';
-import { markLessonDone } from './course-progress';
+import { markLessonDone, markTask, recordPrediction } from './course-progress';
 import { type Scene, sceneOf, showScene } from './lesson-scene';
 import { closeRun, labOf, MAIN_RUN, openRuns, setRunRoute, showRun, useRuns } from './runs';
 import { useUiStore, type ViewPosition } from './ui-store';
 
-/** `asking`: waiting for the user's prediction. `playing`: animating the step. `finished`: at the end of the step. */
+/** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
 type Phase = 'asking' | 'playing' | 'finished';
 
+/** The learner's work on a step's task. */
+export interface Attempt {
+  readonly moves: readonly Move[];
+  /** Whether any of the learner's runs of this step has met the goal. */
+  readonly wasMet: boolean;
+  /** Whether the learner asked for the solution before meeting the goal. */
+  readonly wasShown: boolean;
+}
+
 export interface ActiveLesson {
+  /** The lesson file. */
+  readonly text: string;
+  /** An attempt at a task replaces the affected steps. */
   readonly story: PreparedLesson;
   /** Id of the lesson's run. `beside` holds the ids of its comparison runs. */
   readonly run: string;
   readonly beside: readonly string[];
+  /** The recording that `run` replays. */
+  readonly recording: Run;
+  /** Whether another recording is being prepared. Meanwhile the page keeps showing this one. */
+  readonly isLoading: boolean;
   /** Index of the current step. Equals the step count once the lesson has finished. */
   readonly step: number;
   readonly phase: Phase;
   /** Index of the chosen answer, by step. */
   readonly answers: ReadonlyMap<number, number>;
+  readonly attempts: ReadonlyMap<number, Attempt>;
   /** The URL hash that opens the lesson; empty if it came from a file. */
   readonly hash: string;
   /** Whether steps play faster and advance without a click. */
@@ -54,7 +73,7 @@ function updateActiveLesson(changes: Partial<ActiveLesson>): void {
   if (active === undefined) return;
   const changed = { ...active, ...changes };
   useLessonPlayer.setState({ active: changed });
-  if (changed.step !== active.step) setRunRoute(active.run, stepRoute(changed));
+  if (changed.step !== active.step) setRunRoute(changed.run, stepRoute(changed));
 }
 
 /** Tests the URL hash rather than the name, because a custom lesson may reuse a built-in lesson's name. */
@@ -64,7 +83,11 @@ export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean =
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
   isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
 
-export const useIsLessonLoading = (): boolean => useRuns(({ opening }) => opening?.activity === 'lesson');
+/** The name under which a lesson opens another of its recordings. The page shows no progress for that. */
+export const LESSON_RERUN = 'lesson rerun';
+
+export const useIsLessonLoading = (): boolean =>
+  useRuns(({ opening }) => opening?.activity === 'lesson' && opening.name !== LESSON_RERUN);
 
 /** Returns the active lesson if its run is displayed. */
 export const useShownLesson = (): ActiveLesson | undefined => {
@@ -78,12 +101,17 @@ export const shownLesson = (): ActiveLesson | undefined => {
   return active?.run === useRuns.getState().shown ? active : undefined;
 };
 
-/** Returns the displayed lesson if it controls the page layout: it is unfinished, or presentation mode is on. */
+/** Returns the displayed lesson if it controls the page layout, as it does unless it has handed over its cluster. */
 export function useGuidedLesson(): ActiveLesson | undefined {
   const lesson = useShownLesson();
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
-  return lesson !== undefined && (isPresenting || !isLessonFinished(lesson)) ? lesson : undefined;
+  return lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))
+    ? lesson
+    : undefined;
 }
+
+/** Whether the lesson ends with a “Try it” in the full laboratory, rather than on its last picture. */
+export const endsInLaboratory = ({ story }: ActiveLesson): boolean => story.try !== undefined;
 
 export const isLessonFinished = ({ step, story }: ActiveLesson): boolean => step >= story.steps.length;
 
@@ -99,29 +127,124 @@ export const startLesson = (
   { step: wanted = 0, hash = '', autoplay = false }: StartLessonOptions = {},
 ): Promise<boolean> =>
   openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
-    const story = await withChunkRetry(() => prepareLesson(text), { signal });
-    const step = Math.max(0, Math.min(wanted, story.steps.length - 1));
-    const at = story.steps[step]?.from ?? labTime(0);
-    // Replay only up to the start of the step. The remaining commands execute as the lesson advances.
-    const truncateRunAtStep = (run: Run): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
+    const solved = await withChunkRetry(() => prepareLesson(text), { signal });
+    const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
+    const story = solved.steps[step]?.task === undefined ? solved : await withMoves({ text, story: solved }, step, []);
+    const { from: at = labTime(0), run: recording = story.run } = story.steps[step] ?? {};
+    const truncateRunAtStep = (run: Run): Run => truncateRun(run, at);
     const route = stepRoute({ step, hash });
-    await replay(truncateRunAtStep(story.run), { name: story.here ?? story.title, route, onClose: leaveLesson });
+    await replay(truncateRunAtStep(recording), {
+      name: story.here ?? story.title,
+      route,
+      onClose: leaveUnlessReplaced,
+    });
     const beside: string[] = [];
     // Comparison runs use the in-process executor to save CPU. It produces the same trace as Web Workers do.
     for (const { title, run } of story.beside)
       beside.push((await replay(truncateRunAtStep(run), { name: title, executor: 'in-process' })).id);
     const { isPresenting } = useLessonPlayer.getState();
     const onShow = (run: string): void => {
-      const phase = story.steps[step]?.ask === undefined ? 'playing' : 'asking';
-      const active: ActiveLesson = { story, run, beside, step, phase, answers: new Map(), hash, autoplay };
+      const phase = (story.steps[step]?.ask ?? story.steps[step]?.task) === undefined ? 'playing' : 'asking';
+      const start = { phase, answers: new Map(), attempts: new Map(), isLoading: false } as const;
+      const active: ActiveLesson = { text, story, run, beside, recording, step, hash, autoplay, ...start };
       useLessonPlayer.setState({ active, isPresenting });
       showSideBySide(run, beside);
       showCurrentScene();
-      reportFailedClaims(story);
-      void enterStep(step);
+      reportFailedClaims(solved);
+      void withErrorToast(() => enterStep(step));
     };
     return { at, onShow };
   });
+
+/** Replays only up to `at`. The remaining commands execute as the lesson advances. */
+const truncateRun = (run: Run, at: LabTime): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
+
+/** Stays alive between moves, so that a rerun starts at once. */
+let narrator: ReturnType<typeof startNarrator> | undefined;
+
+/** Returns the story after these moves in the task of `step`. */
+async function withMoves(
+  { text, story }: Pick<ActiveLesson, 'text' | 'story'>,
+  step: number,
+  moves: readonly Move[],
+): Promise<PreparedLesson> {
+  if (narrator?.isStopped() !== false) narrator = startNarrator();
+  const steps = await narrator.call('attempt', text, step, new Map(story.steps[step]?.moves).set(step, moves));
+  return { ...story, steps: story.steps.toSpliced(step, steps.length, ...steps) };
+}
+
+let latestChange = 0;
+let isReplacingRun = false;
+
+function leaveUnlessReplaced(): void {
+  if (!isReplacingRun) leaveLesson();
+}
+
+/**
+ * Shows a step at time `at(step)`, after rerunning its task with `moves` if they are given. Opens the step's recording
+ * if another is displayed. Resolves to false if a later change supersedes this one, or the lesson is left.
+ */
+async function showStep(
+  changes: Pick<ActiveLesson, 'step' | 'phase'>,
+  at: (step: NarratedStep) => LabTime,
+  moves?: readonly Move[],
+): Promise<boolean> {
+  const { active } = useLessonPlayer.getState();
+  if (active === undefined) return false;
+  const change = ++latestChange;
+  const isCurrent = () => change === latestChange && useLessonPlayer.getState().active?.text === active.text;
+  try {
+    if (moves !== undefined || active.story.steps[changes.step]?.run !== active.recording)
+      updateActiveLesson({ isLoading: true });
+    const story = moves === undefined ? active.story : await withMoves(active, changes.step, moves);
+    const step = story.steps[changes.step];
+    if (step === undefined || !isCurrent()) return false;
+    const show = (run: string): void => {
+      isReplacingRun = false;
+      updateActiveLesson({ ...changes, story, run, recording: step.run, isLoading: false });
+      seekIfLessonShown({ ...active, run }, { at: at(step) });
+      showCurrentScene();
+    };
+    if (step.run === active.recording) {
+      await advanceRunsTo(active, at(step));
+      if (!isCurrent()) return false;
+      show(active.run);
+      return true;
+    }
+    if (shownLesson() === undefined) return false;
+    return await openRuns(LESSON_RERUN, { activity: 'lesson' }, async (replay) => {
+      const route = stepRoute({ ...active, ...changes });
+      // The in-process executor starts faster than Web Workers and produces the same trace.
+      const options = { name: story.title, route, executor: 'in-process', onClose: leaveUnlessReplaced } as const;
+      await replay(truncateRun(step.run, at(step)), options);
+      if (!isCurrent()) useRuns.getState().opening?.cancel();
+      isReplacingRun = isCurrent();
+      return { at: at(step), onShow: show };
+    });
+  } catch (thrown) {
+    if (isCurrent()) throw thrown;
+    return false;
+  } finally {
+    if (isCurrent()) updateActiveLesson({ isLoading: false });
+  }
+}
+
+/** Reruns the current step's task with the attempt's moves, and plays the effect of the latest one, or of all. */
+export async function runAttempt(attempt: Attempt, playsAll = false): Promise<void> {
+  const active = shownLesson();
+  if (active === undefined) return;
+  const { step, attempts } = active;
+  const { moves } = attempt;
+  updateActiveLesson({ attempts: new Map(attempts).set(step, attempt) });
+  const start = ({ from, task }: NarratedStep) => (playsAll ? from : (task?.playFrom ?? from));
+  try {
+    const isShown = await showStep({ step, phase: moves.length === 0 ? 'asking' : 'playing' }, start, moves);
+    if (isShown && moves.length > 0) await playStep(start);
+  } catch (thrown) {
+    updateActiveLesson({ attempts }); // forget a move that the cluster rejects
+    throw thrown;
+  }
+}
 
 const showSideBySide = (run: string, beside: readonly string[]): void =>
   useRuns.setState({ compares: beside.length > 0 && [run, ...beside] });
@@ -138,6 +261,7 @@ export function leaveLesson(): void {
   if (active === undefined) return;
   useLessonPlayer.setState({ active: undefined, experimentRun: undefined, isPresenting: false });
   useRuns.setState({ compares: false });
+  narrator?.terminate();
   closeRun(active.run, ...active.beside, ...(experimentRun === undefined ? [] : [experimentRun]));
 }
 
@@ -146,26 +270,28 @@ function seekIfLessonShown({ run }: ActiveLesson, position: ViewPosition): void 
   if (shownLesson()?.run === run) useUiStore.getState().goTo(position);
 }
 
-/** Seeks to the start of a step and plays it, unless it has an unanswered question. */
+/** Seeks to the start of a step and plays it, unless it has a task or an unanswered question. */
 async function enterStep(step: number): Promise<void> {
   const { active } = useLessonPlayer.getState();
   const next = active?.story.steps[step];
   if (active === undefined) return;
   if (next === undefined) return finishLesson(active);
-  const asks = next.ask !== undefined && !active.answers.has(step);
-  await advanceRunsTo(active, next.from);
-  if (useLessonPlayer.getState().active?.run !== active.run) return;
-  updateActiveLesson({ step, phase: asks ? 'asking' : 'playing' });
-  seekIfLessonShown(active, { at: next.from });
-  if (asks) showCurrentScene();
-  else await playStep();
+  const asks = next.task !== undefined || (next.ask !== undefined && !active.answers.has(step));
+  if (next.task !== undefined)
+    updateActiveLesson({ attempts: new Map([...active.attempts].filter(([i]) => i !== step)) });
+  const moves = next.task?.moves.length ? [] : undefined;
+  if ((await showStep({ step, phase: asks ? 'asking' : 'playing' }, ({ from }) => from, moves)) && !asks)
+    await playStep();
 }
 
-async function playStep(): Promise<void> {
+async function playStep(start = ({ from }: NarratedStep) => from): Promise<void> {
   const { active, slow } = useLessonPlayer.getState();
   const step = active?.story.steps[active.step];
   if (active === undefined || step === undefined) return;
-  const { from, to } = step;
+  const [from, to] = [start(step), step.to];
+  const chosen = active.answers.get(active.step);
+  if (active.phase === 'asking' && chosen !== undefined && isBuiltInLesson(active))
+    recordPrediction(active.story.name, active.step, chosen === step.ask?.right);
   updateActiveLesson({ phase: 'playing' });
   showCurrentScene();
   seekIfLessonShown(active, { at: from });
@@ -202,22 +328,27 @@ export const currentScene = ({ story, step, phase }: ActiveLesson): Scene => sce
 export const visibleComparisonRuns = (active: ActiveLesson): readonly string[] =>
   currentScene(active).hide?.includes('beside') ? [] : active.beside;
 
+/** Returns the step whose picture is displayed. Undefined once the lesson has handed over its cluster. */
+const displayedStep = (active: ActiveLesson): NarratedStep | undefined =>
+  active.story.steps[active.step] ?? (endsInLaboratory(active) ? undefined : active.story.steps.at(-1));
+
 function showCurrentScene(): void {
   const active = shownLesson();
-  const step = active?.story.steps[active.step];
-  if (active !== undefined && step !== undefined) showScene(currentScene(active), active.story.run, step.to);
+  const step = active && displayedStep(active);
+  if (active !== undefined && step !== undefined) showScene(currentScene(active), step.run, step.to);
 }
 
-/** Marks the lesson as complete and leaves its cluster running for the user. */
+/** Marks the lesson as complete. A lesson with a “Try it” leaves its cluster running for the user. */
 async function finishLesson(active: ActiveLesson): Promise<void> {
-  const { story, run } = active;
-  const lab = await advanceRunsTo(active, labTime((story.run.until ?? 1) - 1));
+  const { story, run, recording } = active;
+  const lab = await advanceRunsTo(active, labTime((recording.until ?? 1) - 1));
   if (lab === undefined || useLessonPlayer.getState().active?.run !== run) return;
-  const isEnd = lab.now() === story.run.until;
+  const isEnd = lab.now() === recording.until;
   updateActiveLesson({ step: story.steps.length, phase: 'finished' });
   if (isBuiltInLesson(active)) markLessonDone(story.name);
+  if (!endsInLaboratory(active)) return;
   const { matchesTraceHash } = await withChunkRetry(() => import('../../lab/runs/run-file'));
-  if (isEnd && !matchesTraceHash(story.run, await lab.traceHash()))
+  if (isEnd && !matchesTraceHash(recording, await lab.traceHash()))
     toast('A browser storage error changed this run, so it may not match the lesson text.');
   if (useRuns.getState().shown !== run || !isLessonFinished(useLessonPlayer.getState().active ?? active)) return;
   useUiStore.getState().goTo('live');
@@ -228,13 +359,34 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
 const withErrorToastHandler = (act: () => Promise<void>) => (): void => void withErrorToast(act);
 
 /** Whether the user must pick an answer to continue. Never in presentation mode, where the audience answers aloud. */
-export const mustAnswer = ({ phase, step, answers }: ActiveLesson, isPresenting: boolean): boolean =>
-  phase === 'asking' && !answers.has(step) && !isPresenting;
+export const mustAnswer = ({ phase, step, answers, story }: ActiveLesson, isPresenting: boolean): boolean =>
+  phase === 'asking' && story.steps[step]?.ask !== undefined && !answers.has(step) && !isPresenting;
 
-/** Handles the lesson's main button: plays the step after a question, skips its animation, or goes to the next step. */
+/** Whether the current step has a task whose goal the learner has not met. */
+export const hasOpenTask = ({ story, step, attempts }: ActiveLesson): boolean =>
+  story.steps[step]?.task !== undefined && attempts.get(step)?.wasMet !== true;
+
+export const showSolution = withErrorToastHandler(async () => {
+  const active = shownLesson();
+  const moves = active?.story.steps[active.step]?.task?.solution;
+  if (active === undefined || moves === undefined) return;
+  const { wasMet = false, wasShown = false } = active.attempts.get(active.step) ?? {};
+  await runAttempt({ moves, wasMet, wasShown: wasShown || !wasMet }, true);
+});
+
+/**
+ * Handles the lesson's main button: plays the step after a question, skips its animation, or goes to the next step.
+ * It skips an open checked task, and solves any other task, because the next steps build on it.
+ */
 export const continueLesson = withErrorToastHandler(async () => {
   const active = shownLesson();
-  if (active === undefined || isLessonFinished(active)) return;
+  if (active === undefined || isLessonFinished(active) || active.isLoading) return;
+  const { task } = active.story.steps[active.step] ?? {};
+  if (task !== undefined && active.phase !== 'playing') {
+    if (hasOpenTask(active) && !task.isChecked) return showSolution();
+    if (hasOpenTask(active) && isBuiltInLesson(active)) markTask(active.story.name, 'skipped');
+    return enterStep(active.step + 1);
+  }
   if (active.phase === 'asking')
     return mustAnswer(active, useLessonPlayer.getState().isPresenting) ? undefined : playStep();
   if (active.phase === 'finished') return enterStep(active.step + 1);
@@ -245,19 +397,20 @@ export const continueLesson = withErrorToastHandler(async () => {
     useUiStore.getState().goTo({ at: to });
 });
 
-/** Seeks to the end of the previous step. */
-export function goToPreviousStep(): void {
+/** Seeks to the end of the previous step, or to its start if it has a task without moves. */
+export const goToPreviousStep = withErrorToastHandler(async () => {
   const active = shownLesson();
   const before = active?.story.steps[active.step - 1];
   if (active === undefined || before === undefined) return;
-  updateActiveLesson({ step: active.step - 1, phase: 'finished', autoplay: false });
-  useUiStore.getState().goTo({ at: before.to });
-  showCurrentScene();
-}
+  const step = active.step - 1;
+  updateActiveLesson({ autoplay: false });
+  if (before.task !== undefined && !active.attempts.get(step)?.moves.length) await enterStep(step);
+  else await showStep({ step, phase: 'finished' }, ({ to }) => to);
+});
 
 export const setAutoplay = (autoplay: boolean): void => updateActiveLesson({ autoplay });
 
-export const replayStep = withErrorToastHandler(playStep);
+export const replayStep = withErrorToastHandler(() => playStep());
 
 export const toggleSlowPlayback = withErrorToastHandler(async () => {
   useLessonPlayer.setState(({ slow }) => ({ slow: !slow }));
@@ -296,7 +449,7 @@ export function returnToLesson(): void {
   useLessonPlayer.setState({ experimentRun: undefined });
   if (experimentRun !== undefined) closeRun(experimentRun);
   showCurrentScene();
-  const step = active.story.steps[active.step];
+  const step = displayedStep(active);
   // Replace the playhead position that was carried over from the other run.
   if (step !== undefined) seekIfLessonShown(active, { at: active.phase === 'asking' ? step.from : step.to });
 }
@@ -304,7 +457,7 @@ export function returnToLesson(): void {
 /** Moves the playhead from the live view back to the current step. An unfinished lesson has no live view. */
 function preventLiveView(): void {
   const active = shownLesson();
-  const step = active?.story.steps[active.step];
+  const step = active && displayedStep(active);
   if (active === undefined || step === undefined || useUiStore.getState().viewPosition !== 'live') return;
   useUiStore.getState().goTo({ at: active.phase === 'asking' ? step.from : step.to });
 }
@@ -314,7 +467,14 @@ function completeStepIfAtEnd(): void {
   const { viewPosition } = useUiStore.getState();
   const step = active?.story.steps[active.step];
   if (active?.phase !== 'playing' || step === undefined || viewPosition === 'live' || viewPosition.playing) return;
-  if (viewPosition.at >= step.to) updateActiveLesson({ phase: 'finished' });
+  if (viewPosition.at < step.to) return;
+  updateActiveLesson({ phase: 'finished' });
+  const attempt = active.attempts.get(active.step);
+  if (attempt === undefined || !step.task?.verdict?.isMet) return;
+  updateActiveLesson({ attempts: new Map(active.attempts).set(active.step, { ...attempt, wasMet: true }) });
+  if (!step.task.isChecked || !isBuiltInLesson(active)) return;
+  markTask(active.story.name, attempt.wasShown ? 'skipped' : 'solved');
+  if (active.step === active.story.steps.length - 1) markLessonDone(active.story.name);
 }
 
 useUiStore.subscribe((now, before) => {

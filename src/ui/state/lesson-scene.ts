@@ -12,6 +12,7 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   ...STAGE_NAMES,
   history: 'Request history',
   waterfall: 'Request timing',
+  keys: 'Keys on each node',
 };
 
 export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
@@ -20,7 +21,7 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
   readonly highlight: readonly string[];
 }
 
-/** Returns what the step shows. Omits the step's highlight during its question, so as not to give away the answer. */
+/** Returns what the step shows. Omits the step's highlight until the learner responds, so as not to give away the answer. */
 export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;

@@ -8,6 +8,7 @@ import { RequestForm } from '../../features/client-panel/request-form';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
+import { TaskControls } from '../../features/lessons/task-controls';
 import { NodeList } from '../../features/node-list/node-list';
 import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
@@ -29,13 +30,14 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const [frame, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? window.innerWidth;
   const scene = currentScene(lesson);
+  const task = lesson.story.steps[lesson.step]?.task;
   const beside = visibleComparisonRuns(lesson);
   const isCompared = beside.length > 0;
   const hasColumn = captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
-    !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers/.test(panel)));
+    !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers|clocks/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // the inspector (`scene.tab`) gets its own column
@@ -54,8 +56,9 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         {!showsDetails && (
-          <div className="flex min-w-0 flex-1 flex-col">
+          <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
+            {task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />}
             {scene.panels.includes('timeline') && (
               <div className="h-44 max-h-[35%] shrink-0 border-t border-line">
                 <TimelineDiagram />

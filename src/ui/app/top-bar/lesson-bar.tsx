@@ -1,13 +1,19 @@
 // The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
+
+import { CHAPTERS } from '../../../course/content/lessons/chapters';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
+import { ChapterProgress, chapterOf } from '../../features/lessons/chapter-progress';
 import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { LabClock } from '../../features/playback/lab-clock';
 import { SettingsChip } from '../../features/settings/settings-chip';
+import { useShownLesson } from '../../state/lesson-player';
 import { openDialog } from '../../state/ui-store';
 import { AppearanceMenu } from './appearance-menu';
 
 export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
+  const lesson = useShownLesson();
+  const chapter = lesson && chapterOf(lesson);
   return (
     <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1 max-sm:gap-x-2 max-sm:px-3">
       <h1 className="max-sm:sr-only">
@@ -17,8 +23,16 @@ export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
         Lessons
       </Button>
       <div className="flex min-w-0 flex-1 items-center justify-end gap-3">
-        {!isCompared && <SettingsChip />}
-        <span className="max-sm:hidden">
+        {chapter !== undefined && (
+          <>
+            <p className="truncate text-ink-2">
+              Chapter {chapter.number} of {CHAPTERS.length}
+            </p>
+            <ChapterProgress current={chapter} />
+          </>
+        )}
+        {!isCompared && chapter === undefined && <SettingsChip />}
+        <span className={chapter === undefined ? 'max-sm:hidden' : 'hidden'}>
           <LabClock compact={false} />
         </span>
       </div>

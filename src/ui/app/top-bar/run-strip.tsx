@@ -6,7 +6,13 @@ import { useActions } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { useIsExercise } from '../../state/exercise-state';
-import { type ActiveLesson, leaveLesson, returnToLesson, useLessonPlayer } from '../../state/lesson-player';
+import {
+  type ActiveLesson,
+  LESSON_RERUN,
+  leaveLesson,
+  returnToLesson,
+  useLessonPlayer,
+} from '../../state/lesson-player';
 import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -20,7 +26,7 @@ export function RunStrip() {
   const experimentRun = useLessonPlayer((player) => player.experimentRun);
   const isLesson = shown !== undefined && shown.id === lesson?.run;
   const isTrial = shown !== undefined && shown.id === experimentRun;
-  const isOpening = useRuns((runs) => runs.opening !== undefined);
+  const isOpening = useRuns((runs) => runs.opening !== undefined && runs.opening.name !== LESSON_RERUN);
   const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
   const isExercise = useIsExercise();
   return (

@@ -1,8 +1,8 @@
-// The course page: starting points, then all lessons with their duration and completion status.
+// The course page: the path through the chapters, then other starting points and the teachers' links.
 import { useEffect, useState } from 'react';
 import { decodeText } from '../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../course/content/coding';
-import { EXERCISES } from '../../../course/content/exercises';
+import { CHAPTERS } from '../../../course/content/lessons/chapters';
 import { saveJson } from '../../browser/download';
 import { lazyComponent } from '../../browser/lazy-component';
 import { withErrorToast } from '../../browser/toast';
@@ -10,9 +10,11 @@ import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Button } from '../../components/button';
 import { FileButton } from '../../components/fields';
 import { Logo } from '../../components/logo';
+import { countText } from '../../format/numbers';
 import {
   importProgress,
   markExerciseSolved,
+  missedPredictions,
   serializeProgress,
   syncProgressAcrossTabs,
   useProgress,
@@ -20,20 +22,16 @@ import {
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
 import { openDialog } from '../../state/ui-store';
 import { readSavedCode, readSolutions } from '../../state/work-store';
-import { BUILT_IN_LESSONS as lessons } from '../lessons/built-in-lessons';
 import {
   BUILDER_ROUTE,
   CLUSTER_ROUTE,
   COURSE_ROUTE,
+  chapterRoute,
   DEMO_ROUTE,
   GRADING_ROUTE,
-  lessonRoute,
 } from '../lessons/lesson-routes';
-import { CourseParts } from './course-parts';
-
-/** Whether the exercise is part of the course. Stored progress also includes teachers' custom exercises. */
-const isBuiltInExercise = (name: string): boolean =>
-  [...EXERCISES, ...CODING_EXERCISES].some((exercise) => exercise.name === name);
+import { Review } from '../lessons/review';
+import { CoursePath } from './course-path';
 
 export function CoursePage() {
   useRemovePlaceholder();
@@ -49,8 +47,8 @@ export function CoursePage() {
       );
   }, []);
   const done = useProgress((progress) => progress.lessons);
-  const exercises = useProgress((progress) => progress.exercises);
-  const next = lessons.find(({ name }) => !done.includes(name)) ?? lessons[0];
+  const next = CHAPTERS.find(({ name }) => !done.includes(name));
+  const doneCount = CHAPTERS.filter(({ name }) => done.includes(name)).length;
   return (
     <div className="h-full overflow-auto bg-stage">
       <header className="flex min-h-13 flex-wrap items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
@@ -60,84 +58,84 @@ export function CoursePage() {
         <a href={COURSE_ROUTE} aria-current="page" className="font-medium text-ink-2">
           lessons
         </a>
-        <ProgressFileControls
-          done={
-            lessons.filter(({ name }) => done.includes(name)).length +
-            Object.keys(exercises).filter(isBuiltInExercise).length
-          }
-          of={lessons.length + EXERCISES.length + CODING_EXERCISES.length}
-        />
+        <ProgressFileControls done={doneCount} of={CHAPTERS.length} />
       </header>
       <main className="mx-auto max-w-6xl px-5 pt-8 pb-12">
         <h1 className="text-2xl font-semibold tracking-tight">How a distributed key-value store works</h1>
         <p className="mt-1 text-[0.9375rem] text-ink-2">
-          Each lesson runs a real cluster in your browser. No data leaves your machine.
+          A shop outgrows its server. In twelve chapters, about an hour in all, you break its store and fix it. Each
+          chapter runs a real cluster in your browser, and no data leaves your machine.
         </p>
-        <nav aria-label="Get started" className="mt-5 grid gap-3 sm:grid-cols-2 lg:grid-cols-4">
-          {next !== undefined && (
-            <StartCard
-              href={lessonRoute(next.name)}
-              title={next === lessons[0] ? 'Take the first lesson' : `Continue: ${next.title}`}
-              about={`${next.minutes} min: ${next.about}`}
-              isFirst
-            />
+        <StudentAssignments />
+        <ReviewOffer />
+        <CoursePath next={next}>
+          {next === undefined ? (
+            <p className="font-semibold">
+              You have finished all the chapters. Their exercises and further topics are below.
+            </p>
+          ) : (
+            <a
+              href={chapterRoute(next.number)}
+              className="rounded-lg bg-accent px-5 py-2.5 text-base font-semibold text-accent-ink hover:brightness-110"
+            >
+              {doneCount === 0 ? 'Start' : 'Continue'} with chapter {next.number}
+            </a>
           )}
-          <StartCard
-            href={DEMO_ROUTE}
-            title="Watch the demo"
-            about="1 min: a partition, a conflict and its resolution."
-          />
-          <StartCard href={CLUSTER_ROUTE} title="Try it yourself" about="A running cluster. Cut a link, then write." />
-          <StartCard
-            href={CLUSTER_ROUTE}
-            title="Open a run"
-            about="Load a run file or a saved run."
-            onClick={() => openDialog('runs')}
-          />
+        </CoursePath>
+        <nav aria-label="Explore" className={`mt-8 ${NAV_CLASS}`}>
+          <span>Explore:</span>
+          {navLink(DEMO_ROUTE, 'Watch the demo')}
+          {navLink(CLUSTER_ROUTE, 'Try it yourself')}
+          {navLink(CLUSTER_ROUTE, 'Open a run', () => openDialog('runs'))}
         </nav>
-        <AssignmentLinks />
-        <CourseParts lessons={lessons} next={next} />
+        <TeacherLinks />
       </main>
     </div>
   );
 }
 
-interface StartCardProps {
-  readonly href: string;
-  readonly title: string;
-  readonly about: string;
-  readonly isFirst?: boolean;
-  readonly onClick?: () => void;
-}
-
-function StartCard({ href, title, about, isFirst = false, onClick }: StartCardProps) {
-  return (
-    <a
-      href={href}
-      onClick={onClick}
-      className={`rounded-xl border bg-panel px-4.5 py-4 hover:border-accent ${isFirst ? 'border-accent ring-2 ring-accent/15' : 'border-line'}`}
-    >
-      <strong className="block text-[0.9375rem] font-semibold">{title}</strong>
-      <span className="mt-1 block text-ink-2">{about}</span>
-    </a>
-  );
-}
-
 const AssignDialog = lazyComponent(async () => (await import('../exercises/assign-dialog')).AssignDialog);
 
-const navLink = (href: string, text: string) => (
-  <a key={href} href={href} className="rounded-sm py-1 underline underline-offset-2 hover:text-ink">
+const NAV_CLASS = 'flex flex-wrap items-baseline gap-x-3 text-ink-2';
+
+const navLink = (href: string, text: string, onClick?: () => void) => (
+  <a
+    key={href + text}
+    href={href}
+    onClick={onClick}
+    className="rounded-sm py-1 underline underline-offset-2 hover:text-ink"
+  >
     {text}
   </a>
 );
 
-/** Links to the student's assignments and to the teacher's pages. */
-function AssignmentLinks() {
+function ReviewOffer() {
+  const count = useProgress((progress) => missedPredictions(progress).length);
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen) return <Review />;
+  if (count === 0) return null;
+  return (
+    <Button className="mt-3" onClick={() => setOpen(true)}>
+      Review {countText(count, 'question')} that you missed
+    </Button>
+  );
+}
+
+function StudentAssignments() {
+  const enrolments = readEnrolments();
+  if (enrolments.length === 0) return null;
+  return (
+    <nav aria-label="Assignments" className={`mt-3 ${NAV_CLASS}`}>
+      {enrolments.map(({ id, title }) => navLink(assignmentRoute(id), `Assignment: ${title}`))}
+    </nav>
+  );
+}
+
+function TeacherLinks() {
   const [isAssigning, setAssigning] = useState(false);
   return (
-    <nav aria-label="Assignments" className="mt-3 flex flex-wrap items-baseline gap-x-3 text-ink-2">
-      {readEnrolments().map(({ id, title }) => navLink(assignmentRoute(id), `Assignment: ${title}`))}
-      <span className="sm:ml-auto">For teachers:</span>
+    <nav aria-label="For teachers" className={NAV_CLASS}>
+      <span>For teachers:</span>
       <Button look="link" className="py-1 decoration-current" onClick={() => setAssigning(true)}>
         Assign an exercise…
       </Button>
@@ -155,7 +153,7 @@ function ProgressFileControls({ done, of }: { readonly done: number; readonly of
   return (
     <p className="ml-auto flex gap-3 text-ink-2">
       <span className="font-medium">
-        {done} of {of} done
+        {done} of {of} chapters done
       </span>
       <Button look="link" onClick={save}>
         Export progress

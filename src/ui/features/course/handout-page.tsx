@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { LabError, thrownMessage } from '../../../base/lab-error';
-import { answerLetter } from '../../../course/lessons/lesson-text';
+import { answerLetter, solutionText } from '../../../course/lessons/lesson-text';
 import { type PreparedLesson, prepareLesson } from '../../../course/lessons/narration-client';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
@@ -65,8 +65,8 @@ function Handout({ story }: { readonly story: PreparedLesson }) {
       {story.terms.length > 0 && <p className="text-black/70">Terms: {story.terms.join(', ')}</p>}
       <div className="mt-5 space-y-2">
         {steps.slice(0, Math.max(0, firstQuestion)).map((step) => (
-          <p key={step.from}>
-            {step.say} {step.more}
+          <p key={step.say}>
+            {step.task?.prompt} {step.say} {step.more}
           </p>
         ))}
       </div>
@@ -74,7 +74,8 @@ function Handout({ story }: { readonly story: PreparedLesson }) {
         {steps.flatMap(({ ask }) => (ask === undefined ? [] : [<HandoutQuestion key={ask.question} ask={ask} />]))}
       </ol>
       <p className="mt-8">
-        <strong className="font-semibold">Try it:</strong> {story.try}
+        <strong className="font-semibold">Try it:</strong>{' '}
+        {story.try ?? steps.findLast(({ task }) => task?.isChecked)?.task?.prompt}
       </p>
       <p className="mt-1 text-sm break-all text-black/70">
         {origin}
@@ -122,7 +123,7 @@ function HandoutQuestion({ ask }: { readonly ask: NonNullable<Step['ask']> }) {
   );
 }
 
-function StepSolution({ step: { ask, say, more } }: { readonly step: Step }) {
+function StepSolution({ step: { ask, task, say, more } }: { readonly step: Step }) {
   return (
     <li className="break-inside-avoid">
       {ask !== undefined && (
@@ -132,6 +133,11 @@ function StepSolution({ step: { ask, say, more } }: { readonly step: Step }) {
             {answerLetter(ask.right)}: {ask.answers[ask.right]}.
           </strong>{' '}
           {ask.because}
+        </p>
+      )}
+      {task !== undefined && (
+        <p>
+          {task.prompt} <strong className="font-semibold">{solutionText(task)}.</strong>
         </p>
       )}
       <p>{say}</p>

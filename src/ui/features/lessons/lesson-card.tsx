@@ -12,27 +12,32 @@ import {
   branchFromLesson,
   continueLesson,
   goToPreviousStep,
+  hasOpenTask,
   isLessonFinished,
   leaveLesson,
   mustAnswer,
   replayStep,
+  selectAnswer,
   toggleSlowPlayback,
   useLessonPlayer,
 } from '../../state/lesson-player';
 import { openDialog } from '../../state/ui-store';
 import { useDraft } from '../lesson-editor/draft';
 import { AutoplaySwitch } from './autoplay-switch';
+import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { LessonFooter } from './lesson-footer';
 import { LessonObjective } from './lesson-objective';
 import { DEMO_ROUTE } from './lesson-routes';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
+import { TaskCard } from './task-card';
 
 export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const { story, step } = lesson;
   const narration = story.steps[step];
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const chapter = chapterOf(lesson);
   const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
   return (
     <section
@@ -44,7 +49,9 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         <span className="shrink-0 rounded-md bg-accent px-1.5 py-0.5 text-xs font-semibold text-accent-ink">
           {isLessonFinished(lesson) ? 'done' : `${step + 1} / ${story.steps.length}`}
         </span>
-        <h2 className="min-w-0 flex-1 leading-tight font-semibold">{story.title}</h2>
+        <h2 className="min-w-0 flex-1 leading-tight font-semibold">
+          {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
+        </h2>
         {isDraft && !isPresenting && (
           <Button look="link" className="text-xs" onClick={() => openDialog('make-lesson')}>
             Edit
@@ -56,7 +63,9 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
           </Button>
         )}
       </header>
-      {step === 0 && story.version >= 2 && lesson.hash !== DEMO_ROUTE && !IS_EMBED && <LessonObjective story={story} />}
+      {step === 0 && story.version >= 2 && chapter === undefined && lesson.hash !== DEMO_ROUTE && !IS_EMBED && (
+        <LessonObjective story={story} />
+      )}
       {narration === undefined ? (
         <LessonEnd lesson={lesson} />
       ) : (
@@ -109,41 +118,75 @@ interface StepContentProps {
   readonly narration: ActiveLesson['story']['steps'][number];
 }
 
+function StepText({ narration: { say, more, show, spans } }: Pick<StepContentProps, 'narration'>) {
+  const [isExpanded, setExpanded] = useState(false);
+  return (
+    <>
+      <p>
+        {spans === undefined ? <GlossaryText text={say} /> : <LinkedText spans={spans.say} />}
+        {more !== undefined && !isExpanded && (
+          <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => setExpanded(true)}>
+            more
+          </Button>
+        )}
+        {show?.view === 'placement' && (
+          <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => openDialog('placement')}>
+            compare placement strategies
+          </Button>
+        )}
+      </p>
+      {isExpanded && more !== undefined && (
+        <p className="mt-1 text-ink-2">
+          {spans === undefined ? <GlossaryText text={more} /> : <LinkedText spans={spans.more} />}
+        </p>
+      )}
+    </>
+  );
+}
+
+function MainButton({ lesson, narration: { ask, task } }: StepContentProps) {
+  const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const { phase, isLoading } = lesson;
+  const isOpen = phase !== 'playing' && hasOpenTask(lesson);
+  const isSkip = phase === 'playing' || (isOpen && task?.isChecked);
+  const label = phase === 'asking' && ask !== undefined ? (ask.go ?? 'See what happens') : isSkip ? 'Skip' : 'Next';
+  const isPrimary = task === undefined || !isSkip;
+  return (
+    <Button
+      look={isPrimary ? 'primary' : 'plain'}
+      disabled={mustAnswer(lesson, isPresenting) || (isOpen && !isSkip)}
+      aria-busy={isLoading}
+      onClick={continueLesson}
+      title="→"
+    >
+      {phase === 'playing' && task !== undefined ? 'Show the result' : label}
+    </Button>
+  );
+}
+
 function StepContent({ lesson, narration }: StepContentProps) {
   const { step, phase, answers } = lesson;
-  const { say, more, ask, show, spans } = narration;
-  const [isExpanded, setExpanded] = useState(false);
+  const { ask, task } = narration;
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
   const chosen = answers.get(step);
   return (
     <>
       <div className="mt-2 shrink-0 space-y-2 in-[.course-column]:mt-3 in-[.course-column]:min-h-48">
-        {ask !== undefined && phase !== 'finished' ? (
+        {task !== undefined ? (
+          <div className={STEP_TEXT}>
+            <TaskCard lesson={lesson} task={task}>
+              <StepText narration={narration} />
+            </TaskCard>
+          </div>
+        ) : ask !== undefined && phase !== 'finished' ? (
           <>
             <p className={`${STEP_TEXT} font-semibold`}>{ask.question}</p>
-            <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} />
+            <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} onChoose={selectAnswer} />
           </>
         ) : (
           <div aria-live="polite" className={STEP_TEXT}>
             {ask !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}
-            <p>
-              {spans === undefined ? <GlossaryText text={say} /> : <LinkedText spans={spans.say} />}
-              {more !== undefined && !isExpanded && (
-                <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => setExpanded(true)}>
-                  more
-                </Button>
-              )}
-              {show?.view === 'placement' && (
-                <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => openDialog('placement')}>
-                  compare placement strategies
-                </Button>
-              )}
-            </p>
-            {isExpanded && more !== undefined && (
-              <p className="mt-1 text-ink-2">
-                {spans === undefined ? <GlossaryText text={more} /> : <LinkedText spans={spans.more} />}
-              </p>
-            )}
+            <StepText narration={narration} />
           </div>
         )}
       </div>
@@ -167,9 +210,7 @@ function StepContent({ lesson, narration }: StepContentProps) {
           disabled={step === 0}
           onClick={goToPreviousStep}
         />
-        <Button look="primary" disabled={mustAnswer(lesson, isPresenting)} onClick={continueLesson} title="→">
-          {phase === 'asking' ? (ask?.go ?? 'See what happens') : phase === 'playing' ? 'Skip' : 'Next'}
-        </Button>
+        <MainButton lesson={lesson} narration={narration} />
       </LessonFooter>
     </>
   );

@@ -1,5 +1,6 @@
 // Loads the built-in lessons on first use.
 import { useEffect, useState } from 'react';
+import { CHAPTER_NAMES } from '../../../course/content/lessons/chapter-names';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
@@ -8,10 +9,12 @@ import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
 export const loadLessons = async (): Promise<readonly Lesson[]> =>
   (await withChunkRetry(() => import('./built-in-lessons'))).BUILT_IN_LESSONS;
 
-/** Returns the next lesson, or undefined if `active` is last or not part of the course. */
+/** Returns the next chapter after a chapter or the demo, otherwise the next lesson. Undefined if there is none. */
 export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): Lesson | undefined {
-  const index = lessons.findIndex(({ name }) => isBuiltInLesson(active) && name === active.story.name);
-  return index === -1 ? undefined : lessons[index + 1];
+  const path: readonly string[] = ['demo', ...CHAPTER_NAMES];
+  const names = path.includes(active.story.name) ? path : lessons.map(({ name }) => name);
+  const index = isBuiltInLesson(active) ? names.indexOf(active.story.name) : -1;
+  return index === -1 ? undefined : lessons.find(({ name }) => name === names[index + 1]);
 }
 
 /** Returns a lesson's JSON source, or undefined for an unknown name. */

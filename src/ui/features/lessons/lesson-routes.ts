@@ -1,8 +1,9 @@
 // Hash routes for lessons: `#lessons` is the course, `#lesson=read-repair` starts a lesson, `#lesson=read-repair/3` opens
-// its third step, and `#handout=read-repair` is its printable handout.
+// its third step, `#chapter=5` and `#chapter=5/3` do so for a chapter, and `#handout=read-repair` is its printable handout.
 
 import { useSyncExternalStore } from 'react';
 import { LabError } from '../../../base/lab-error';
+import { CHAPTER_NAMES } from '../../../course/content/lessons/chapter-names';
 import { currentLessonName } from '../../../course/content/lessons/former-names';
 import { startLesson } from '../../state/lesson-player';
 import { loadLessonSource } from './lesson-catalogue';
@@ -12,6 +13,7 @@ export const BUILDER_ROUTE = '#assign';
 export const GRADING_ROUTE = '#grade';
 export const CLUSTER_ROUTE = '#cluster';
 export const lessonRoute = (name: string): string => `#lesson=${name}`;
+export const chapterRoute = (number: number): string => `#chapter=${number}`;
 export const DEMO_ROUTE = lessonRoute('demo');
 export const handoutRoute = (name: string): string => `#handout=${name}`;
 
@@ -46,9 +48,10 @@ interface LinkedLesson {
 }
 
 export function parseLessonRoute(hash: string): LinkedLesson | undefined {
-  const [, name, step] = /^#lesson=([\w-]+)(?:\/(\d+))?$/.exec(hash) ?? [];
-  if (name === undefined) return undefined;
-  return { name: currentLessonName(name), step: step === undefined ? undefined : Number(step) - 1 };
+  const [, kind, id, step] = /^#(lesson|chapter)=([\w-]+)(?:\/(\d+))?$/.exec(hash) ?? [];
+  if (id === undefined) return undefined;
+  const name = kind === 'chapter' ? (CHAPTER_NAMES[Number(id) - 1] ?? `chapter ${id}`) : currentLessonName(id);
+  return { name, step: step === undefined ? undefined : Number(step) - 1 };
 }
 
 /** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */

@@ -5,6 +5,7 @@ import {
   type ActiveLesson,
   continueLesson,
   goToPreviousStep,
+  hasOpenTask,
   isLessonFinished,
   selectAnswer,
   useLessonPlayer,
@@ -22,6 +23,7 @@ export function lessonShortcutHandler(key: string): (() => void) | undefined {
     return key === 'PageDown' && isPresenting
       ? () => void openNextLesson(active).catch(reportUnlessCancelled)
       : undefined;
+  if (key === ' ' && hasOpenTask(active)) return () => undefined; // too easily pressed to skip a task
   if (key === 'PageDown' || key === 'ArrowRight' || (key === ' ' && active.phase !== 'playing')) return continueLesson;
   if (active.phase !== 'asking') return undefined;
   const answers = active.story.steps[active.step]?.ask?.answers ?? [];

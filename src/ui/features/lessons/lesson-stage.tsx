@@ -10,8 +10,12 @@ import { LabelScale } from '../../views/common/use-theme';
 import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
 import { MovedKeys } from './moved-keys';
+import { ReplicaClocks } from './replica-clocks';
 import { RequestHistory } from './request-history';
 import { LessonWaterfall } from './request-timing';
+import { StoredKeys } from './stored-keys';
+import { TapTargets } from './tap-targets';
+import { isTapControl } from './task-controls';
 
 interface LessonStageProps {
   readonly lesson: ActiveLesson;
@@ -24,6 +28,7 @@ const NO_PARTS: readonly string[] = [];
 export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const { run, phase } = lesson;
   const beside = visibleComparisonRuns(lesson);
+  const task = lesson.story.steps[lesson.step]?.task;
   const leader = useLab();
   const isCompared = beside.length > 0;
   const hasStarted = useViewSelector(
@@ -38,7 +43,6 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
   // Scale the ring's labels to the available space. They can be larger if the token ranges are hidden.
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
-  const inRows = isNarrow || stage === 'waterfall';
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
   return (
@@ -46,7 +50,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       ref={frame}
       aria-label={LESSON_STAGE_NAMES[stage]}
       data-stage={stage}
-      className={`lesson-stage flex min-h-0 flex-1 bg-stage ${inRows ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
+      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
       <style>{highlightAndHideCss(scene)}</style>
       {[run, ...beside].map((id) => {
@@ -54,10 +58,11 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
         const cluster = (
           <div
             key={id}
-            className={`flex min-w-0 flex-1 flex-col ${isCompared && inRows && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
+            className={`flex min-w-0 flex-1 flex-col ${isCompared && isNarrow && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
           >
             {isCompared && <ClusterTitle id={id} />}
             {scene.panels.includes('transfers') && <MovedKeys />}
+            {scene.panels.includes('clocks') && <ReplicaClocks />}
             <div className="flex min-h-0 flex-1 flex-col [container-type:size]">
               <HiddenParts value={scene.hide ?? NO_PARTS}>
                 {stage === 'history' && (
@@ -67,7 +72,8 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                   />
                 )}
                 {stage === 'waterfall' && <LessonWaterfall />}
-                {stage !== 'history' && stage !== 'waterfall' && (
+                {stage === 'keys' && <StoredKeys />}
+                {stage !== 'history' && stage !== 'waterfall' && stage !== 'keys' && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>
                     <StageView stage={stage} />
                   </LabelScale>
@@ -89,6 +95,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
           </LabProvider>
         );
       })}
+      {task?.controls.some(isTapControl) && <TapTargets key={lesson.step} task={task} />}
     </section>
   );
 }

@@ -4,23 +4,23 @@ import { Check, X } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import type { NarratedQuestion } from '../../../course/lessons/narrate-lesson';
-import { selectAnswer } from '../../state/lesson-player';
 
 interface AnswersProps {
   readonly ask: NarratedQuestion;
   readonly chosen: number | undefined;
   /** Disables the choices once the step is playing. */
   readonly isOver: boolean;
+  readonly onChoose: (answer: number) => void;
 }
 
-export function AnswerChoices({ ask: { question, answers }, chosen, isOver }: AnswersProps) {
+export function AnswerChoices({ ask: { question, answers }, chosen, isOver, onChoose }: AnswersProps) {
   return (
     <ToggleGroup.Root
       type="single"
       aria-label={question}
       disabled={isOver}
       value={chosen === undefined ? '' : String(chosen)}
-      onValueChange={(value) => value !== '' && selectAnswer(Number(value))}
+      onValueChange={(value) => value !== '' && onChoose(Number(value))}
       className="flex min-w-0 flex-1 flex-wrap gap-2"
     >
       {answers.map((each, i) => (
@@ -38,8 +38,8 @@ export function AnswerChoices({ ask: { question, answers }, chosen, isOver }: An
 }
 
 /** Shows the correct answer and its explanation, and grades the user's choice if there was one. */
-export function AnswerFeedback({ ask, chosen }: Omit<AnswersProps, 'isOver'>) {
-  const { answers, right, because } = ask;
+export function AnswerFeedback({ ask, chosen }: Pick<AnswersProps, 'ask' | 'chosen'>) {
+  const { answers, right, because, whys } = ask;
   const isRight = chosen === right;
   const Mark = isRight ? Check : X;
   return (
@@ -50,6 +50,7 @@ export function AnswerFeedback({ ask, chosen }: Omit<AnswersProps, 'isOver'>) {
           {isRight ? 'Correct.' : 'Incorrect.'}{' '}
         </strong>
       )}
+      {!isRight && chosen !== undefined && whys[chosen] !== undefined && `${whys[chosen]} `}
       {!isRight && (
         <strong className="font-semibold">
           The answer is {answerLetter(right)}: {answers[right]}.{' '}

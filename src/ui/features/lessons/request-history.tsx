@@ -1,5 +1,4 @@
 // The latest requests as their clients saw them, oldest first.
-import { useContext } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import { useView } from '../../context/lab-context';
@@ -9,18 +8,30 @@ import { anomalyOf } from '../../selectors/request-anomalies';
 import { quorumName, type Verdict, verdictOf } from '../../selectors/request-summary';
 import { currentScene, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
-import { HiddenParts } from '../../views/common/view-frame';
 import { TONE_CLASSES } from '../request-details/tone-classes';
 
 const MAX_LANES = 4;
 const MAX_VALUES = 3;
 const MIN_BARS = 3;
 
+/** Outcomes for a lesson that has not introduced quorums. */
+const PLAIN_VERDICTS: Readonly<Record<RequestView['outcome'], Verdict>> = {
+  running: { text: 'waiting', tone: 'warn' },
+  ok: { text: 'ok', tone: 'ok' },
+  failed: { text: 'failed', tone: 'bad' },
+  unknown: { text: 'no response', tone: 'bad' },
+};
+
 const clientNameOf = ({ client }: RequestView): string => client ?? 'client';
 
 export function useIsHighlighted(part: string): boolean {
   const lesson = useShownLesson();
   return lesson !== undefined && currentScene(lesson).highlight.includes(part);
+}
+
+function useIsHidden(part: string): boolean {
+  const lesson = useShownLesson();
+  return lesson !== undefined && currentScene(lesson).hide?.includes(part) === true;
 }
 
 /** Returns the largest CSS font size at which this many rows and lanes fit the container. */
@@ -37,10 +48,12 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const { view } = useView();
   const selected = useUiStore((ui) => ui.selectedRequest);
   const lesson = useShownLesson();
-  const from = lesson?.story.steps[lesson.step]?.from ?? 0;
+  const step = lesson?.story.steps[lesson.step];
+  const from = step?.task?.playFrom ?? step?.from ?? 0;
+  const isPlain = useIsHidden('quorum');
   const hasBars = useIsHighlighted('latency');
   const most = hasBars ? Math.max(given, MIN_BARS) : given;
-  const hidesEarlier = useContext(HiddenParts)?.includes('earlier') === true;
+  const hidesEarlier = useIsHidden('earlier');
   const all = [...view.requests.recent.values()];
   const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(useIsHighlighted('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
@@ -50,6 +63,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const clients = [...new Set(all.map(clientNameOf))].filter((client) =>
     shown.some((each) => clientNameOf(each) === client),
   );
+  if (look === 'panel' && hidesEarlier && inStep === 0) return null;
   const lanes = look === 'lanes' && clients.length <= MAX_LANES ? clients : [];
   return (
     <section
@@ -78,7 +92,9 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
         {lanes.length > 0 && <span className="h-[1.5em]" style={{ gridArea: `${shown.length + 2} / 1` }} />}
         <ol className="contents">
           {shown.map((request, i) => {
-            const verdict = outcomeLabel(request, all, anomalyOf(request, view)?.label);
+            const verdict = isPlain
+              ? PLAIN_VERDICTS[request.outcome]
+              : outcomeLabel(request, all, anomalyOf(request, view)?.label);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
             const [verb, ...value] = requestValueText(request).split(' ');
             const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
@@ -98,8 +114,8 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
                   </strong>
                 </p>
                 <p data-part="outcome" className="text-[max(0.75rem,0.8em)] text-ink-2">
-                  <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span> · via{' '}
-                  {request.via}
+                  <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span>
+                  {!isPlain && ` · via ${request.via}`}
                   {ms !== undefined && !hasBars && ` · ${durationText(ms)}`}
                 </p>
                 {ms !== undefined && hasBars && (

@@ -6,8 +6,9 @@ import { lessonRoute } from '../lessons/lesson-routes';
 
 export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Activity {
   const { story, step, phase, hash } = lesson;
-  const { ask, say = story.takeaway ?? '' } = story.steps[step] ?? {};
-  const narration = ask === undefined ? say : phase === 'finished' ? `${ask.because} ${say}` : '';
+  const { ask, task, say = story.takeaway ?? '' } = story.steps[step] ?? {};
+  const text = task === undefined || (phase === 'finished' && task.verdict?.isMet) ? say : task.prompt;
+  const narration = ask === undefined ? text : phase === 'finished' ? `${ask.because} ${say}` : '';
   return {
     kind: 'lesson',
     title: story.title,

@@ -1,0 +1,113 @@
+// The core course: controls on the picture, checked tasks, progress and review.
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
+import type { Move } from '../src/course/lessons/task-schema';
+import { expect, test } from './support/test';
+
+const card = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+const task = (page: Page) => page.locator('[data-task]');
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const status = (page: Page, chapter: number) => page.locator(`[data-chapter="${chapter}"]`);
+
+test('a task explains a miss from the run, can be retried, and counts as solved or skipped', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#chapter=4/5');
+  await expect(task(page)).toHaveAttribute('data-task', 'open');
+  await button(page, 'Increase N').press('Enter');
+  await expect(task(page)).toContainText('Not yet. The get failed: the cart was only on paris and tokyo');
+  await button(page, 'Give a hint').click();
+  await expect(task(page)).toContainText('Hint: Both crashes');
+  await button(page, 'Increase N').press('Enter');
+  await expect(task(page)).toHaveAttribute('data-task', 'solved');
+  await expect(button(page, 'Increase N')).toBeFocused(); // although the run was replaced
+  await button(page, 'Next').click();
+  await button(page, 'Open this cluster in the full laboratory').click();
+  await expect(page.locator('[data-ring] [data-node=paris]')).toHaveAttribute('data-state', 'dead');
+  await button(page, 'Back to the lesson').click();
+  await expect(button(page, 'Next chapter')).toBeVisible();
+
+  await page.goto('/#chapter=9/5');
+  await button(page, 'Show me').click();
+  await expect(task(page)).toHaveAttribute('data-task', 'shown');
+  await page.goto('/#chapter=1/6');
+  await expect(task(page)).toContainText('Checkout needs');
+  await button(page, 'Skip').click();
+  await button(page, 'All lessons').click();
+  await expect(status(page, 4)).toContainText('Task solved');
+  for (const chapter of [1, 9]) await expect(status(page, chapter)).toContainText('Task skipped');
+  await expect(page.getByRole('link', { name: 'Continue with chapter 2' })).toHaveAttribute('href', '#chapter=2');
+});
+
+test('a wrong prediction is explained, and asked again after a later chapter', async ({ page }) => {
+  await page.goto('/#chapter=1/4');
+  await card(page).getByRole('radio', { name: 'B. No value' }).click();
+  await button(page, 'Restart the server').click();
+  await expect(card(page)).toContainText('Incorrect. A crash empties the server’s memory, but not its disk.');
+  await page.goto('/#chapter=2/5');
+  await expect(task(page)).toBeVisible();
+  await button(page, 'Skip').click();
+  const review = page.getByRole('region', { name: 'Review' });
+  await review.getByRole('radio', { name: 'C. The stored price' }).click();
+  await expect(review).toContainText('Correct.');
+  await button(page, 'All lessons').click();
+  await expect(status(page, 2)).toBeVisible();
+  await expect(button(page, /^Review/)).toBeHidden();
+});
+
+interface WrittenControl {
+  readonly type: string;
+  readonly name: string;
+  readonly label: string;
+  readonly options?: readonly unknown[];
+  readonly go?: string;
+}
+
+/** Enters a move with the controls, using `use` to activate each. */
+async function enterMove(
+  page: Page,
+  controls: readonly WrittenControl[],
+  move: Move,
+  use: (target: Locator) => Promise<void>,
+) {
+  for (const { type, name, label, options = [], go } of controls.filter((each) => each.name in move)) {
+    const values = [move[name]].flat();
+    if (type === 'button') await use(button(page, label));
+    if (type === 'choice') await use(button(page, String(values)));
+    if (type === 'crash') await use(button(page, new RegExp(`^(Crash|Restart) ${values}$`)));
+    if (type === 'cut') await use(button(page, new RegExp(`the link between ${values.join(' and ')}$`)));
+    if (type === 'stepper')
+      for (let i = 0; i < options.indexOf(values[0]); i++) await use(button(page, `Increase ${label}`));
+    if (type === 'slider') await slide(page, options.indexOf(values[0]), options.length);
+    if (type === 'checkboxes')
+      for (const value of values) await use(page.getByRole('checkbox', { name: String(value) }));
+    if (go !== undefined) await use(button(page, go));
+  }
+}
+
+async function slide(page: Page, position: number, count: number): Promise<void> {
+  const slider = page.getByRole('slider');
+  const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
+  if (await page.evaluate(() => navigator.maxTouchPoints > 0))
+    await slider.tap({ position: { x: 8 + ((width - 16) * position) / (count - 1), y: height / 2 } });
+  else for (const key of ['Home', ...Array<string>(position).fill('ArrowRight')]) await slider.press(key);
+}
+
+for (const hasTouch of [false, true])
+  test.describe(hasTouch ? 'by touch on a phone' : 'by keyboard', () => {
+    test.use({ hasTouch, ownPage: true, ...(hasTouch && { viewport: { width: 390, height: 780 } }) });
+    for (const [i, name] of CHAPTER_NAMES.entries())
+      test(`the task of chapter ${i + 1} can be solved`, async ({ page }) => {
+        const { steps } = JSON.parse(readFileSync(`src/course/content/lessons/${name}.json`, 'utf8'));
+        const { controls, solution } = steps.at(-1).task;
+        await page.goto(`/#chapter=${i + 1}/${steps.length}`);
+        await expect(task(page)).toHaveAttribute('data-task', 'open');
+        for (const move of solution)
+          await enterMove(page, controls, move, (target) => (hasTouch ? target.tap() : target.press('Space')));
+        await expect(async () => {
+          if (await button(page, 'Show the result').isVisible())
+            await button(page, 'Show the result').click({ timeout: 1000 });
+          await expect(task(page)).toHaveAttribute('data-task', 'solved', { timeout: 200 });
+        }).toPass();
+      });
+  });

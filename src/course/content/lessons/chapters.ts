@@ -1,0 +1,85 @@
+// The core course: the failure that each chapter starts with, and the exercises and further topics that follow it.
+import { CHAPTER_NAMES } from './chapter-names';
+
+export type ChapterName = (typeof CHAPTER_NAMES)[number];
+
+export interface Chapter {
+  /** The name of its lesson. */
+  readonly name: ChapterName;
+  /** Counted from 1. */
+  readonly number: number;
+  /** The chapter's heading. The lesson's title names the solution, so it appears only at the end. */
+  readonly problem: string;
+  /** Names of exercises, including coding exercises. */
+  readonly exercises: readonly string[];
+  /** Names of lessons. */
+  readonly topics: readonly string[];
+}
+
+const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> = {
+  'key-value-model': { problem: 'The only server dies', exercises: [], topics: [] },
+  'modulo-partitioning': { problem: 'A new server moves almost every key', exercises: [], topics: [] },
+  'consistent-hashing': {
+    problem: 'The load is uneven',
+    exercises: ['even-load'],
+    topics: ['virtual-nodes', 'weighted-nodes'],
+  },
+  replication: {
+    problem: 'A dead server takes its keys with it',
+    exercises: ['preference-list'],
+    topics: ['primary-secondary', 'leaderless-replication', 'adding-and-removing-nodes'],
+  },
+  'quorum-overlap': {
+    problem: 'A customer sees an old price',
+    exercises: ['read-the-past', 'read-your-own', 'any-one-may-die'],
+    topics: ['eventual-consistency', 'tail-latency', 'timed-out-write'],
+  },
+  'cap-theorem': {
+    problem: 'The network splits',
+    exercises: ['refused', 'read-quorums'],
+    topics: ['linearizability', 'per-request-quorums'],
+  },
+  'hinted-handoff': {
+    problem: 'A write fails while a replica is down',
+    exercises: ['bring-it-home', 'strict-and-stale', 'sloppy-targets'],
+    topics: ['sloppy-quorums', 'session-guarantees', 'hint-expiry'],
+  },
+  'vector-clocks': {
+    problem: 'The last write wins, and an item is lost',
+    exercises: ['two-truths', 'lost-by-the-clock', 'find-the-liar', 'explosion', 'false-alarm', 'compare-clocks'],
+    topics: ['siblings-and-context', 'last-write-wins', 'clock-truncation', 'dotted-version-vectors', 'actor-ids'],
+  },
+  'merging-carts': {
+    problem: 'A removed item returns',
+    exercises: [
+      'back-to-one',
+      'keep-writing',
+      'save-the-cart',
+      'isolated-datacenters',
+      'reconcile-siblings',
+      'merge-carts',
+    ],
+    topics: ['three-way-merge', 'crdt-counter', 'jepsen-riak', 'datacenters'],
+  },
+  'failure-detection': {
+    problem: 'Is it dead, or only cut off?',
+    exercises: ['living-dead'],
+    topics: ['asymmetric-failures'],
+  },
+  'merkle-trees': {
+    problem: 'A key that nobody reads stays stale',
+    exercises: ['cheap-rescue', 'zombie', 'read-repair-targets', 'merkle-diff'],
+    topics: ['read-repair', 'disk-loss', 'tombstones'],
+  },
+  'write-path': {
+    problem: 'A crash empties memory',
+    exercises: ['crash-recovery'],
+    topics: ['read-path', 'compaction'],
+  },
+};
+
+export const CHAPTERS: readonly Chapter[] = CHAPTER_NAMES.map((name, i) => ({
+  name,
+  number: i + 1,
+  ...CONTENTS[name],
+}));

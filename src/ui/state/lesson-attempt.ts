@@ -1,0 +1,26 @@
+// The learner's moves in a lesson's task. Each move reruns the step's scene with all the moves so far.
+import { MAX_MOVES, type Move } from '../../course/lessons/task-schema';
+import { toast, withErrorToast } from '../browser/toast';
+import { type ActiveLesson, type Attempt, runAttempt, shownLesson } from './lesson-player';
+
+const NO_ATTEMPT: Attempt = { moves: [], wasMet: false, wasShown: false };
+
+export const currentAttempt = ({ attempts, step }: ActiveLesson): Attempt => attempts.get(step) ?? NO_ATTEMPT;
+
+/** Adds a move and plays its effect. A new setting replaces the previous move if that changed the same setting. */
+export function makeMove(move: Move): void {
+  const active = shownLesson();
+  const task = active?.story.steps[active.step]?.task;
+  if (active === undefined || task === undefined) return;
+  const isAction = task.controls.some(({ name, isAction }) => isAction && Object.hasOwn(move, name));
+  const attempt = currentAttempt(active);
+  const isReplaced = (earlier: Move) => !isAction && Object.keys(earlier).every((name) => Object.hasOwn(move, name));
+  const moves = [...attempt.moves.filter((earlier) => !isReplaced(earlier)), move];
+  if (moves.length > MAX_MOVES) toast(`An attempt can have at most ${MAX_MOVES} actions. Choose “Start over”.`);
+  else void withErrorToast(() => runAttempt({ ...attempt, moves }));
+}
+
+export function startOver(): void {
+  const active = shownLesson();
+  if (active !== undefined) void withErrorToast(() => runAttempt({ ...currentAttempt(active), moves: [] }));
+}
