@@ -25,6 +25,7 @@ import {
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, type ScriptStep } from '../lab/scripts/script';
 import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
+import { beatsOf } from '../trace/story/story';
 import { timeSpanText } from '../trace/text/units';
 import {
   type Data,
@@ -55,6 +56,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
       seed: { type: 'string' },
       json: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
+      story: { type: 'boolean', default: false },
       encoding: { type: 'string' },
       data: { type: 'string', multiple: true, default: [] },
       format: { type: 'string' },
@@ -104,6 +106,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   }
   const now = lab.now();
   const loads = collectLoadResults(lab);
+  const story = values.story ? storyOf(lab) : undefined;
   if (values.check) await lab.whenIdle();
   const report = values.check ? checkLab(lab) : undefined;
   await lab.close();
@@ -113,12 +116,18 @@ export const run: SubcommandMain = async (args, { usage }) => {
   if (values.json)
     console.log(
       JSON.stringify(
-        { seed, now, traceHash, ...data, ...(loads.length === 0 ? {} : { loads }), checks },
+        { seed, now, traceHash, ...data, ...(loads.length === 0 ? {} : { loads }), story, checks },
         bytesAsHex,
         2,
       ),
     );
-  else for (const line of [...lines, ...loads.flatMap(loadLines), ...end]) console.log(line);
+  else
+    for (const line of [
+      ...(story?.map(({ at, text }) => `${(at / 1e6).toFixed(3).padStart(8)} s  ${text}`) ?? lines),
+      ...loads.flatMap(loadLines),
+      ...end,
+    ])
+      console.log(line);
   if (saved !== undefined && !matchesTraceHash(saved, traceHash)) {
     console.error(
       `The replay does not match the saved run, whose trace hash was ${saved.trace}. ${mismatchText(saved)}`,
@@ -127,6 +136,12 @@ export const run: SubcommandMain = async (args, { usage }) => {
   }
   if (report !== undefined && !values.json) for (const line of formatCheckReport(report)) console.log(line);
 };
+
+/** Returns the run's beats, with the flushes and compactions of one node and without routine gossip. */
+const storyOf = (lab: Pick<Lab, 'events'>) =>
+  beatsOf(lab.events(), { view: 'storage' })
+    .filter(({ kind }) => kind !== 'log-appended')
+    .map(({ at, kind, text, nodes, key, request }) => ({ at, kind, text, nodes, key, request }));
 
 /** Loads a file, or the lesson encoded in a link. */
 async function loadInput(path: string, options: DataOptions): Promise<DetectedFile> {

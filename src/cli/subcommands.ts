@@ -31,6 +31,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     options: {
       '--seed N': "overrides the script's seed",
       '--json': 'prints the results as JSON',
+      '--story': 'prints what happened, one sentence for each step',
       '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
       '--data FILE': 'loads keys and values first: CSV, JSON, JSON Lines, a database export, a LevelDB directory',
       '--format NAME': 'overrides detection: csv, json, jsonl, couchdb, riak, dynamodb, jepsen or shiviz',

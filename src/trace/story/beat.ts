@@ -13,6 +13,8 @@ export type BeatTopic =
   | 'storage';
 
 export interface Beat {
+  /** Increases in the order in which beats begin. A beat keeps its id when later events extend it. */
+  readonly id: number;
   /** What happened, such as `hint-delivered`. Lessons use it to replace a caption. */
   readonly kind: string;
   readonly topic: BeatTopic;

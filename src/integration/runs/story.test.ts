@@ -1,0 +1,179 @@
+// The sentences that the story gives for typical situations on a real cluster.
+import { expect, it } from 'vitest';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { create } from '../../lab/node-lab';
+import type { SettingsInput } from '../../protocol/settings';
+import { beatsOf } from '../../trace/story/story';
+
+/** Writes cart = pen, which n2, n1 and n5 store, and returns the sentences for what `play` does next. */
+async function narrate(
+  play: (lab: ObservableLab) => Promise<unknown>,
+  { settings = {}, ...focus }: { settings?: SettingsInput; view?: string; key?: string } = {},
+): Promise<string[]> {
+  const lab = await create(settings, { seed: 1 });
+  await lab.client('phone').put('cart', 'pen');
+  await lab.runFor(300);
+  const from = lab.trace.length;
+  await play(lab);
+  const beats = beatsOf(lab.events(), focus);
+  await lab.close();
+  return beats.filter(({ index }) => index > from).map(({ text }) => text);
+}
+
+it('tells a hinted handoff from the crash to the deleted hint', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.kill('n5');
+    await lab.client('phone').put('cart', 'pen, cup');
+    await lab.runFor(200);
+    await lab.start('n5');
+    await lab.runFor(2000);
+  });
+  expect(story).toMatchInlineSnapshot(`
+    [
+      "n5 crashes.",
+      "phone asks n2 to put cart = “pen, cup”.",
+      "n2 stores “pen, cup” and sends it to n1 and n5. It needs W=2 copies stored.",
+      "n2’s write does not reach n5, because n5 is down.",
+      "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
+      "n5 has not responded in 100 ms, so n2 sends the write to n3 as a hint.",
+      "n3 keeps “pen, cup” as a hint, to deliver it to n5 later.",
+      "n5 restarts.",
+      "n5 replays 2 records from its commit log on disk to rebuild its memtable.",
+      "n3 can reach n5, so it hands over the hint that it kept: “pen, cup”.",
+      "From the hint, n5 now has “pen, cup” in place of “pen”.",
+      "n5 has acknowledged the hint, so n3 deletes it.",
+    ]
+  `);
+});
+
+it('explains a stale read by its quorums, and the read repair that follows', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.kill('n5');
+    await lab.client('phone').put('cart', 'ink', { w: 1 });
+    await lab.runFor(200);
+    await lab.start('n5');
+    await lab.client('laptop').get('cart', { via: 'n5', r: 1 });
+    await lab.runFor(50);
+  });
+  expect(story.slice(story.indexOf('laptop asks n5 to get cart.'))).toMatchInlineSnapshot(`
+    [
+      "laptop asks n5 to get cart.",
+      "n5 asks n2 and n1 for their values of cart.",
+      "With R=1, n5 returns “pen” to laptop. That is stale: “ink” was already acknowledged.",
+      "That write waited only for n2 (W=1) and this read only for n5 (R=1): no overlap.",
+      "The read found that n5 is stale, with only “pen”, so n5 updates itself (read repair).",
+      "From read repair, n5 now has “ink” in place of “pen”.",
+    ]
+  `);
+});
+
+it('explains siblings once, however many replicas receive them', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.client('laptop').get('cart');
+    await lab.partition([['n1', 'n2']]);
+    await lab.client('phone').put('cart', ['pen', 'ink'], { via: 'n1' });
+    await lab.client('laptop').put('cart', ['pen', 'cup'], { via: 'n5' });
+    await lab.heal();
+    await lab.runFor(30_000);
+  });
+  expect(story.filter((text) => /network|siblings|neither/.test(text))).toMatchInlineSnapshot(`
+    [
+      "The network splits: n1 and n2 cannot reach n3, n4 and n5.",
+      "The network heals: no link is cut any more.",
+      "n2 now has “pen, ink” and “pen, cup”. It keeps both as siblings.",
+      "laptop wrote “pen, cup” without having read “pen, ink”, so neither replaces the other.",
+    ]
+  `);
+});
+
+it('tells an unknown outcome from a rejection', async () => {
+  const play = async (lab: ObservableLab) => {
+    await lab.partition([['n5']]);
+    await lab.put('cart', 'ink', { via: 'n5' });
+    await lab.runFor(10_000);
+    await lab.put('cart', 'cup', { via: 'n5' });
+  };
+  const outcomes = (story: string[]) => story.filter((text) => text.includes('client’s'));
+  expect(outcomes(await narrate(play))).toMatchInlineSnapshot(`
+    [
+      "Only 1 of the 2 replicas needed responded in time, so the client’s put may or may not take effect.",
+      "n5 can reach 1 of the 2 replicas that it needs, so it rejects the client’s put.",
+    ]
+  `);
+  expect(outcomes(await narrate(play, { settings: { consistency: 'cp' } }))).toMatchInlineSnapshot(`
+    [
+      "The client’s put is rejected: it reached 1 of the 2 replicas that a majority needs.",
+      "n5 can reach 1 of the 2 replicas that it needs, so it rejects the client’s put.",
+    ]
+  `);
+});
+
+it('gives a third routine request one beat, and a request after a fault all of them', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.client('phone').put('cart', 'ink');
+    await lab.client('phone').put('cart', 'cup');
+    await lab.kill('n4');
+    await lab.client('phone').put('cart', 'mug');
+  });
+  expect(story).toMatchInlineSnapshot(`
+    [
+      "phone asks n2 to put cart = “ink”.",
+      "n2 stores “ink” and sends it to n1 and n5. It needs W=2 copies stored.",
+      "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
+      "n2 and n1 acknowledge phone’s put cart = “cup”.",
+      "n4 crashes.",
+      "phone asks n2 to put cart = “mug”.",
+      "n2 stores “mug” and sends it to n1 and n5. It needs W=2 copies stored.",
+      "n2 and n5 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
+    ]
+  `);
+});
+
+it('follows the selected key among many requests and summarises the others', async () => {
+  const play = (lab: ObservableLab) => Promise.all([...'abcdefghijkl'].map((key) => lab.put(key, key)));
+  const story = await narrate(play, { key: 'f' });
+  expect(story.filter((text) => /asks .* to put/.test(text))).toContainEqual(expect.stringContaining('put f = “f”'));
+  expect(story).toContain('10 other requests succeed.');
+});
+
+it('names three of the keys that a join moves, and one total', async () => {
+  let moved = 0;
+  const story = await narrate(async (lab) => {
+    await Promise.all(Array.from({ length: 40 }, (_, i) => lab.put(`key${i}`, i)));
+    await lab.addNode();
+    await lab.runFor(1000);
+    moved = new Set(lab.events({ node: 'n6' }).flatMap((event) => (event.kind === 'VersionStored' ? event.key : [])))
+      .size;
+  });
+  expect(
+    story
+      .filter((text) => text.startsWith('n6 now stores'))
+      .join()
+      .match(/key\d+/g),
+  ).toHaveLength(3);
+  expect(story).toContain(`n6 has joined the ring. In all, ${moved} keys were copied.`);
+});
+
+it('narrates gossip and flushes only in their own views', async () => {
+  const play = async (lab: ObservableLab) => {
+    for (let i = 0; i < 60; i++) await lab.put(`key${i}`, 'x'.repeat(1500));
+    await lab.runFor(5000);
+  };
+  const has = (story: string[]) =>
+    [/heartbeat/, /flushes/, /has merged/].map((words) => story.some((text) => words.test(text)));
+  const settings = { nodes: 3, memtableBytes: 8192 };
+  expect(has(await narrate(play, { settings }))).toEqual([false, false, false]);
+  expect(has(await narrate(play, { settings, view: 'gossip' }))).toEqual([true, false, false]);
+  expect(has(await narrate(play, { settings, view: 'storage' }))).toEqual([false, true, true]);
+});
+
+it('keeps to 20 words with long keys and values', async () => {
+  const words = 'a b c d e f g h i j k l m n o p q r s t u v w x y z';
+  const story = await narrate(async (lab) => {
+    await lab.put(words, words);
+    await lab.put(words, `${words} z`);
+    await lab.get(words);
+  });
+  expect(story.length).toBeGreaterThan(8);
+  expect(story.filter((text) => text.split(' ').length > 20)).toEqual([]);
+});

@@ -1,0 +1,157 @@
+// The beats of a story as it is being written. Events arrive one at a time, so a later event may extend or replace a
+// beat. The list therefore depends only on the events so far, and not on how they were batched.
+import { type LabTime, labTime, type MessageId } from '../../base/ids';
+import { pushBounded } from '../views/bounded';
+import type { Beat, BeatTopic } from './beat';
+import type { NodeEvent } from './cluster-facts';
+import { firstThatFits } from './wording';
+
+export interface Draft extends Pick<Beat, 'kind' | 'topic' | 'nodes' | 'key' | 'request' | 'onlyIn'> {
+  /** A sentence, or several wordings from the fullest to the shortest. */
+  readonly text: string | readonly string[];
+  readonly tone?: Beat['tone'];
+}
+
+/** Beats are replaced and never modified, except for these two arrays, which only grow. */
+interface Entry extends Beat {
+  readonly events: number[];
+  readonly messages: MessageId[];
+}
+
+/** A burst of work on many keys ends after this much lab time without any. A summary spans at most this long. */
+const BURST_US = 1_000_000;
+/** An event can extend only this many of the latest beats. */
+const RECENT_BEATS = 8;
+
+interface Summary {
+  readonly beat: Beat;
+  readonly since: LabTime;
+  readonly count: number;
+  readonly failures: number;
+}
+
+export class BeatList {
+  /** Increments whenever a beat changes. */
+  revision = 0;
+  /** Whether another selected key could have given other beats. */
+  dependsOnKey = false;
+  private at = labTime(0);
+  private index = 0;
+  private nextId = 1;
+  private readonly main: Entry[] = [];
+  /** Kept apart, so that hours of gossip do not evict the user's story. */
+  private readonly background: Entry[] = [];
+  private readonly bursts = new Map<string, { readonly keys: Set<string>; readonly lastAt: LabTime }>();
+  private readonly summaries = new Map<string, Summary>();
+
+  constructor(
+    public selectedKey: string | undefined,
+    private readonly limit: number,
+  ) {}
+
+  /** Sets the event that the following calls describe. */
+  moveTo(at: LabTime, index: number): void {
+    this.at = at;
+    this.index = index;
+  }
+
+  all(): readonly Beat[] {
+    return [...this.main, ...this.background].sort((a, b) => a.at - b.at || a.id - b.id);
+  }
+
+  /** Adds a beat for the current event, which also describes the `earlier` events. */
+  add(draft: Draft, earlier: readonly number[] = []): Beat {
+    const { at, index } = this;
+    const beat: Entry = {
+      ...draft,
+      id: this.nextId++,
+      text: firstThatFits([draft.text].flat()),
+      tone: draft.tone ?? 'neutral',
+      at,
+      index: index + 1,
+      events: [...earlier, index],
+      messages: [],
+    };
+    pushBounded(this.listOf(beat), beat, this.limit);
+    this.revision++;
+    return beat;
+  }
+
+  /** Returns the latest matching beat of the current instant. */
+  current(matches: (beat: Beat) => boolean): Beat | undefined {
+    const isMatch = (beat: Beat) => beat.at === this.at && matches(beat);
+    return this.main.slice(-RECENT_BEATS).findLast(isMatch) ?? this.background.slice(-RECENT_BEATS).findLast(isMatch);
+  }
+
+  /** Adds the current event to `beat` and rewords it. Without a `beat`, or if it has been evicted, adds a new one. */
+  extend(beat: Beat | undefined, draft: Draft): Beat {
+    const entry = beat && this.remove(beat);
+    if (entry === undefined) return this.add(draft);
+    if (entry.events.at(-1) !== this.index) entry.events.push(this.index);
+    const text = firstThatFits([draft.text].flat());
+    const extended = { ...entry, ...draft, text, tone: draft.tone ?? 'neutral', at: this.at, index: this.index + 1 };
+    this.listOf(extended).push(extended);
+    return extended;
+  }
+
+  remove(beat: Beat): Entry | undefined {
+    const list = this.listOf(beat);
+    const position = list.findLastIndex(({ id }) => id === beat.id);
+    this.revision++;
+    return position === -1 ? undefined : list.splice(position, 1)[0];
+  }
+
+  /** Gives a message to the beat in which its sender takes part at this instant, if there is one. */
+  attach({ id, node, type, key, request }: NodeEvent<'MessageSent'>): void {
+    const beat = this.current(
+      (each) =>
+        each.nodes.includes(node) &&
+        each.topic !== 'storage' &&
+        each.kind !== 'message-lost' &&
+        (each.topic === 'gossip') === (type === 'Gossip' && each.kind !== 'marked-down') &&
+        (request === undefined || request === each.request) &&
+        (key === undefined || key === each.key),
+    );
+    if (beat !== undefined) this.addMessage(beat, id);
+  }
+
+  /** A message that is sent later than the beat does not move it. */
+  addMessage(beat: Beat, message: MessageId): void {
+    const list = this.listOf(beat);
+    const position = list.findLastIndex(({ id }) => id === beat.id);
+    const entry = list[position];
+    if (entry === undefined || entry.messages.includes(message)) return;
+    entry.messages.push(message);
+    list[position] = { ...entry, index: entry.at === this.at ? this.index + 1 : entry.index };
+    this.revision++;
+  }
+
+  isSelected(key: string): boolean {
+    this.dependsOnKey = true;
+    return key === this.selectedKey;
+  }
+
+  /** Whether to narrate work on this key: the first `limit` keys of a burst are followed, and so is the selected key. */
+  follows(work: string, key: string, limit = 1): boolean {
+    const known = this.bursts.get(work);
+    const keys = known !== undefined && this.at - known.lastAt < BURST_US ? known.keys : new Set<string>();
+    if (keys.size < limit) keys.add(key);
+    this.bursts.set(work, { keys, lastAt: this.at });
+    return keys.has(key) || this.isSelected(key);
+  }
+
+  /** Counts the current event in the summary of this kind, which moves to the end of the list. */
+  summarise(kind: string, topic: BeatTopic, text: (count: number, failures: number) => string, failed = false): void {
+    const known = this.summaries.get(kind);
+    const open = known !== undefined && this.at - known.since < BURST_US ? known : undefined;
+    const count = (open?.count ?? 0) + 1;
+    const failures = (open?.failures ?? 0) + Number(failed);
+    const tone = failures > 0 ? 'failure' : 'neutral';
+    const beat = this.extend(open?.beat, { kind, topic, text: text(count, failures), tone, nodes: [] });
+    this.summaries.set(kind, { beat, since: open?.since ?? this.at, count, failures });
+  }
+
+  private listOf({ onlyIn }: Beat): Entry[] {
+    return onlyIn === undefined ? this.main : this.background;
+  }
+}

@@ -1,0 +1,176 @@
+// Beats for injected faults, their repair, and the life cycle of nodes and loads.
+import type { NodeId } from '../../base/ids';
+import type { EventOf } from '../events/event';
+import { describeEvent } from '../text/describe-event';
+import { MESSAGE_NAMES } from '../text/message-names';
+import { countText } from '../text/units';
+import type { Beat } from './beat';
+import type { BeatList } from './beat-list';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { agree, nodesText, shortReason } from './wording';
+
+/** A larger cluster's partition is described by its number of links, because finding the sides costs n² a link. */
+const MAX_NODES_WITH_SIDES = 16;
+
+export class FaultBeats {
+  /** The links that the latest beat changed, as `n1>n2`, and the number of node pairs among them. */
+  private links = { changed: new Set<string>(), pairs: 0 };
+  /** The text of the latest beat that further nodes can join. */
+  private grouped = '';
+
+  constructor(
+    private readonly list: BeatList,
+    private readonly facts: ClusterFacts,
+  ) {}
+
+  /** REQUIRES: the facts include the event. */
+  add(event: NodeEvent): void {
+    if (event.kind === 'LinkCut' || event.kind === 'LinkHealed') this.changeLink(event);
+    else if ('subject' in event) this.changeNode(event);
+    else this.addOther(event);
+  }
+
+  private changeNode(event: Extract<NodeEvent, { subject: NodeId }>): void {
+    const { subject } = event;
+    const say = (kind: string, tone: Beat['tone'], ...text: readonly string[]) =>
+      void this.list.add({ kind, topic: 'fault', tone, text, nodes: [subject] });
+    switch (event.kind) {
+      case 'NodeKilled':
+        this.group('node-crashed', 'failure', subject, (nodes) => agree(nodes, 'crashes', 'crash'));
+        return;
+      case 'NodeCrashed':
+        say('node-crashed', 'failure', `${subject} crashes: ${shortReason(event.reason)}.`, `${subject} crashes.`);
+        return;
+      case 'NodeStarted':
+        if (event.incarnation === 1 && event.freshDisk) return; // a new node is announced by NodeAdded
+        if (event.freshDisk) {
+          say('node-restarted', 'waiting', `${subject} restarts with an empty disk.`);
+          return;
+        }
+        this.group('node-restarted', 'success', subject, (nodes) => agree(nodes, 'restarts', 'restart'));
+        return;
+      case 'NodePaused':
+        say('node-paused', 'waiting', `${subject} is paused: it handles no message until it resumes.`);
+        return;
+      case 'NodeResumed':
+        say('node-resumed', 'success', `${subject} resumes and handles the messages that were waiting.`);
+        return;
+      case 'DiskWiped':
+        say('disk-wiped', 'failure', `${subject}’s disk is wiped, so it loses everything that it stored.`);
+        return;
+      case 'BitFlipped':
+        say('disk-corrupted', 'failure', `One bit of ${event.file} on ${subject}’s disk is flipped.`);
+        return;
+      case 'DiskKept':
+        say('disk-kept', 'failure', `${subject} stays down: its corrupt disk may hold the only copy of some data.`);
+        return;
+      case 'DiskPutAside':
+        say('disk-replaced', 'failure', `${subject}’s disk is corrupt, so it is replaced with an empty one.`);
+        return;
+      case 'DiskRebuilt':
+        say('disk-rebuilt', 'success', `${subject} has compared all its ranges with other replicas, so it is rebuilt.`);
+        return;
+      case 'DiskImported':
+        say('disk-imported', 'neutral', `${subject} gets an imported disk with ${countText(event.records, 'record')}.`);
+        return;
+      case 'DiskChanged':
+      case 'NodeClockSet':
+        say('conditions-changed', 'waiting', `${describeEvent(event)}.`);
+        return;
+      default:
+    }
+  }
+
+  /** Adds the node to the beat of this kind at this instant, so that a fault on several nodes is one sentence. */
+  private group(kind: string, tone: Beat['tone'], node: NodeId, verb: (nodes: readonly NodeId[]) => string): void {
+    const beat = this.list.current((each) => each.kind === kind && each.text === this.grouped);
+    const nodes = [...new Set([...(beat?.nodes ?? []), node])];
+    this.grouped = `${nodesText(nodes)} ${verb(nodes)}.`;
+    this.list.extend(beat, { kind, topic: 'fault', tone, nodes, text: this.grouped });
+  }
+
+  private addOther(event: NodeEvent): void {
+    const say = (kind: string, tone: Beat['tone'], nodes: readonly NodeId[], text: string) =>
+      void this.list.add({ kind, topic: 'fault', tone, text, nodes });
+    const { node } = event;
+    switch (event.kind) {
+      case 'LinkChanged': {
+        const beat = this.list.current(({ kind }) => kind === 'link-changed');
+        const nodes = [...new Set([...(beat?.nodes ?? []), event.from, event.to])];
+        const text =
+          nodes.length > 2
+            ? `The latency or loss changes on links of ${nodesText(nodes)}.`
+            : `${describeEvent(event)}.`;
+        this.list.extend(beat, { kind: 'link-changed', topic: 'fault', tone: 'waiting', nodes, text });
+        return;
+      }
+      case 'MessageLost':
+      case 'MessageRetimed':
+      case 'MessageCopied': {
+        if (event.kind === 'MessageLost' && event.because !== 'hand') return;
+        const fate = { MessageLost: 'dropped', MessageRetimed: 'rescheduled', MessageCopied: 'duplicated' }[event.kind];
+        const text = `The message from ${event.from} to ${event.to} (${MESSAGE_NAMES[event.type]}) is ${fate} by hand.`;
+        say('message-changed', 'waiting', [event.from, event.to], text);
+        return;
+      }
+      case 'DiskFull':
+        say('disk-full', 'failure', [node], `${node}’s disk is full, so it rejects writes.`);
+        return;
+      case 'DiskHasRoom':
+        say('disk-has-room', 'success', [node], `${node}’s disk has space again, so it accepts writes.`);
+        return;
+      case 'CopiesForgotten':
+        say('data-lost', 'waiting', [node], `${node} may have lost writes, so it serves no reads until it is rebuilt.`);
+        return;
+      case 'CopiesRebuilt':
+        say('disk-rebuilt', 'success', [node], `${node} is rebuilt from other replicas and serves reads again.`);
+        return;
+      case 'LoadStarted':
+        say('load-started', 'neutral', [], `A generated load starts on ${countText(event.keys, 'key')}.`);
+        return;
+      case 'LoadEnded':
+        say('load-ended', 'neutral', [], 'The generated load ends.');
+        return;
+      default:
+    }
+  }
+
+  private changeLink(event: EventOf<'LinkCut' | 'LinkHealed'>): void {
+    const { from, to } = event;
+    const isCut = event.kind === 'LinkCut';
+    const kind = isCut ? 'link-cut' : 'link-healed';
+    const beat = this.list.current(({ topic }) => topic === 'fault');
+    const earlier = beat?.kind === kind ? beat : undefined;
+    if (earlier === undefined) this.links = { changed: new Set(), pairs: 0 };
+    const { changed } = this.links;
+    const isBothWays = changed.has(`${to}>${from}`);
+    if (!isBothWays && !changed.has(`${from}>${to}`)) this.links.pairs++;
+    changed.add(`${from}>${to}`);
+    const { pairs } = this.links;
+    const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
+    const links = pairs === 1 ? `The link ${which} is` : `${pairs} links are`;
+    const sides = isCut ? this.sides() : undefined;
+    const whole =
+      !isCut && pairs > 1 && this.facts.cut.size === 0 ? ['The network heals: no link is cut any more.'] : [];
+    const split = sides ? [`The network splits: ${nodesText(sides[0])} cannot reach ${nodesText(sides[1])}.`] : [];
+    this.list.extend(earlier, {
+      kind,
+      topic: 'fault',
+      tone: isCut ? 'failure' : 'success',
+      nodes: pairs === 1 ? [from, to] : [],
+      text: [...split, ...whole, `${links} ${isCut ? 'cut' : 'healed'}.`],
+    });
+  }
+
+  /** Returns the two sides, the smaller first, if exactly the links between them are cut. */
+  private sides(): readonly [readonly NodeId[], readonly NodeId[]] | undefined {
+    const { nodes, cut } = this.facts;
+    if (nodes.size > MAX_NODES_WITH_SIDES) return undefined;
+    const all = [...nodes];
+    const far = all.filter((node) => cut.has(`${all[0]}>${node}`));
+    const near = all.filter((node) => !far.includes(node));
+    const isSplit = all.every((a) => all.every((b) => cut.has(`${a}>${b}`) === (far.includes(a) !== far.includes(b))));
+    if (!isSplit || far.length === 0) return undefined;
+    return far.length < near.length ? [far, near] : [near, far];
+  }
+}

@@ -1,0 +1,286 @@
+// Beats for the ways in which replicas catch up: hinted handoff, read repair and anti-entropy, and for the conflicts
+// that they bring to light.
+import type { NodeId } from '../../base/ids';
+import { versionId } from '../events/causality';
+import type { SiblingSummary } from '../events/event';
+import { countText } from '../text/units';
+import { setBounded } from '../views/bounded';
+import type { BeatList, Draft } from './beat-list';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import type { RequestBeats } from './request-beats';
+import { explainSiblings } from './response-text';
+import { agree, keyText, nodesText, quoted, versionsText } from './wording';
+
+const MAX_REMEMBERED = 2_000;
+/** The Merkle view narrates at most one round without a difference in this much lab time. */
+const AGREED_ROUND_GAP_US = 10_000_000;
+/** A round that has been silent for this long is no longer followed. */
+const ROUND_TIMEOUT_US = 2_000_000;
+
+interface Hint {
+  readonly siblings: readonly SiblingSummary[] | undefined;
+  /** `failed`: an attempt that could not arrive has been narrated. `sent`: so has one that could. */
+  readonly delivery: 'waiting' | 'failed' | 'sent';
+}
+
+export class RepairBeats {
+  private readonly hints = new Map<string, Hint>();
+  /** Conflicts that have had a beat. Every replica meets the same conflict, and only the first is narrated. */
+  private readonly conflicts = new Map<string, true>();
+  /** The followed read repairs, as `n1 cart`. */
+  private readonly repairs = new Map<string, true>();
+  /** The replicas that the latest read repair beat lists. */
+  private stale: readonly NodeId[] = [];
+  private round: { readonly id: string; readonly nodes: readonly NodeId[]; readonly at: number } | undefined;
+  private agreedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly list: BeatList,
+    private readonly facts: ClusterFacts,
+    private readonly requests: RequestBeats,
+  ) {}
+
+  /** REQUIRES: the facts do not include the event yet. */
+  add(event: NodeEvent): void {
+    if (event.kind.startsWith('Hint')) this.handOff(event);
+    else if ('round' in event) this.compare(event);
+    else if (event.kind === 'VersionStored') this.store(event);
+    else if (event.kind === 'ReadRepairSent') this.sendRepair(event);
+    else if (event.kind === 'WriteOverruled') this.overrule(event);
+    else if (event.kind === 'KeyResurrected' && this.isNewConflict(`back ${event.dots.map(versionId)}`, event.key)) {
+      const text = `The deleted ${keyText(event.key)} returns on ${event.node}, because its tombstone was purged.`;
+      this.list.add({
+        kind: 'key-resurrected',
+        topic: 'anti-entropy',
+        tone: 'failure',
+        text,
+        nodes: [event.node],
+        key: event.key,
+      });
+    }
+  }
+
+  private handOff(event: NodeEvent): void {
+    if (!('owner' in event)) return;
+    const { node, owner, key } = event;
+    const id = `${node} ${owner} ${key}`;
+    const hint = this.hints.get(id);
+    const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], request?: Draft['request']) =>
+      void this.list.add({ kind, topic: 'hint', tone, text, nodes: [node, owner], key, request });
+    switch (event.kind) {
+      case 'HintStored': {
+        setBounded(this.hints, id, { siblings: event.siblings, delivery: hint?.delivery ?? 'waiting' }, MAX_REMEMBERED);
+        const request = this.requests.followed.findLast(
+          ({ received, isClosed, targets }) =>
+            received.key === key && !isClosed && targets.some((each) => each.node === node),
+        );
+        if (request === undefined) return;
+        const keeps = (what: string) => `${node} keeps ${what} as a hint, to deliver it to ${owner} later.`;
+        say(
+          'hint-stored',
+          'waiting',
+          [keeps(versionsText(event.siblings)), keeps('the write')],
+          request.received.request,
+        );
+        return;
+      }
+      case 'HintSent': {
+        const { down, cut } = this.facts;
+        const obstacle = down.has(owner)
+          ? `${owner} is down`
+          : cut.has(`${node}>${owner}`)
+            ? 'the link is cut'
+            : undefined;
+        const delivery = obstacle === undefined ? 'sent' : 'failed';
+        if (hint?.delivery === delivery) return;
+        setBounded(this.hints, id, { siblings: hint?.siblings, delivery }, MAX_REMEMBERED);
+        if (!this.list.follows('hints', key)) return;
+        if (obstacle !== undefined) {
+          say(
+            'hint-retried',
+            'waiting',
+            `${node} tries to deliver its hint to ${owner}, but ${obstacle}, so it keeps the hint.`,
+          );
+          return;
+        }
+        const sends = (what: string) => `${node} can reach ${owner}, so it hands over ${what}.`;
+        const value =
+          hint?.siblings === undefined ? [] : [sends(`the hint that it kept: ${versionsText(hint.siblings)}`)];
+        say('hint-sent', 'neutral', [...value, sends(`its hint for ${keyText(key)}`)]);
+        return;
+      }
+      case 'HintDeleted':
+        this.hints.delete(id);
+        if (this.list.follows('hints', key)) {
+          say('hint-deleted', 'success', `${owner} has acknowledged the hint, so ${node} deletes it.`);
+          return;
+        }
+        this.list.summarise(
+          'hints-summarised',
+          'hint',
+          (count) => `${countText(count, 'other hint is', 'other hints are')} delivered.`,
+        );
+        return;
+      case 'HintExpired':
+      case 'HintLost': {
+        this.hints.delete(id);
+        const why = event.kind === 'HintLost' ? 'it is unreadable' : 'it has expired';
+        if (this.list.follows('dropped hints', key))
+          say('hint-dropped', 'failure', `${node} drops its hint of ${keyText(key)} for ${owner}, because ${why}.`);
+        return;
+      }
+      default:
+    }
+  }
+
+  private sendRepair({ node, to, key, request, had }: NodeEvent<'ReadRepairSent'>): void {
+    const read = this.requests.followed.find(({ received }) => received.request === request);
+    if (read === undefined) return;
+    setBounded(this.repairs, `${to} ${key}`, true, MAX_REMEMBERED);
+    const earlier = this.list.current((each) => each.kind === 'read-repair-sent' && each.request === request);
+    const stale = [...(earlier === undefined ? [] : this.stale), to];
+    this.stale = stale;
+    const held = had === 'nothing' ? 'no value' : had === 'older' ? read.returned.get(to) : undefined;
+    const repairs =
+      stale.length === 1 && to === node ? 'updates itself' : `sends ${agree(stale, 'it', 'them')} the newest version`;
+    const repair = `so ${node} ${repairs} (read repair).`;
+    const text = [
+      ...(stale.length === 1 && held !== undefined
+        ? [`The read found that ${to} is stale, with only ${held}, ${repair}`]
+        : []),
+      `The read found that ${nodesText(stale)} ${had === undefined ? 'may be' : agree(stale, 'is', 'are')} stale, ${repair}`,
+    ];
+    const nodes = [...new Set([node, ...stale])];
+    this.list.extend(earlier, {
+      kind: 'read-repair-sent',
+      topic: 'read-repair',
+      tone: 'waiting',
+      text,
+      nodes,
+      key,
+      request,
+    });
+  }
+
+  private store({ node, key, cause, siblings, at }: NodeEvent<'VersionStored'>): void {
+    if (cause === 'recovered' || cause === 'coordinated') return;
+    const before = this.facts.stored(node, key);
+    const isInRound = this.round?.nodes.includes(node) === true && at - this.round.at < ROUND_TIMEOUT_US;
+    const [topic, source, isFollowed] =
+      cause === 'hint-delivery'
+        ? (['hint', 'the hint', this.list.follows('hints', key)] as const)
+        : cause === 'read-repair'
+          ? (['read-repair', 'read repair', this.repairs.delete(`${node} ${key}`)] as const)
+          : cause === 'anti-entropy'
+            ? (['anti-entropy', 'the exchange', isInRound && this.list.follows('anti-entropy', key)] as const)
+            : ([
+                'request',
+                undefined,
+                this.requests.followed.some((each) => each.received.key === key && !each.isClosed),
+              ] as const);
+    if (!isFollowed) return;
+    const isConflict = siblings.length > 1 && siblings.length > (before?.length ?? 0);
+    if (isConflict && this.isNewConflict(siblings.map(({ dot }) => versionId(dot)).join(), key, source === undefined)) {
+      const has = (what: string) =>
+        `${node} now has ${what}. It keeps ${siblings.length > 2 ? 'them all' : 'both as siblings'}.`;
+      const text = [has(versionsText(siblings)), has(`${siblings.length} versions`)];
+      this.list.add({ kind: 'siblings-stored', topic, tone: 'waiting', text, nodes: [node], key });
+      for (const why of explainSiblings(key, siblings, this.facts, [node])) this.list.add({ ...why, topic, key });
+    } else if (source !== undefined) {
+      const now = `From ${source}, ${node} now has ${versionsText(siblings)}`;
+      const isReplaced =
+        before !== undefined && versionsText(before) !== versionsText(siblings) && siblings.length === 1;
+      const text = [
+        ...(isReplaced ? [`${now} in place of ${versionsText(before)}.`] : []),
+        `${now}.`,
+        `From ${source}, ${node} updates ${keyText(key)}.`,
+      ];
+      this.list.add({ kind: `${cause}-stored`, topic, tone: 'success', text, nodes: [node], key });
+    }
+  }
+
+  private overrule({ node, key, winner, losers }: NodeEvent<'WriteOverruled'>): void {
+    const [kept, lost] = [winner, ...losers].map(({ dot }) => this.facts.write(key, dot));
+    if (kept === undefined || lost === undefined || this.requests.open.size > 2) return;
+    if (!this.isNewConflict(`lost ${versionId(lost.dot)}`, key)) return;
+    const text = [
+      `${node} keeps ${quoted(kept.value)} and discards the concurrent ${quoted(lost.value)}, because the later timestamp wins.`,
+      `${node} discards a concurrent write of ${keyText(key)}, because the later timestamp wins.`,
+    ];
+    this.list.add({ kind: 'write-discarded', topic: 'request', tone: 'failure', text, nodes: [node], key });
+  }
+
+  /** A conflict that a write meets at its own coordinator is explained with the response, and not again here. */
+  private isNewConflict(conflict: string, key: string, isReplicatedWrite = false): boolean {
+    const id = `${conflict} ${key}`;
+    if (this.conflicts.has(id)) return false;
+    setBounded(this.conflicts, id, true, MAX_REMEMBERED);
+    const coordinator = this.requests.followed.at(-1)?.coordinator;
+    const atCoordinator = isReplicatedWrite && coordinator !== undefined ? this.facts.stored(coordinator, key) : [];
+    return (atCoordinator?.length ?? 0) < 2 && this.list.follows('conflicts', key);
+  }
+
+  private compare(event: Extract<NodeEvent, { round: string }>): void {
+    const { node, peer, round, at } = event;
+    const nodes = [node, peer];
+    const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], onlyIn?: 'merkle') =>
+      void this.list.add({ kind, topic: 'anti-entropy', tone, text, nodes, onlyIn });
+    const isFollowed = this.round?.id === round;
+    if (isFollowed) this.round = { id: round, nodes, at };
+    if (event.kind === 'MerkleLevelCompared') {
+      const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
+      if (event.level > 0 && isFollowed)
+        say(
+          'merkle-level',
+          'neutral',
+          `Level ${event.level}: ${differing} of ${event.nodes.length} hashes ${differing === 1 ? 'differs' : 'differ'}.`,
+          'merkle',
+        );
+      if (event.level > 0 || at - (this.round?.at ?? Number.NEGATIVE_INFINITY) < ROUND_TIMEOUT_US) return;
+      if (differing > 0 && this.requests.open.size === 0) {
+        this.round = { id: round, nodes, at };
+        say(
+          'merkle-roots-differ',
+          'waiting',
+          `${node} and ${peer} compare Merkle trees. The root hashes differ, so they follow the differing branches.`,
+        );
+      } else if (differing === 0 && at - this.agreedAt >= AGREED_ROUND_GAP_US) {
+        this.agreedAt = at;
+        say(
+          'merkle-roots-agree',
+          'success',
+          `${node} and ${peer} have equal root hashes for one range, so it needs no repair.`,
+          'merkle',
+        );
+      }
+    } else if (event.kind === 'BucketsExchanged' && isFollowed && event.differing.length > 0) {
+      const [first] = event.differing;
+      const what =
+        event.differing.length === 1 && first
+          ? `only ${keyText(first.key)} differs`
+          : `${event.differing.length} keys differ`;
+      say(
+        'merkle-keys-found',
+        'waiting',
+        `${node} and ${peer} find that ${what}, so they exchange just ${agree(event.differing, 'that key', 'those')}.`,
+      );
+    } else if (event.kind === 'AntiEntropyEnded') {
+      const repaired = event.repairedHere + event.repairedThere;
+      if (isFollowed) this.round = undefined;
+      if (isFollowed && event.outcome === 'exchanged')
+        say(
+          'merkle-repaired',
+          'success',
+          `${node} and ${peer} made ${countText(repaired, 'repair')} by comparing ${countText(event.hashes, 'hash', 'hashes')}.`,
+        );
+      else if (isFollowed && event.outcome === 'silent')
+        say('merkle-abandoned', 'failure', `${peer} stops responding, so ${node} abandons the comparison.`);
+      else if (repaired > 0)
+        this.list.summarise(
+          'repairs-summarised',
+          'anti-entropy',
+          (count) => `${countText(count, 'other Merkle comparison repairs', 'other Merkle comparisons repair')} keys.`,
+        );
+    }
+  }
+}

@@ -1,0 +1,367 @@
+// Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
+import type { NodeId, RequestId } from '../../base/ids';
+import { LAB } from '../events/event';
+import { countText, timeSpanText } from '../text/units';
+import { type Acknowledged, dropObsoleteWrites, recordAcknowledgedWrite } from '../views/acknowledged-writes';
+import { pushBounded, setBounded } from '../views/bounded';
+import type { Beat } from './beat';
+import type { BeatList, Draft } from './beat-list';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { describeResponse, describeRoutineRequest } from './response-text';
+import { operationText, type StoryRequest } from './story-request';
+import { agree, keyText, nodesText, quoted, versionsText } from './wording';
+
+/** At most this many unanswered requests are followed at once. */
+const MAX_FOLLOWED = 2;
+/** Followed requests are kept after their response, because slow replicas and hints come later. */
+const MAX_KEPT = 16;
+const MAX_OPEN = 50_000;
+const TIMES_IN_FULL = 2;
+
+type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes'>;
+
+export class RequestBeats {
+  /** The unanswered requests. */
+  readonly open = new Map<RequestId, StoryRequest>();
+  readonly followed: StoryRequest[] = [];
+  private readonly acknowledged: Acknowledged = new Map();
+  private readonly timesSeen = new Map<string, number>();
+  private latest: NodeEvent<'RequestReceived'> | undefined;
+  /** The followed request of each message in flight. */
+  private readonly messages = new Map<string, StoryRequest>();
+  /** The nodes that the latest beat lists, which further events of the same instant add to. */
+  private listed:
+    | { readonly beat: Beat; readonly pairs: readonly (readonly [NodeId, NodeId | undefined])[] }
+    | undefined;
+
+  constructor(
+    private readonly list: BeatList,
+    private readonly facts: ClusterFacts,
+  ) {}
+
+  add(event: NodeEvent): void {
+    dropObsoleteWrites(this.acknowledged, event);
+    if (event.kind === 'LabOpened') {
+      this.open.clear();
+      this.followed.length = 0;
+    } else if (event.kind === 'RequestReceived') this.receive(event);
+    else if (event.kind === 'MessageLost') this.loseMessage(event);
+    else if ('request' in event && event.request !== undefined) {
+      const request =
+        this.open.get(event.request) ?? this.followed.find((each) => each.received.request === event.request);
+      if (request === undefined) {
+        if (event.kind === 'RequestAnswered' && event.node === LAB) this.rejectUnreceived(event);
+        return;
+      }
+      this.track(request, event);
+      if (event.kind === 'RequestAnswered') this.answer(request, event);
+      else if (request.opening !== undefined) this.narrate(request, event);
+    }
+  }
+
+  private receive(received: NodeEvent<'RequestReceived'>): void {
+    const { key, node } = received;
+    if (this.open.has(received.request)) return;
+    const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
+    const isFollowed =
+      this.followed.filter(({ isAnswered }) => !isAnswered).length < MAX_FOLLOWED &&
+      ((this.open.size < MAX_FOLLOWED && !isInBatch) || this.list.isSelected(key));
+    const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
+    const request: StoryRequest = {
+      received,
+      client: received.client === undefined ? 'the client' : keyText(received.client),
+      expected: this.acknowledged.get(key) ?? [],
+      opening: undefined,
+      detail: isFamiliar ? 'brief' : 'full',
+      isRoutine: true,
+      coordinator: undefined,
+      needed: 0,
+      targets: [],
+      responders: [],
+      returned: new Map(),
+      write: undefined,
+      refusal: undefined,
+      lostAt: undefined,
+      isDecided: false,
+      isAnswered: false,
+      isClosed: false,
+    };
+    this.latest = received;
+    setBounded(this.open, received.request, request, MAX_OPEN);
+    if (!isFollowed) return;
+    pushBounded(this.followed, request, MAX_KEPT);
+    const text = `${request.client} asks ${node} to ${operationText(request)}.`;
+    request.opening = this.list.add(draftOf(request, { kind: 'request-sent', text, nodes: [node] }));
+  }
+
+  /** Records what the response's beat needs, for summarised requests too. */
+  private track(request: StoryRequest, event: NodeEvent): void {
+    if (event.kind === 'CoordinationStarted') {
+      request.coordinator = event.node;
+      request.needed = event.needed;
+      request.responders = [];
+      request.targets.push(...event.targets);
+    } else if (event.kind === 'StorePhaseStarted') request.responders = [...event.held];
+    else if (event.kind === 'ReplicaAnswered' && !request.isDecided) request.responders.push(event.replica);
+    else if (event.kind === 'RequestAnswered') request.isDecided = true;
+    else if (event.kind === 'VersionMinted') request.write = this.facts.recordWrite(event, request.client);
+    else if (event.kind === 'RequestRefused') request.refusal = event;
+    else if (event.kind === 'RequestClosed') request.isClosed ||= event.node === (request.coordinator ?? event.node);
+  }
+
+  private narrate(request: StoryRequest, event: NodeEvent): void {
+    const { node } = event;
+    switch (event.kind) {
+      case 'RequestForwarded': {
+        const text = `${node} forwards the write to ${event.to}, which will coordinate it.`;
+        this.step(request, { kind: 'request-forwarded', text, nodes: [node, event.to] });
+        return;
+      }
+      case 'VersionMinted': {
+        const text = `${node} stores ${quoted(event.value)}.`;
+        this.step(request, { kind: 'write-stored', text, nodes: [node] });
+        return;
+      }
+      case 'MessageSent':
+        this.send(request, event);
+        return;
+      case 'ReplicaAnswered':
+        this.countResponse(request, event);
+        return;
+      case 'NodeSkipped':
+        this.skip(request, event);
+        return;
+      case 'ReplicaTimedOut':
+        this.timeOut(request, event);
+        return;
+      case 'CoordinatorSilent': {
+        const next = event.next === undefined ? '' : `, so ${node} forwards it to ${event.next}`;
+        const text = `${event.asked} has not accepted the write in ${timeSpanText(event.afterUs)}${next}.`;
+        this.setback(request, { kind: 'timed-out', text, nodes: [node, event.asked] });
+        return;
+      }
+      case 'ReplicaRefused': {
+        const why = event.because === 'disk-full' ? 'its disk is full' : 'it cannot store a hint';
+        const next = event.replacement === undefined ? '' : `, so ${node} tries ${event.replacement}`;
+        const text = `${event.replica} rejects the write because ${why}${next}.`;
+        if (event.replacement !== undefined)
+          request.targets.push({ node: event.replacement, standsInFor: event.replica });
+        this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
+        return;
+      }
+      case 'ReadRefused':
+      case 'RequestOutdated': {
+        const why = event.kind === 'ReadRefused' ? 'it has lost data and is rebuilding' : 'it has a newer ring';
+        const text = `${event.replica} rejects ${node}’s request because ${why}.`;
+        this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
+        return;
+      }
+      default:
+    }
+  }
+
+  private send(request: StoryRequest, event: NodeEvent<'MessageSent'>): void {
+    const { node, to, type } = event;
+    setBounded(this.messages, event.id, request, MAX_KEPT * 16);
+    if (type === 'ReturnReplica') this.recordRead(request, node);
+    if ((type !== 'ReplicatePut' && type !== 'ReadReplica') || request.detail === 'brief') return;
+    const beat = this.list.current(
+      (each) => each.request === event.request && each.nodes[0] === node && each.kind !== 'message-lost',
+    );
+    if (beat?.kind === 'timed-out' || beat?.kind === 'replica-rejected') return; // that beat names the recipient
+    const kind = type === 'ReadReplica' ? 'read-sent' : 'write-stored';
+    const earlier = beat?.kind === kind ? beat : undefined;
+    const nodes = [...new Set([node, ...(earlier?.nodes ?? []), to])];
+    const others = nodesText(nodes.slice(1));
+    const { write, received } = request;
+    const key = keyText(received.key);
+    const text =
+      type === 'ReadReplica'
+        ? [`${node} asks ${others} for ${agree(nodes.slice(1), 'its value', 'their values')} of ${key}.`]
+        : write === undefined
+          ? [`${node} sends the newest version of ${key} to ${others} before it responds.`]
+          : [
+              `${node} stores ${quoted(write.value)} and sends it to ${others}. It needs W=${request.needed} ${agree({ length: request.needed }, 'copy', 'copies')} stored.`,
+              `${node} stores ${quoted(write.value)} and sends it to ${others}.`,
+              `${node} stores the write and sends it to ${others}.`,
+            ];
+    this.list.extend(earlier, draftOf(request, { kind, text, nodes }));
+  }
+
+  private recordRead({ returned, targets, received }: StoryRequest, node: NodeId): void {
+    const isFallback = targets.some((target) => target.node === node && target.standsInFor !== undefined);
+    const stored = isFallback ? undefined : this.facts.stored(node, received.key); // a fallback also reads its hints
+    if (stored !== undefined && !returned.has(node)) returned.set(node, versionsText(stored));
+  }
+
+  private countResponse(request: StoryRequest, event: NodeEvent<'ReplicaAnswered'>): void {
+    const { node, replica, answered, needed, found } = event;
+    if (request.isDecided || answered > needed || (replica === node && found === undefined)) return;
+    const nodes = [...new Set([replica, node])];
+    if (found === undefined) {
+      const text = `${replica} acknowledges the write: ${answered} of the ${needed} that ${node} needs.`;
+      this.step(request, { kind: 'write-acknowledged', text, tone: 'success', nodes });
+      return;
+    }
+    if (replica === node) this.recordRead(request, node);
+    const held = found ? (request.returned.get(replica) ?? 'a version') : 'no value';
+    const count = `response ${answered} of the ${needed} needed`;
+    const verb = replica === node ? 'itself has' : 'responds with';
+    const text = [`${replica} ${verb} ${held}: ${count}.`, `${replica} responds: ${count}.`];
+    this.step(request, { kind: 'read-answered', text, nodes });
+  }
+
+  private skip(request: StoryRequest, { node, skipped, standIn }: NodeEvent<'NodeSkipped'>): void {
+    this.listNodes(request, 'node-skipped', node, [skipped, standIn], (silent, fallbacks) => {
+      const belief = `${node} believes that ${nodesText(silent)} ${agree(silent, 'is', 'are')} down`;
+      if (fallbacks.length === 0) return `${belief}, so it does not contact ${agree(silent, 'it', 'them')}.`;
+      return `${belief}, so it uses ${nodesText(fallbacks)} as ${agree(fallbacks, 'a fallback', 'fallbacks')}.`;
+    });
+  }
+
+  private timeOut(request: StoryRequest, { node, replica, replacement, afterUs }: NodeEvent<'ReplicaTimedOut'>): void {
+    const isFallback = request.targets.some((target) => target.node === replica && target.standsInFor !== undefined);
+    if (replacement !== undefined) request.targets.push({ node: replacement, standsInFor: replica });
+    const { down, cut } = this.facts;
+    const isFutile = replacement !== undefined && (down.has(replacement) || cut.has(`${node}>${replacement}`));
+    if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
+    this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
+      const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
+      if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
+      const tries = `${waited}, so ${node} tries ${nodesText(fallbacks)} instead.`;
+      if (request.received.op === 'get') return tries;
+      return [`${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`, tries];
+    });
+  }
+
+  /** Adds an unresponsive replica and its fallback to the request's beat of this kind at this instant. */
+  private listNodes(
+    request: StoryRequest,
+    kind: string,
+    coordinator: NodeId,
+    pair: readonly [NodeId, NodeId | undefined],
+    text: (silent: readonly NodeId[], fallbacks: readonly NodeId[]) => Draft['text'],
+  ): void {
+    const id = request.received.request;
+    const earlier = this.list.current(
+      (each) => each.id === this.listed?.beat.id && each.kind === kind && each.request === id,
+    );
+    const pairs = [...(earlier === undefined ? [] : (this.listed?.pairs ?? [])), pair];
+    const [silent, fallbacks] = [pairs.map(([node]) => node), pairs.flatMap(([, node]) => node ?? [])];
+    const nodes = [...new Set([coordinator, ...silent, ...fallbacks])];
+    markUnusual(request);
+    const draft = draftOf(request, { kind, text: text(silent, fallbacks), tone: 'waiting', nodes });
+    this.listed = { beat: this.list.extend(earlier, draft), pairs };
+  }
+
+  private loseMessage({ id, from, to, type, because, at }: NodeEvent<'MessageLost'>): void {
+    const request = this.messages.get(id);
+    if (request === undefined || because === 'hand' || (request.lostAt ?? at) !== at) return;
+    request.lostAt = at;
+    markUnusual(request);
+    const isCut = because === 'cut';
+    const earlier = this.list.current(
+      (each) => each.kind === 'message-lost' && each.request === request.received.request && each.nodes[0] === from,
+    );
+    if (
+      earlier !== undefined &&
+      !(isCut && earlier.nodes.slice(1).every((node) => this.facts.cut.has(`${from}>${node}`)))
+    )
+      return;
+    const targets = [...new Set([...(earlier?.nodes.slice(1) ?? []), to])];
+    const what =
+      type === 'ReadReplica'
+        ? 'read request'
+        : type === 'ReplicatePut' || type === 'CoordinateWrite'
+          ? 'write'
+          : 'message';
+    const why = isCut
+      ? agree(targets, 'the link is cut', 'the links are cut')
+      : because === 'dead'
+        ? `${to} is down`
+        : 'the network drops it';
+    const text = `${from}’s ${what} does not reach ${nodesText(targets)}, because ${why}.`;
+    this.list.extend(
+      earlier,
+      draftOf(request, { kind: 'message-lost', text, tone: 'failure', nodes: [from, ...targets] }),
+    );
+  }
+
+  private answer(request: StoryRequest, event: NodeEvent<'RequestAnswered'>): void {
+    const { received, write, opening } = request;
+    if (request.isAnswered || (event.node !== received.node && event.node !== LAB)) return;
+    request.isAnswered = true;
+    request.isClosed ||= event.node === LAB || request.coordinator === undefined;
+    this.open.delete(received.request);
+    if (event.outcome === 'ok' && write !== undefined) {
+      write.acknowledged = { by: request.responders, needed: event.needed };
+      recordAcknowledgedWrite(this.acknowledged, received.key, {
+        request: received.request,
+        dot: write.dot,
+        at: event.at,
+      });
+    }
+    if (opening === undefined) {
+      this.summarise(event);
+      return;
+    }
+    const [response, ...causes] = describeResponse(request, event, this.facts);
+    if (response.tone !== 'success' || causes.length > 0) markUnusual(request);
+    if (request.isRoutine) this.timesSeen.set(kindOf(received), (this.timesSeen.get(kindOf(received)) ?? 0) + 1);
+    if (request.detail === 'brief') {
+      this.list.remove(opening);
+      this.list.add(draftOf(request, describeRoutineRequest(request, event)), opening.events);
+      return;
+    }
+    // The reply that completes the quorum is part of the response's beat, unless it brought a different value.
+    const isUnanimous = new Set(request.responders.map((node) => request.returned.get(node))).size === 1;
+    const last = this.list.current(
+      ({ kind, request }) =>
+        request === received.request && (kind === 'write-acknowledged' || (kind === 'read-answered' && isUnanimous)),
+    );
+    this.list.extend(last, draftOf(request, response));
+    for (const cause of causes) this.list.add(draftOf(request, cause));
+  }
+
+  /** The lab responds itself if the request's node is down. */
+  private rejectUnreceived(event: NodeEvent<'RequestAnswered'>): void {
+    const { request, op, key, reason = 'no node received it' } = event;
+    if (this.open.size > 0 || !this.list.follows('unreceived', request)) {
+      this.summarise(event);
+      return;
+    }
+    const text = [`The ${op} of ${keyText(key)} fails: ${reason}.`, `The ${op} fails: ${reason}.`];
+    this.list.add({ kind: 'request-failed', topic: 'request', tone: 'failure', text, nodes: [], key, request });
+  }
+
+  private summarise({ outcome }: NodeEvent<'RequestAnswered'>): void {
+    const text = (count: number, failures: number) =>
+      failures === 0
+        ? `${countText(count, 'other request succeeds', 'other requests succeed')}.`
+        : `Of ${countText(count, 'other request')}, ${countText(failures, 'fails or times', 'fail or time')} out.`;
+    this.list.summarise('requests-summarised', 'request', text, outcome !== 'ok');
+  }
+
+  private step(request: StoryRequest, sentence: Sentence): void {
+    if (request.detail === 'full') this.list.add(draftOf(request, sentence));
+  }
+
+  private setback(request: StoryRequest, sentence: Sentence): void {
+    markUnusual(request);
+    this.step(request, { tone: 'waiting', ...sentence });
+  }
+}
+
+const kindOf = ({ op, quorum, all }: NodeEvent<'RequestReceived'>): string => JSON.stringify([op, quorum, all]);
+
+function markUnusual(request: StoryRequest): void {
+  request.isRoutine = false;
+  request.detail = 'full';
+}
+
+const draftOf = ({ received: { key, request } }: StoryRequest, sentence: Sentence): Draft => ({
+  ...sentence,
+  topic: 'request',
+  key,
+  request,
+});

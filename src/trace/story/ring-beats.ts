@@ -1,0 +1,169 @@
+// Beats for ring changes: the request, a few of the keys that move, and one total at the end.
+import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import type { RingChange } from '../events/event';
+import { countText } from '../text/units';
+import type { Beat } from './beat';
+import type { BeatList, Draft } from './beat-list';
+import type { NodeEvent } from './cluster-facts';
+import { agree, keyText, nodesText, shortReason } from './wording';
+
+const NAMED_KEYS = 3;
+/** The total is omitted above this many keys, which bounds the memory for counting them. */
+const MAX_COUNTED_KEYS = 200_000;
+
+interface Progress {
+  readonly change: RingChange;
+  readonly keys: Set<string>;
+  hasStreams: boolean;
+  /** The beat in which the keys travel. The first batch of every source joins it. */
+  sending?: Beat;
+  readonly sources: Set<NodeId>;
+}
+
+const subjectOf = (change: RingChange): NodeId => (change.kind === 'remove' ? change.node : change.member.id);
+const isSameChange = (a: RingChange, b: RingChange): boolean => a.kind === b.kind && subjectOf(a) === subjectOf(b);
+
+export class RingBeats {
+  private progress: Progress | undefined;
+  /** A change has been asked for, and has been neither begun nor rejected. */
+  private isRequested = false;
+  /** The keys that the latest beat names. */
+  private named: readonly string[] = [];
+  /** The reasons for waiting that have been narrated for the current change. */
+  private readonly waits = new Set<string>();
+
+  constructor(private readonly list: BeatList) {}
+
+  get isChanging(): boolean {
+    return this.isRequested || this.progress !== undefined;
+  }
+
+  add(event: NodeEvent): void {
+    const { node } = event;
+    const { progress } = this;
+    if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
+    if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
+    switch (event.kind) {
+      case 'NodeAdded': {
+        const goal = event.replaces === undefined ? 'join the ring' : `replace ${event.replaces}`;
+        const nodes = [event.subject, event.seed, ...(event.replaces === undefined ? [] : [event.replaces])];
+        this.say('node-added', `A new node, ${event.subject}, asks ${event.seed} to let it ${goal}.`, nodes);
+        return;
+      }
+      case 'RingChangeProposed':
+        if (event.change.kind !== 'remove') return;
+        this.say('removal-proposed', `${node} proposes to remove ${event.change.node} from the ring.`, [
+          node,
+          event.change.node,
+        ]);
+        return;
+      case 'RingChangeBegun':
+        this.begin(event);
+        return;
+      case 'RingChangeRefused':
+        this.say(
+          'ring-change-rejected',
+          `${node} rejects the ring change: ${shortReason(event.reason)}.`,
+          [node],
+          'failure',
+        );
+        return;
+      case 'RingChangeWaits': {
+        const reason = event.reasonData?.code ?? event.reason;
+        if (this.waits.has(reason)) return;
+        this.waits.add(reason);
+        const text = [`The ring change waits: ${shortReason(event.reason)}.`, `The ring change waits at ${node}.`];
+        this.say('ring-change-waits', text, [node], 'waiting');
+        return;
+      }
+      case 'RangeStreamStarted':
+        if (progress === undefined || progress.hasStreams) return;
+        progress.hasStreams = true;
+        this.say('stream-started', `${node} asks the current replicas for the keys in its new ranges.`, [node]);
+        return;
+      case 'MessageSent':
+        if (event.type === 'SendRange' && progress !== undefined) this.sendKeys(event, progress);
+        return;
+      case 'VersionStored':
+        if (event.cause === 'streamed') this.copyKey(event);
+        return;
+      case 'RingAdopted':
+        if (progress !== undefined && event.changes.some((done) => isSameChange(done, progress.change)))
+          this.finish(progress);
+        return;
+      case 'KeyHandedOff':
+        if (event.hintFor !== undefined || !this.list.follows('handed off', `${node} ${event.key}`)) return;
+        this.say(
+          'key-handed-off',
+          `${node} is no longer a replica of ${keyText(event.key)}, so it hands its copy over and deletes it.`,
+          [node],
+          'neutral',
+          event.key,
+        );
+        return;
+      case 'NodeLeft':
+        this.say('node-left', `${event.subject} has finished its handoffs and shuts down.`, [event.subject]);
+        return;
+      default:
+    }
+  }
+
+  private begin({ node, change, gains }: NodeEvent<'RingChangeBegun'>): void {
+    this.progress = { change, keys: new Set(), hasStreams: false, sources: new Set() };
+    this.waits.clear();
+    const gainers = gains.map((gain) => gain.node);
+    const subject = subjectOf(change);
+    const text =
+      change.kind === 'remove'
+        ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
+        : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some' : `${change.node}’s`} ranges.`;
+    const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
+    this.say('ring-change-begun', text, [node, subject, ...others]);
+  }
+
+  private sendKeys(event: NodeEvent<'MessageSent'>, progress: Progress): void {
+    const { node, to, id } = event;
+    if (progress.sources.has(node)) return;
+    progress.sources.add(node);
+    if (progress.sending !== undefined) this.list.addMessage(progress.sending, id);
+    const text = `The current replicas send ${to} the keys in its new ranges.`;
+    progress.sending ??= this.list.add({ kind: 'keys-sent', topic: 'ring', text, nodes: [node, to] });
+  }
+
+  private copyKey({ node, key }: NodeEvent<'VersionStored'>): void {
+    const keys = this.progress?.keys;
+    if (keys === undefined || keys.has(key) || keys.size > MAX_COUNTED_KEYS) return;
+    keys.add(key);
+    if (!this.list.follows('streamed', key, NAMED_KEYS)) return;
+    const earlier = this.list.current(({ kind, nodes }) => kind === 'key-copied' && nodes[0] === node);
+    this.named = [...(earlier === undefined ? [] : this.named), keyText(key)];
+    const stores = `${node} now stores ${joinWithAnd(this.named)}`;
+    const text = [`${stores}, which ${agree(this.named, 'lies', 'lie')} in its new ranges.`, `${stores}.`];
+    this.list.extend(earlier, { kind: 'key-copied', topic: 'ring', text, nodes: [node], key: earlier?.key ?? key });
+  }
+
+  private finish({ change, keys }: Progress): void {
+    this.progress = undefined;
+    this.waits.clear();
+    const subject = subjectOf(change);
+    const done = {
+      add: 'has joined the ring',
+      remove: 'is no longer in the ring',
+      replace: 'has taken its place in the ring',
+    };
+    const total =
+      keys.size > MAX_COUNTED_KEYS ? '' : ` In all, ${countText(keys.size, 'key was', 'keys were')} copied.`;
+    this.say('ring-changed', `${subject} ${done[change.kind]}.${total}`, [subject], 'success');
+  }
+
+  private say(
+    kind: string,
+    text: Draft['text'],
+    nodes: readonly NodeId[],
+    tone: Draft['tone'] = 'neutral',
+    key?: string,
+  ): void {
+    this.list.add({ kind, topic: 'ring', text, tone, nodes: [...new Set(nodes)], key });
+  }
+}

@@ -1,0 +1,127 @@
+// The story of a run: a projection of its trace into beats.
+import type { LabTime, NodeId } from '../../base/ids';
+import type { LabEvent } from '../events/event';
+import type { Beat } from './beat';
+import { BeatList } from './beat-list';
+import { ClusterFacts, type NodeEvent } from './cluster-facts';
+import { FaultBeats } from './fault-beats';
+import { MembershipBeats } from './membership-beats';
+import { RepairBeats } from './repair-beats';
+import { RequestBeats } from './request-beats';
+import { RingBeats } from './ring-beats';
+import { addStorageBeat } from './storage-beats';
+import type { StoryRequest } from './story-request';
+
+/** What the user is looking at, which decides the routine background work that is narrated. */
+export interface StoryFocus {
+  readonly view?: string | undefined;
+  /** The node whose storage is narrated. By default, the first that has a beat. */
+  readonly node?: NodeId | undefined;
+}
+
+export class Story {
+  private readonly list: BeatList;
+  private readonly facts = new ClusterFacts();
+  private readonly requests: RequestBeats;
+  private readonly faults: FaultBeats;
+  private readonly repairs: RepairBeats;
+  private readonly membership: MembershipBeats;
+  private readonly ring: RingBeats;
+  /** The time at which the page was last reloaded, until the first request after it. */
+  private openedAt: LabTime | undefined;
+
+  /** With many requests or repairs at once, those of `key` are followed. Only the last `limit` beats are kept. */
+  constructor(key?: string, limit = Number.POSITIVE_INFINITY) {
+    const { facts } = this;
+    this.list = new BeatList(key, limit);
+    this.requests = new RequestBeats(this.list, facts);
+    this.faults = new FaultBeats(this.list, facts);
+    this.repairs = new RepairBeats(this.list, facts, this.requests);
+    this.membership = new MembershipBeats(this.list, facts);
+    this.ring = new RingBeats(this.list);
+  }
+
+  get key(): string | undefined {
+    return this.list.selectedKey;
+  }
+
+  /** REQUIRES: `dependsOnKey` is false, so that the beats so far are also those of the new key. */
+  set key(key: string | undefined) {
+    this.list.selectedKey = key;
+  }
+
+  /** Increments whenever a beat changes. */
+  get revision(): number {
+    return this.list.revision;
+  }
+
+  /** Whether following another key could have given other beats. */
+  get dependsOnKey(): boolean {
+    return this.list.dependsOnKey;
+  }
+
+  get unansweredRequests(): ReadonlyMap<string, StoryRequest> {
+    return this.requests.open;
+  }
+
+  /** Whether a followed request or a ring change is still in progress at this time. */
+  isInProgress(now: LabTime): 'request' | 'ring' | undefined {
+    const limitUs = 2000 * (this.facts.settings?.requestTimeoutMs ?? 0); // a coordinator that died never closes it
+    if (
+      this.requests.followed.some(
+        ({ received, isAnswered, isClosed }) => !(isAnswered && isClosed) && now - received.at < limitUs,
+      )
+    )
+      return 'request';
+    return this.ring.isChanging ? 'ring' : undefined;
+  }
+
+  /** REQUIRES: events are added in trace order; `index` is the event's trace index. */
+  add(labEvent: LabEvent, index: number): void {
+    const event = labEvent as NodeEvent; // the lab's own events name their node in `subject`
+    const { list } = this;
+    list.moveTo(event.at, index);
+    const isNews = this.isNews(event);
+    if (isNews) this.repairs.add(event);
+    this.facts.apply(event);
+    this.requests.add(event);
+    this.membership.add(event);
+    if (!isNews) return;
+    this.faults.add(event);
+    this.ring.add(event);
+    addStorageBeat(event, list, this.requests);
+    if (event.kind === 'MessageSent') list.attach(event);
+  }
+
+  beats({ view, node }: StoryFocus = {}): readonly Beat[] {
+    const all = this.list.all().filter(({ onlyIn }) => onlyIn === undefined || onlyIn === view);
+    const storageNode = node ?? all.find(({ onlyIn }) => onlyIn === 'storage')?.nodes[0];
+    return all.filter(({ onlyIn, nodes }) => onlyIn !== 'storage' || nodes[0] === storageNode);
+  }
+
+  /** A session opens by restating its cut links and stopped nodes, and then starts the others. None of that is news. */
+  private isNews(event: NodeEvent): boolean {
+    if (event.kind === 'LabOpened') {
+      this.openedAt = event.session > 1 ? event.at : undefined;
+      const text = 'The page was reloaded, so the running nodes restart from their disks.';
+      if (event.session > 1) this.list.add({ kind: 'reloaded', topic: 'fault', text, nodes: [] });
+      return false;
+    }
+    if (event.kind === 'RequestReceived') this.openedAt = undefined;
+    return event.at !== this.openedAt;
+  }
+}
+
+/** Returns the beats of a whole trace. `firstIndex` is the trace index of the first event. */
+export function beatsOf(
+  events: readonly LabEvent[],
+  {
+    key,
+    firstIndex = 0,
+    ...focus
+  }: StoryFocus & { readonly key?: string | undefined; readonly firstIndex?: number } = {},
+): readonly Beat[] {
+  const story = new Story(key);
+  for (const [offset, event] of events.entries()) story.add(event, firstIndex + offset);
+  return story.beats(focus);
+}

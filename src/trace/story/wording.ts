@@ -1,0 +1,43 @@
+// The words of a beat: short keys, values and lists of nodes, within the limit of a caption.
+import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import { truncateMiddle } from '../../base/text/truncate';
+import type { SiblingSummary, ValueSummary } from '../events/event';
+import { shortValueText } from '../text/short-value';
+
+export const MAX_WORDS = 20;
+const MAX_CHARACTERS = 24;
+const MAX_NAMED_NODES = 4;
+
+export const wordCount = (text: string): number => text.split(/\s+/).length;
+
+/** Returns the first wording within the word limit. If none fits, the last one is cut. */
+export function firstThatFits(wordings: readonly string[]): string {
+  const text =
+    wordings.find((each) => wordCount(each) <= MAX_WORDS) ??
+    `${(wordings.at(-1) ?? '').split(/\s+/).slice(0, MAX_WORDS).join(' ')}…`;
+  return text.replace(/^(?=(the client|a tombstone)\b)./, (letter) => letter.toUpperCase());
+}
+
+export const keyText = (key: string): string => truncateMiddle(key.replace(/\s+/g, ' '), MAX_CHARACTERS);
+
+export function quoted(value: ValueSummary | undefined): string {
+  if (value === undefined) return 'a tombstone';
+  return `“${shortValueText(value, MAX_CHARACTERS).replace(/^"(.*)"$/s, '$1')}”`;
+}
+
+/** Names up to two versions, and counts more. */
+export function versionsText(siblings: readonly SiblingSummary[]): string {
+  if (siblings.length > 2) return `${siblings.length} siblings`;
+  return siblings.length === 0 ? 'nothing' : joinWithAnd(siblings.map(({ value }) => quoted(value)));
+}
+
+export const nodesText = (nodes: readonly NodeId[]): string =>
+  nodes.length > MAX_NAMED_NODES ? `${nodes.length} nodes` : joinWithAnd(nodes);
+
+/** Chooses the form of a verb or noun that agrees with a list. */
+export const agree = ({ length }: { readonly length: number }, one: string, many: string): string =>
+  length === 1 ? one : many;
+
+/** The part of a reason before its advice: `n1 is down: start it` becomes `n1 is down`. */
+export const shortReason = (reason: string): string => reason.replace(/^unavailable: /, '').split(/[:;] /)[0] ?? reason;
