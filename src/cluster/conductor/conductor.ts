@@ -21,6 +21,7 @@ import { openSession } from './open-session';
 import type { ReplaySession } from './replay/replay-sessions';
 import { ClusterRun } from './run/cluster-run';
 import type { Goal } from './scheduling/goals';
+import type { Narration } from './scheduling/narrated-pace';
 import type { Speed } from './scheduling/pacer';
 
 const DEFAULT_STALL_MS = 10_000;
@@ -61,7 +62,10 @@ export class Conductor {
     const { run } = this.#driver;
     return this.#driver.runBetweenWindows(
       () => run.checkCanApply(commands),
-      () => run.apply(commands),
+      () => {
+        this.#driver.narrated.skipAhead();
+        return run.apply(commands);
+      },
     );
   }
 
@@ -159,6 +163,11 @@ export class Conductor {
       () => {},
       () => this.#driver.pause(),
     );
+  }
+
+  /** Paces the `auto` speed to the page's captions, or stops doing so. */
+  narrate(narration: Narration | undefined): void {
+    this.#driver.narrate(narration);
   }
 
   setSpeed(speed: Speed): Promise<void> {

@@ -10,6 +10,7 @@ import type { ConductorListeners, ConductorState } from './conductor-api';
 import { LabHealth, toLabError } from './lab-health';
 import type { ClusterRun } from './run/cluster-run';
 import { type Goal, Goals } from './scheduling/goals';
+import { NarratedPace, type Narration } from './scheduling/narrated-pace';
 import { labSecondsPerWallSecond, Pacer, RepetitionSpeedup, type Speed } from './scheduling/pacer';
 import { PendingCalls } from './scheduling/pending-calls';
 
@@ -46,6 +47,7 @@ export class Driver {
   #pace = 0;
   #pacer: Pacer;
   readonly #speedup = new RepetitionSpeedup();
+  readonly narrated = new NarratedPace();
   /** The number of finished requests at the last update of `#speedup`. */
   #seenRequests = 0;
   #reportedState: ConductorState | undefined;
@@ -130,6 +132,11 @@ export class Driver {
     this.#speed = speed;
   }
 
+  narrate(narration: Narration | undefined): void {
+    this.narrated.set(narration, this.#ports.clock.nowMs());
+    this.#wake();
+  }
+
   async close(): Promise<void> {
     if (this.#health.phase === 'closed') return;
     await this.#shutDown('closed', new LabError('closed', 'This lab is closed. Create a new one.'));
@@ -160,18 +167,25 @@ export class Driver {
 
   async #playOneSlice(): Promise<void> {
     const { clock } = this.#ports;
-    const { now: from, closedRequests } = this.run;
+    const { run } = this;
+    const { now: from, closedRequests } = run;
     const startedMs = clock.nowMs();
+    const narrated = this.#speed === 'auto' ? this.narrated : undefined;
+    const waitMs = narrated?.waitMs(startedMs) ?? 0;
+    if (waitMs > 0) return this.#sleep(waitMs);
     const speedup = this.#speedup.updateMultiplier(startedMs, closedRequests - this.#seenRequests);
     this.#seenRequests = closedRequests;
     const isAutoSpeed = typeof this.#speed === 'object' || this.#speed === 'auto';
-    const pace = labSecondsPerWallSecond(this.#speed, this.run.scene, speedup);
+    const chosen = labSecondsPerWallSecond(this.#speed, run.scene, speedup);
+    const { pace = chosen, limit = Number.POSITIVE_INFINITY } =
+      narrated?.adjust(chosen, from, run.nextAt, startedMs) ?? {};
     const unpaced = pace === Number.POSITIVE_INFINITY;
     if (!unpaced) this.#pace = pace;
-    const limit = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
-    const hasPaceChanged = (): boolean =>
-      isAutoSpeed && labSecondsPerWallSecond(this.#speed, this.run.scene, speedup) !== pace;
-    const hadMore = await this.#runSlice(limit, hasPaceChanged);
+    const allowed = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
+    const mustStop = (): boolean =>
+      (isAutoSpeed && labSecondsPerWallSecond(this.#speed, run.scene, speedup) !== chosen) ||
+      narrated?.lastStop(run.untakenEvents) !== undefined;
+    const hadMore = await this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated);
     const ranUs = this.run.now - from;
     if (unpaced) this.#pace = ranUs / 1000 / Math.max(0.001, clock.nowMs() - startedMs);
     else this.#pacer.spend(ranUs);
@@ -184,20 +198,21 @@ export class Driver {
   #playbackDelayMs(pace: number): number {
     const { scene, nextAt, now } = this.run;
     if (pace === Number.POSITIVE_INFINITY) return MIN_TICK_MS;
-    if (!scene.busy && scene.followedMs === undefined) return MAX_TICK_MS;
+    if (pace === 0 || (!scene.busy && scene.followedMs === undefined)) return MAX_TICK_MS;
     return Math.min(MAX_TICK_MS, Math.max(MIN_TICK_MS, (nextAt - now) / 1000 / pace));
   }
 
   // Simulates one time slice, up to lab time `limit` at most. Returns false if no events remain in that slice.
-  async #runSlice(limit: LabTime, mustStop: () => boolean): Promise<boolean> {
+  async #runSlice(limit: LabTime, mustStop: () => boolean, narrated?: NarratedPace): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
     // End slices at fixed lab-time boundaries, so that the lab time at which a wait ends is independent of CPU speed.
     const sliceEnd = (Math.floor(this.run.now / MAX_SLICE_US) + 1) * MAX_SLICE_US;
     const end = labTime(Math.min(limit, sliceEnd));
     for (;;) {
-      const advancing = this.run.advance(end);
-      const more = isPromise(advancing) ? await this.#health.watchForStall(advancing) : advancing;
+      const windowEnd = narrated === undefined ? end : labTime(Math.min(end, narrated.windowEnd(this.run.nextAt)));
+      const advancing = this.run.advance(windowEnd);
+      const more = (isPromise(advancing) ? await this.#health.watchForStall(advancing) : advancing) || windowEnd < end;
       if (!more || mustStop() || this.#calls.count > 0 || this.#health.endError !== undefined) return more;
       if (clock.nowMs() - startedMs >= SLICE_MS) return more;
     }
@@ -210,6 +225,7 @@ export class Driver {
     if (isPromise(settled)) await this.#health.watchForStall(settled);
     const events = this.run.takeEvents();
     const replies = this.run.takeReplies();
+    this.narrated.noteSent(events, this.#ports.clock.nowMs());
     if (events.length > 0) await onEvents(events);
     if (replies.length > 0) await onReplies(replies);
     await this.#reportState();

@@ -3,6 +3,7 @@
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LoggedCommand, MessageFate } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
+import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace';
 import type { ExecutorName } from '../../cluster/wire/executor';
 import type { Inspected, Query } from '../../cluster/wire/inspection';
 import type { Outcome, ReplicaState } from '../../protocol/coordinator/outcome';
@@ -249,6 +250,8 @@ export interface ObservableLab extends Lab {
   sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined>;
   /** Queries the nodes' current state for data that the trace lacks, without changing the run. */
   inspect<Q extends Query>(query: Q): Promise<Inspected<Q>>;
+  /** Paces the `auto` speed to the page's captions. Absent in a read-only tab. */
+  narrate?(narration: Narration | undefined): Promise<void>;
 }
 
 /** The type of `window.ringside`: the displayed lab, plus `create` to replace it. */

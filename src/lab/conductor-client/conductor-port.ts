@@ -29,6 +29,7 @@ export type CallName =
   | 'play'
   | 'pause'
   | 'setSpeed'
+  | 'narrate'
   | 'exportDisk'
   | 'inspect'
   | 'state'

@@ -8,6 +8,7 @@ import { addTime, type LabTime, labTime, messageId, type NodeId, requestId, usFr
 import { LabError } from '../../base/lab-error';
 import type { Command, LoggedCommand, MessageFate, RequestCommand } from '../../cluster/conductor/commands/command';
 import type { OpenedSession, OpenOptions, WakeConditions } from '../../cluster/conductor/conductor-api';
+import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace';
 import type { Inspected, Query } from '../../cluster/wire/inspection';
 import { type LinkSettings, linkKey } from '../../cluster/wire/link';
 import { checkQuorum } from '../../protocol/quorum-levels';
@@ -332,6 +333,9 @@ export class RingLab implements ObservableLab {
   // Bypasses the call queue, because a queued call would split command batches and wait behind long clock runs.
   inspect = async <Q extends Query>(query: Q): Promise<Inspected<Q>> =>
     (await this.requireOpenPort().call('inspect', query)).value as Inspected<Q>;
+
+  narrate = async (narration: Narration | undefined): Promise<void> =>
+    void (await this.requireOpenPort().call('narrate', narration));
 
   sessions = (maxBytes: number): Promise<CallResult<'sessions'>['value']> =>
     this.queue.queryNonBlocking((port) => port.call('sessions', maxBytes));

@@ -167,6 +167,10 @@ export class ClusterRun {
     return this.#state.options.journal?.close();
   }
 
+  get untakenEvents(): readonly LabEvent[] {
+    return this.#state.recorder.untakenEvents;
+  }
+
   takeEvents(): LabEvent[] {
     const { options, recorder, flips } = this.#state;
     const events = recorder.takeEvents();

@@ -73,6 +73,10 @@ export class TraceRecorder {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }
 
+  get untakenEvents(): readonly LabEvent[] {
+    return this.#buffered;
+  }
+
   /** Returns the events recorded since the last call. */
   takeEvents(): LabEvent[] {
     const taken = this.#buffered;
