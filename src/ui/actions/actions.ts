@@ -27,6 +27,7 @@ import { faultHistory, restoreLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { branchFromLesson, shownLesson } from '../state/lesson-player';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
+import { asUserAction } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { openDialog, useUiStore } from '../state/ui-store';
 import type { ActionRunner } from './action-runner';
@@ -64,7 +65,7 @@ const createActionRunner =
     }
     const wasOpen = lab.status().phase === 'open';
     try {
-      return await act();
+      return await asUserAction(act);
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
       if (!closedMeanwhile) showError(thrown);
@@ -89,7 +90,7 @@ function notifyLessonActive(lab: ObservableLab): void {
 }
 
 function notifyIfPaused(lab: ObservableLab): void {
-  if (lab.status().transport !== 'paused') return;
+  if (lab.status().transport !== 'paused' || useUiStore.getState().waitsBetweenActions) return;
   toast('The lab is paused. The request will run when you resume it.', {
     id: PAUSED_TOAST,
     action: { label: 'Resume the lab', onClick: () => void lab.play() },

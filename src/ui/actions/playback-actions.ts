@@ -1,9 +1,12 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
+import { severityOf } from '../../trace/events/event-class';
+import { withChunkRetry } from '../browser/chunk-retry';
 import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
 import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
+import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
@@ -13,7 +16,7 @@ export const PAUSED_TOAST = 'paused';
 export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
   const currentViewPosition = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const createStepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
+  const createStepEndPredicate = (stride: Exclude<StepMode, 'event' | 'beat'>) => {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
@@ -21,7 +24,38 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
+  const loadNarrator = async () => (await withChunkRetry(() => import('../features/story/narrator'))).narratorOf(lab);
+  const nextBeat = () =>
+    withErrorToast(async () => {
+      toast.dismiss(PAUSED_TOAST);
+      const narrator = await loadNarrator();
+      const beat = narrator.neighbour(1);
+      if (currentViewPosition() === 'live') await narrator.showNext((hasBeat) => stepUntil(lab, hasBeat, NO_NEXT_BEAT));
+      else if (beat === undefined) goTo('live');
+      else narrator.goTo(beat);
+    });
+  const previousBeat = () =>
+    withErrorToast(async () => {
+      const narrator = await loadNarrator();
+      const beat = narrator.neighbour(-1);
+      if (beat === undefined) return void toast('This is the start of the story.', { id: PAUSED_TOAST });
+      if (lab.status().transport === 'playing') await lab.pause();
+      narrator.goTo(beat);
+    });
+  /** Makes the caption describe the step that ends at the playhead: the event that ended it, or its main event. */
+  const describeStep = (stride: Exclude<StepMode, 'beat'>, from?: number): void => {
+    const end = traceIndexOf(lab, currentViewPosition());
+    const start = from ?? previousStepIndex(lab, end);
+    const events = Array.from({ length: end - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
+    const isMain =
+      stride === 'event' ? (event: LabEvent) => severityOf(event) !== 'noise' : createStepEndPredicate(stride);
+    useStoryStore.setState({
+      steppedTo: (stride === 'event' ? events.find(isMain) : events.findLast(isMain)) ?? events[0],
+    });
+  };
   return {
+    nextBeat,
+    previousBeat,
     /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
@@ -35,20 +69,28 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     step: async () => {
       toast.dismiss(PAUSED_TOAST);
       const { stride } = useUiStore.getState();
+      if (stride === 'beat') return nextBeat();
       const shown = currentViewPosition();
+      const index = traceIndexOf(lab, shown);
       if (shown !== 'live') {
-        const index = traceIndexOf(lab, shown);
         const next =
           stride === 'event'
             ? nextStepIndex(lab, index)
             : findNextStep(lab.trace, index, createStepEndPredicate(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
-      else await withErrorToast(() => stepUntil(lab, createStepEndPredicate(stride)));
+      else {
+        const ends = createStepEndPredicate(stride);
+        await withErrorToast(() =>
+          stepUntil(lab, (from) => findNextStep(lab.trace, from, ends) !== undefined, NO_NEXT_EVENT),
+        );
+      }
+      describeStep(stride, index);
     },
     /** Pauses the lab and steps back by the selected step size. */
     back: async () => {
       const { stride } = useUiStore.getState();
+      if (stride === 'beat') return previousBeat();
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
       const index = traceIndexOf(lab, currentViewPosition());
       const before =
@@ -56,7 +98,10 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
           ? previousStepIndex(lab, index)
           : findPreviousStep(lab.trace, index, createStepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
-      else goTo(positionAfter(lab, before));
+      else {
+        goTo(positionAfter(lab, before));
+        describeStep(stride);
+      }
     },
     setSpeed: (speed: Speed) => withErrorToast(() => lab.speed(speed)),
     backToNow: () => player.backToNow(),
@@ -78,16 +123,17 @@ async function stepUntilTraceGrows(lab: ObservableLab): Promise<void> {
 const MAX_STEP_SEARCH_US = 10_000_000;
 const MAX_STEPS = 5000;
 
-/** Steps until an event matches `ends`. Shows a toast if none does within the limits. */
-async function stepUntil(lab: ObservableLab, ends: (event: LabEvent) => boolean): Promise<void> {
+const NO_NEXT_EVENT =
+  'No upcoming event matches the selected step size. Send a request, inject a fault, or step by event.';
+const NO_NEXT_BEAT = 'Nothing more happened in the next 10 seconds. Send a request or inject a fault.';
+
+/** Steps until `isDone` accepts the events from the given index on. Shows `failure` if that exceeds the limits. */
+async function stepUntil(lab: ObservableLab, isDone: (from: number) => boolean, failure: string): Promise<void> {
   const until = lab.now() + MAX_STEP_SEARCH_US;
-  let from = lab.trace.length;
   for (let i = 0; i < MAX_STEPS && lab.now() < until; i++) {
+    const from = lab.trace.length;
     await lab.step();
-    if (findNextStep(lab.trace, from, ends) !== undefined) return;
-    from = lab.trace.length;
+    if (isDone(from)) return;
   }
-  toast('No upcoming event matches the selected step size. Send a request, inject a fault, or step by event.', {
-    id: PAUSED_TOAST,
-  });
+  toast(failure, { id: PAUSED_TOAST });
 }

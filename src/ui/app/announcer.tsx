@@ -1,11 +1,12 @@
 // An ARIA live region that announces request outcomes, faults, hints, and switches between history and the live view.
-// Heartbeats are never announced.
+// Heartbeats are never announced, and events are left to the stage's caption while it is on the page.
 import { useEffect, useState } from 'react';
 import type { LabTime } from '../../base/ids';
 import type { LabEvent } from '../../trace/events/event';
 import { describeEvent } from '../../trace/text/describe-event';
 import { useLab } from '../context/lab-context';
 import { clockText } from '../format/numbers';
+import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 
 const ANNOUNCED_EVENTS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']>([
@@ -58,8 +59,10 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
       waiting.push(...messages);
       if (waiting.length > 0) timer ??= setTimeout(announceQueued, INTERVAL_MS);
     };
-    const announce = (events: readonly LabEvent[]) =>
-      enqueue(events.filter(({ kind }) => ANNOUNCED_EVENTS.has(kind)).map(describeEvent));
+    const announce = (events: readonly LabEvent[]) => {
+      if (useStoryStore.getState().captions === 0)
+        enqueue(events.filter(({ kind }) => ANNOUNCED_EVENTS.has(kind)).map(describeEvent));
+    };
     if (since !== undefined) announce(lab.events({ from: since }));
     const stops = [
       lab.on('events', announce),

@@ -25,6 +25,7 @@ const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', '
 
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
+const Narration = prefetchedComponent(async () => (await import('../features/story/narration')).Narration);
 const LessonLayout = prefetchedComponent(async () => (await import('./layout/lesson-layout')).LessonLayout);
 const PracticeLayout = prefetchedComponent(async () => (await import('./layout/practice-layout')).PracticeLayout);
 const ComparisonLayout = prefetchedComponent(async () => (await import('./layout/comparison-layout')).ComparisonLayout);
@@ -68,6 +69,7 @@ export function LabPage() {
         {isStandardLayout && screen === 'phone' && <PhoneLayout />}
       </main>
       <LazyDialogs />
+      {!compares && <Narration />}
       {!isRingOnly && <Announcer since={shownSince} />}
     </div>
   );

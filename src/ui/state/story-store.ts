@@ -1,5 +1,7 @@
 // The story that the page is narrating. The narrator derives it from the trace after start-up; views only read it.
 import { create } from 'zustand';
+import type { Tempo } from '../../lab/playback/lesson-tempo';
+import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
 
 interface StoryState {
@@ -7,6 +9,35 @@ interface StoryState {
   readonly beats: readonly Beat[];
   /** The beat whose sentence is the stage's caption. */
   readonly current: Beat | undefined;
+  /** The event that the user has just stepped to. The caption describes it in place of the beat. */
+  readonly steppedTo: LabEvent | undefined;
+  /** The timing with which history replays at the `auto` speed. */
+  readonly tempo: Tempo | undefined;
+  /** The number of captions on the page. While there is one, it announces the events to screen readers. */
+  readonly captions: number;
+  /** The user's actions on the cluster, which the narrator tells apart from a program's calls. */
+  readonly actions: { readonly started: number; readonly pending: number };
 }
 
-export const useStoryStore = create<StoryState>()(() => ({ beats: [], current: undefined }));
+export const useStoryStore = create<StoryState>()(() => ({
+  beats: [],
+  current: undefined,
+  steppedTo: undefined,
+  tempo: undefined,
+  captions: 0,
+  actions: { started: 0, pending: 0 },
+}));
+
+/** Runs an action of the user. The story skips ahead to it, and slows the clock for its requests. */
+export async function asUserAction<T>(act: () => Promise<T>): Promise<T> {
+  const count = (started: number, pending: number) =>
+    useStoryStore.setState(({ actions }) => ({
+      actions: { started: actions.started + started, pending: actions.pending + pending },
+    }));
+  count(1, 1);
+  try {
+    return await act();
+  } finally {
+    count(0, -1);
+  }
+}

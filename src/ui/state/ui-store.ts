@@ -11,7 +11,7 @@ import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form'
 import type { StepMode } from './step-modes';
 
 export type Theme = 'system' | 'light' | 'dark';
-export const INSPECTOR_TABS = ['versions', 'gossip', 'merkle', 'storage', 'events', 'load'] as const;
+export const INSPECTOR_TABS = ['story', 'versions', 'gossip', 'merkle', 'storage', 'events', 'load'] as const;
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 /** The views that can fill the centre of the page. */
 export const STAGES = ['ring', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
@@ -93,6 +93,8 @@ interface Preferences {
   /** The top bar shows the switch between running nodes in Web Workers and running them in-process. */
   readonly showsExecutor: boolean;
   readonly stride: StepMode;
+  /** The lab pauses when all that an action caused has happened, and resumes with the next action. */
+  readonly waitsBetweenActions: boolean;
   /** Client names; never empty. */
   readonly clients: readonly string[];
 }
@@ -129,7 +131,8 @@ const preferencesSchema = z
     promptDismissed: z.boolean(),
     showsOptions: z.boolean(),
     showsExecutor: z.boolean(),
-    stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
+    stride: z.enum(['beat', 'event', 'key', 'message', 'fault', 'decision']),
+    waitsBetweenActions: z.boolean(),
     clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
   })
   .partial();
@@ -141,12 +144,13 @@ function areValidClientNames(clients: readonly string[]): boolean {
 const DEFAULTS: Preferences = {
   theme: 'system',
   projector: false,
-  inspectorTab: 'versions',
+  inspectorTab: 'story',
   hiddenEvents: ['gossip', 'network', 'storage'],
   promptDismissed: false,
   showsOptions: false,
   showsExecutor: false,
-  stride: 'event',
+  stride: 'beat',
+  waitsBetweenActions: false,
   clients: ['phone', 'laptop'],
 };
 
@@ -158,7 +162,18 @@ const NOTHING_SELECTED: Selection = {
   selectedEventIndex: undefined,
 };
 
-const loadPreferences = () => omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
+function loadPreferences() {
+  const stored = omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
+  if (stored.waitsBetweenActions !== undefined) return stored;
+  // Releases without the story also stored their defaults, which are not choices of the user.
+  const { inspectorTab, stride } = DEFAULTS;
+  return {
+    ...stored,
+    ...(stored.inspectorTab === 'versions' && { inspectorTab }),
+    ...(stored.stride === 'event' && { stride }),
+  };
+}
+
 const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
 
 export const useUiStore = create<UiState>()((set) => ({

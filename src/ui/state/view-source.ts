@@ -7,6 +7,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
 import type { ClusterView } from '../../trace/views/views';
 import { frameClock } from '../browser/frame-clock';
+import { useStoryStore } from './story-store';
 import { useUiStore, type ViewPosition } from './ui-store';
 import { clampPosition, viewAt } from './view-at';
 
@@ -154,7 +155,14 @@ export class ViewSource {
       const { to, tempo } = position.stretch;
       frameClock.setSource({ motion: 'past', pace: 1, now: to, from: position.at, tempo });
     } else if (position.playing === true) {
-      frameClock.setSource({ motion: 'past', pace: replayPace(speed, this.shown.view), now, from: position.at });
+      const tempo = speed === 'auto' ? useStoryStore.getState().tempo : undefined;
+      frameClock.setSource({
+        motion: 'past',
+        pace: replayPace(speed, this.shown.view),
+        now,
+        from: position.at,
+        ...(tempo && { tempo }),
+      });
     } else frameClock.setSource({ motion: 'still', pace: 0, now: position.at });
   }
 

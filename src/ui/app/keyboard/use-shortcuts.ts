@@ -61,6 +61,7 @@ function plainKeyAction(
 ): (() => void) | undefined {
   const { select, selectedNode } = useUiStore.getState();
   const hasArrows = target?.closest(WIDGETS_WITH_ARROWS) != null;
+  const hasPaging = target?.closest('[role=slider],[role=option]') != null;
   const isWidgetKey = key === ' ' ? shouldSpaceActivate(target) : hasArrows && /^(Arrow|Page)/.test(key);
   const lessonAction = isWidgetKey ? undefined : lessonShortcutHandler(key);
   if (lessonAction !== undefined) return lessonAction;
@@ -71,6 +72,10 @@ function plainKeyAction(
       return hasArrows ? undefined : () => void actions.step();
     case 'ArrowLeft':
       return hasArrows ? undefined : () => void actions.back();
+    case 'PageDown':
+      return hasPaging ? undefined : () => void actions.nextBeat();
+    case 'PageUp':
+      return hasPaging ? undefined : () => void actions.previousBeat();
     case 'Home':
       return hasArrows ? undefined : () => void actions.toStart();
     case 'End':

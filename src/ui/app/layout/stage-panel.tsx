@@ -25,6 +25,8 @@ const OwnershipCard = prefetchedComponent(
   async () => (await import('../../features/placement/ownership-card')).OwnershipCard,
 );
 
+const Caption = prefetchedComponent(async () => (await import('../../features/story/caption')).Caption);
+
 export const TimelineDiagram = prefetchedComponent(
   async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
 );
@@ -52,6 +54,11 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
       <div className="flex min-h-0 flex-1 flex-col">
         <StageView stage={stage} />
       </div>
+      {only === undefined && !isFirstScreen && (
+        <div className="mx-3 mb-1.5 h-16 shrink-0 @xl:h-13">
+          <Caption />
+        </div>
+      )}
       {isRing && <OwnershipCard />}
       {isRing && <UntracedLoadNotice />}
       {isRing &&

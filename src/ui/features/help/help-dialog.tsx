@@ -4,11 +4,11 @@ import { DialogFrame } from '../../components/dialog-frame';
 
 const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
   { keys: ['Space'], does: 'Play or pause' },
-  { keys: ['→'], does: 'Step forward one event' },
-  { keys: ['←'], does: 'Back one event' },
+  { keys: ['→'], does: 'Step forward by a beat, or by the chosen step size' },
+  { keys: ['←'], does: 'Step back' },
   { keys: ['Home', 'End'], does: 'Jump to the beginning or to now' },
   { keys: ['1', '–', '9'], does: 'Select a node' },
-  { keys: ['PgUp', 'PgDn'], does: 'Previous or next lesson step' },
+  { keys: ['PgUp', 'PgDn'], does: 'Previous or next beat or lesson step' },
   { keys: ['k'], does: 'Kill or start the selected node' },
   { keys: ['c'], does: 'Cut or heal a link of the selected node' },
   { keys: ['p'], does: 'Make a partition: cut some nodes off from the others' },

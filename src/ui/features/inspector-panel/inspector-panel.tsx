@@ -10,7 +10,14 @@ const RequestCard = prefetchedComponent(async () => (await import('./selection-c
 const LoadTab = prefetchedComponent(async () => (await import('../load/load-tab')).LoadTab);
 const EventsTab = prefetchedComponent(async () => (await import('./events-tab/events-tab')).EventsTab);
 
-const LABELS: Readonly<Record<InspectorTab, string>> = { ...STAGE_NAMES, events: 'Events', load: 'Load' };
+const StoryTab = prefetchedComponent(async () => (await import('../story/story-tab')).StoryTab);
+
+const LABELS: Readonly<Record<InspectorTab, string>> = {
+  ...STAGE_NAMES,
+  story: 'Story',
+  events: 'Events',
+  load: 'Load',
+};
 const VIEW_TABS = ['versions', 'gossip', 'merkle', 'storage'] as const;
 
 export function InspectorPanel() {
@@ -41,6 +48,9 @@ export function InspectorPanel() {
             <StageView stage={view} />
           </Tabs.Content>
         ))}
+        <Tabs.Content value="story" className="flex min-h-40 flex-1 flex-col">
+          <StoryTab />
+        </Tabs.Content>
         <Tabs.Content value="events" className="flex min-h-72 flex-1 flex-col">
           <EventsTab />
         </Tabs.Content>

@@ -22,6 +22,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
   const playing = inHistory ? position.playing === true : labPlays;
   const off = !inHistory && (watching || !open);
   const stepLabel = useStepLabel();
+  const stepVerb = stepLabel === 'beat' ? 'Next' : 'Step';
   return (
     <fieldset aria-label="Playback controls" className="flex items-center gap-2 max-sm:gap-1">
       <IconButton icon={SkipBack} label={`Back one ${stepLabel} (←)`} framed disabled={isEmpty} onClick={back} />
@@ -42,11 +43,11 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
           disabled={off}
           onClick={() => void step()}
           title={`Forward one ${stepLabel} (→)`}
-          aria-label="Step"
+          aria-label={stepVerb}
           size={compact ? 'square' : 'normal'}
           className="rounded-r-none"
         >
-          {!compact && 'Step'}
+          {!compact && stepVerb}
           <StepForward aria-hidden size="0.875rem" />
         </Button>
         <StepModeMenu />
@@ -65,7 +66,9 @@ function StepModeMenu() {
   const stride = useUiStore((ui) => ui.stride);
   const key = useUiStore((ui) => ui.selectedKey);
   const choose = useUiStore((ui) => ui.choose);
+  const waits = useUiStore((ui) => ui.waitsBetweenActions);
   const items: readonly (readonly [StepMode, string])[] = [
+    ['beat', 'Each beat of the story'],
     ['event', 'Each event'],
     ['message', 'Each delivered or lost message'],
     ['key', key === undefined ? 'Each event on the selected key' : `Each event on ${truncateMiddle(key, 24)}`],
@@ -91,6 +94,9 @@ function StepModeMenu() {
           {label}
         </MenuItem>
       ))}
+      <MenuItem checked={waits} onSelect={() => choose({ waitsBetweenActions: !waits })}>
+        Wait between actions
+      </MenuItem>
     </Menu>
   );
 }

@@ -1,5 +1,5 @@
 // Draws message bursts as a histogram on each sender's lane, with lost messages at the base.
-import { nodeFill, type ResolvedTheme } from '../common/use-theme';
+import type { ResolvedTheme } from '../common/use-theme';
 import { type Burst, burstText } from './message-bursts';
 import { laneY, type TimelineLayout } from './timeline-layout';
 import { type TimeWindow, xAtTime } from './timeline-scale';
@@ -9,7 +9,6 @@ export interface BurstDrawOptions {
   readonly window: TimeWindow;
   readonly scroll: number;
   readonly theme: ResolvedTheme;
-  readonly indexOf: (node: string) => number;
 }
 
 /** The histogram's baseline and maximum height, as fractions of the lane height. Request bars go above it. */
@@ -23,7 +22,7 @@ export function drawBursts(
   bursts: readonly Burst[],
   options: BurstDrawOptions,
 ): void {
-  const { layout, window, scroll, theme, indexOf } = options;
+  const { layout, window, scroll, theme } = options;
   const peak = bursts.flatMap(({ columns }) => columns).reduce((max, { sent }) => Math.max(max, sent), 1);
   const heightOf = (count: number): number => Math.ceil((count / peak) * MAX_HEIGHT * layout.laneHeight);
   for (const burst of bursts) {
@@ -34,7 +33,7 @@ export function drawBursts(
       const width = Math.round(xAtTime(from + burst.columnUs, window, layout.plot)) - x - 1;
       const foot = Math.round(y + BASELINE * layout.laneHeight);
       context.globalAlpha = SENT_ALPHA;
-      context.fillStyle = nodeFill(theme, indexOf(node));
+      context.fillStyle = theme.accent;
       context.fillRect(x, foot - heightOf(sent), width, heightOf(sent));
       if (lost === 0) continue;
       context.globalAlpha = 1;

@@ -1,10 +1,10 @@
 // Draws the timeline back to front: lanes and gossip, other messages, highlights, then labels.
 import { getOrInsert } from '../../../base/collections';
 import type { Arrow, Span } from '../../../trace/log/timeline-tracks';
+import type { Beat } from '../../../trace/story/beat';
 import { truncateEnd } from '../../format/truncate';
 import type { Layer } from '../common/canvas';
-import { drawLostMarks, drawShape, MESSAGE_STYLES, type Shape } from '../common/message-styles';
-import { nodeFill } from '../common/use-theme';
+import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour, type Shape } from '../common/message-styles';
 import { cutText } from './cut-intervals';
 import { type BurstDrawOptions, drawBursts, labelBursts } from './draw-bursts';
 import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY } from './timeline-layout';
@@ -20,6 +20,7 @@ export interface TimelineDrawOptions extends BurstDrawOptions {
   /** If set, messages of other requests are faded. */
   readonly selectedRequest: string | undefined;
   readonly hovered: Arrow | Span | undefined;
+  readonly beats: readonly Beat[];
 }
 
 type Context = CanvasRenderingContext2D;
@@ -55,11 +56,27 @@ export function drawTimeline(
   drawCuts(context, scene, options);
   labelBursts(context, scene.bursts, options);
   drawReloads(context, scene, options);
+  markBeats(context, options);
   shadeDiscardedHistory(context, options);
   dimAfterPlayhead(context, options);
   context.restore();
   drawTicks(context, options);
   drawLaneLabels(context, options);
+}
+
+/** Marks each beat with a triangle above the lanes. */
+function markBeats(context: Context, { beats, window, layout, theme }: TimelineDrawOptions): void {
+  const colours = { neutral: theme.accent, failure: theme.bad, waiting: theme.warn, success: theme.ok };
+  for (const { at, tone } of beats) {
+    if (at < window.from || at > window.to) continue;
+    const x = xAtTime(at, window, layout.plot);
+    context.fillStyle = colours[tone];
+    context.beginPath();
+    context.moveTo(x - 3.5, 2);
+    context.lineTo(x + 3.5, 2);
+    context.lineTo(x, 9);
+    context.fill();
+  }
 }
 
 function drawBackground(context: Context, scene: TimelineScene, options: TimelineDrawOptions): void {
@@ -201,8 +218,8 @@ function drawRequestBar(
 
 const isLost = ({ arrow, flying }: DrawnArrow): boolean => arrow.lost !== undefined && !flying;
 
-const colourOf = ({ arrow, muted }: DrawnArrow, { theme, indexOf }: TimelineDrawOptions): string =>
-  muted ? theme.ink2 : nodeFill(theme, indexOf(arrow.from));
+const colourOf = ({ arrow, muted }: DrawnArrow, { theme }: TimelineDrawOptions): string =>
+  muted ? theme.ink2 : messageColour(arrow.type, theme);
 
 function drawMessageArrow(context: Context, drawn: DrawnArrow, options: TimelineDrawOptions, emphasised = false): void {
   drawArrowShaft(context, drawn, options, { emphasised });

@@ -4,7 +4,7 @@ import { labTime, nodeId } from '../../../base/ids';
 import { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import type { Size } from '../../browser/use-size';
 import { useLab, useStatus, useView } from '../../context/lab-context';
-import { colourIndexOf, useNodes } from '../../context/nodes';
+import { useNodes } from '../../context/nodes';
 import { countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
@@ -53,10 +53,6 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
   const lanes = currentLaneList();
   const [, forceRender] = useReducer((times: number) => times + 1, 0);
   const nodes = useMemo(() => (lanes === '' ? present : lanes.split(' ').map(nodeId)), [lanes, present]);
-  const indexes = useMemo(
-    () => new Map<string, number>(nodes.map((node) => [node, colourIndexOf(lab, node)])),
-    [nodes, lab],
-  );
   const layout = useMemo(
     () => layoutTimeline(size.width, size.height, nodes, faults, theme.scale),
     [size, nodes, faults, theme.scale],
@@ -84,7 +80,6 @@ export function TimelineBody({ size, control, drawBeside }: TimelineBodyProps) {
     layout,
     scroll,
     theme,
-    indexOf: (node) => indexes.get(node) ?? 0,
     hovered: hover?.target,
   });
 

@@ -106,14 +106,8 @@ export function ticksOf(window: TimeWindow, plot: Plot, gapPx: number): readonly
   return ticks;
 }
 
-/** Formats a tick with the decimals that the step requires, adding minutes and hours when non-zero. */
+/** Formats a tick with the decimals that the step requires. */
 function tickText(us: number, step: number): string {
   const decimals = Math.max(0, Math.min(6, Math.ceil(6 - Math.log10(step) - 1e-9)));
-  const minutes = Math.floor(us / 60_000_000);
-  const seconds = (us - minutes * 60_000_000) / 1_000_000;
-  if (minutes === 0) return `${seconds.toFixed(decimals)} s`;
-  const rest = seconds.toFixed(decimals).padStart(decimals === 0 ? 2 : 3 + decimals, '0');
-  return minutes < 60
-    ? `${minutes}:${rest}`
-    : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}:${rest}`;
+  return `${(us / 1_000_000).toFixed(decimals)} s`;
 }

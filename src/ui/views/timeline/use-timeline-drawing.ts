@@ -3,6 +3,7 @@ import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useStatus, useView } from '../../context/lab-context';
+import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, CachedLayer, drawAndRecord, shallowEqual } from '../common/canvas';
 import { type CompositeLayer, drawTimeline, type TimelineDrawOptions } from './draw-timeline';
@@ -13,7 +14,7 @@ import { type TimeWindow, timePerPx, xAtTime } from './timeline-scale';
 import { buildTimelineScene, type TimelineScene } from './timeline-scene';
 import type { TimeWindowControl } from './use-time-window';
 
-interface DrawingInputs extends Pick<TimelineDrawOptions, 'layout' | 'scroll' | 'theme' | 'indexOf'> {
+interface DrawingInputs extends Pick<TimelineDrawOptions, 'layout' | 'scroll' | 'theme'> {
   readonly canvas: RefObject<HTMLCanvasElement | null>;
   readonly playhead: RefObject<HTMLDivElement | null>;
   readonly drawBeside: RefObject<DrawRunTracks | undefined>;
@@ -50,6 +51,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
+  const beats = useStoryStore((story) => story.beats);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
   const drawn = useRef(EMPTY_DRAWING);
   const playheadX = useRef(0);
@@ -91,9 +93,9 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
       window,
       scroll,
       theme,
-      indexOf: inputs.indexOf,
       dimAfter: live ? undefined : time,
       beginsAt: lab.trace.beginsAt,
+      beats,
       selectedMessage,
       selectedRequest,
       hovered: hovered?.kind === 'arrow' ? hovered.drawn.arrow : hovered?.kind === 'span' ? hovered.span : undefined,

@@ -1,0 +1,332 @@
+// Chooses the caption, and at the `auto` speed holds the live clock until each caption has been read.
+import { labTime } from '../../../base/ids';
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { LabEvent } from '../../../trace/events/event';
+import type { Beat } from '../../../trace/story/beat';
+import { useStoryStore } from '../../state/story-store';
+import { type UiState, useUiStore, type ViewPosition } from '../../state/ui-store';
+import { traceIndexOf } from '../../state/view-at';
+import { StoryFeed } from './story-feed';
+import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
+
+type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
+
+/** Events that start no beat, so playback need not stop for them. Gossip starts beats only in its own view. */
+const QUIET_KINDS = ['MessageSent', 'MessageDelivered', 'LogAppended', 'ReadServed', 'AntiEntropyStarted'] as const;
+const GOSSIP_KINDS = ['HeartbeatRaised', 'MembershipMerged'] as const;
+/** In a larger cluster, stopping after single events would slow playback too much. */
+const MAX_NODES_WITH_STOPS = 12;
+/** More unanswered requests than this are a crowd, for which the clock does not slow. */
+const MAX_PACED_REQUESTS = 2;
+/** An unread beat is skipped if the lab has moved on by this much, for example in `runFor`. */
+const OUTDATED_US = 20_000;
+/** For this long after a fault or its repair, its effects are awaited at `QUIET_PACE`. */
+const AFTERMATH_US = 15_000_000;
+const QUIET_PACE = 1;
+/** The pace while a request has only its deadline left to wait for. */
+const DEADLINE_PACE = 0.4;
+/** The shortest interval between two updates of the story while the clock is not paced. */
+const UNPACED_UPDATE_MS = 250;
+/** Extends a hold that ends in a pause, so that the lab cannot run on before the pause reaches it. */
+const PAUSE_MARGIN_MS = 300;
+const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
+
+export class Narrator {
+  private readonly feed: StoryFeed;
+  private beats: readonly Beat[] = [];
+  private current: Beat | undefined;
+  /** Beats up to this id have been shown or skipped. */
+  private shownId = 0;
+  private shownAtMs = Number.NEGATIVE_INFINITY;
+  /** The wall-clock time until which the current caption holds the clock. */
+  private readAtMs = 0;
+  private follow = NOT_FOLLOWING;
+  /** What must end before the narrator pauses the lab: the current beat, or all that an action caused. */
+  private pauseAfter: { readonly what: 'beat' | 'action'; readonly since: number } | undefined;
+  /** Set while the paused lab is moved beat by beat, so that beats of one instant are shown in turn. */
+  private isStepping = false;
+  /** The position that `goTo` chose for a beat. Several beats can share their last event. */
+  private pinned: { readonly position: ViewPosition; readonly id: number } | undefined;
+  private programRequests: string[] = [];
+  private isLoadRunning = false;
+  private lastSent: string | undefined;
+  private updatedAtMs = Number.NEGATIVE_INFINITY;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly lab: ObservableLab) {
+    this.feed = new StoryFeed(lab.trace);
+  }
+
+  /** Starts narrating. Returns a function that stops it and releases the clock. */
+  connect(): () => void {
+    const { lab } = this;
+    const update = () => this.update();
+    document.addEventListener('visibilitychange', update);
+    const stops = [
+      lab.on('events', (events) => this.onEvents(events)),
+      lab.on('status', () => this.updateSoon()),
+      useUiStore.subscribe((now, before) => this.onChoice(now, before)),
+      useStoryStore.subscribe(({ actions }, before) => {
+        if (actions.started > before.actions.started) this.onAction();
+        else if (actions !== before.actions) this.update();
+      }),
+    ];
+    this.skipToEnd();
+    this.update();
+    return () => {
+      for (const stop of stops) stop();
+      document.removeEventListener('visibilitychange', update);
+      clearTimeout(this.timer);
+      this.send(undefined);
+      useStoryStore.setState({ beats: [], current: undefined, steppedTo: undefined, tempo: undefined });
+    };
+  }
+
+  /** Moves the playhead to a still of the beat, with its messages on their way. */
+  goTo(beat: Beat): void {
+    const next = this.beats.find(({ at }) => at > beat.at)?.at ?? this.lab.now();
+    const flights = flightTimes(beat, this.lab.trace).filter((us) => us > 0);
+    const halfway = flights.length === 0 ? 0 : Math.floor(Math.min(...flights, next - beat.at) / 2);
+    const position = { at: labTime(beat.at + halfway), index: beat.index };
+    this.pinned = { position, id: beat.id };
+    useUiStore.getState().goTo(position);
+  }
+
+  /** Returns the beat before or after the current one. */
+  neighbour(direction: -1 | 1): Beat | undefined {
+    const position = this.beats.findIndex(({ id }) => id === this.current?.id);
+    return this.beats[position + direction];
+  }
+
+  /**
+   * Shows the live lab's next beat. If it has not happened yet, `advance` must step the lab until its argument returns
+   * true. At the `auto` speed, the beat's messages then travel while its caption is read.
+   */
+  async showNext(advance: (hasBeat: () => boolean) => Promise<void>): Promise<void> {
+    const hasBeat = () => {
+      this.refresh();
+      return this.unread().length > 0;
+    };
+    this.pauseAfter = undefined;
+    if (this.lab.status().transport !== 'paused') await this.lab.pause();
+    this.isStepping = true;
+    if (!hasBeat()) await advance(hasBeat);
+    const [beat] = this.unread();
+    if (beat === undefined) return;
+    this.show(beat);
+    const glides = beat.messages.length > 0 && this.unread().length === 0 && this.lab.status().speed === 'auto';
+    if (glides) this.pauseAfter = { what: 'beat', since: this.lab.now() };
+    this.update();
+    if (glides && this.lastSent !== undefined) await this.lab.play();
+    else this.pauseAfter = undefined;
+  }
+
+  private onEvents(events: readonly LabEvent[]): void {
+    const isByUser = useStoryStore.getState().actions.pending > 0;
+    for (const event of events) {
+      if (event.kind === 'RequestReceived' && !isByUser)
+        this.programRequests = [...this.programRequests.slice(-1), event.request];
+      else if (event.kind === 'LoadStarted' || event.kind === 'LoadEnded')
+        this.isLoadRunning = event.kind === 'LoadStarted';
+    }
+    if (useStoryStore.getState().steppedTo !== undefined) useStoryStore.setState({ steppedTo: undefined });
+    this.updateSoon();
+  }
+
+  private onChoice(now: UiState, before: UiState): void {
+    if (now.waitsBetweenActions !== before.waitsBetweenActions)
+      this.pauseAfter = now.waitsBetweenActions ? { what: 'action', since: -1 } : undefined;
+    const [position, previous] = [now.viewPosition, before.viewPosition];
+    if (position !== previous) {
+      const isReplay = position !== 'live' && position.playing === true;
+      const wasReplay = previous !== 'live' && previous.playing === true;
+      const tempo = isReplay && !wasReplay ? storyTempo(this.beats, position.at, this.lab.now()) : undefined;
+      if (!(isReplay && wasReplay)) useStoryStore.setState({ steppedTo: undefined, tempo });
+      if (position === 'live') this.skipToEnd();
+    } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
+      // Background beats of the new view that are already past must not be narrated now.
+      const unread = this.unread()[0];
+      this.refresh();
+      this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
+    } else if (now.selectedKey === before.selectedKey && now.waitsBetweenActions === before.waitsBetweenActions) return;
+    this.update();
+  }
+
+  private onAction(): void {
+    const { waitsBetweenActions } = useUiStore.getState();
+    this.skipToEnd();
+    this.shownAtMs = Number.NEGATIVE_INFINITY;
+    this.pauseAfter = waitsBetweenActions ? { what: 'action', since: this.lab.now() } : undefined;
+    useStoryStore.setState({ steppedTo: undefined });
+    // Resume only after the action's command is queued, so that no lab time passes before it.
+    if (waitsBetweenActions) setTimeout(() => void this.lab.play().catch(() => undefined)); // failures appear in the status
+    this.update();
+  }
+
+  private skipToEnd(): void {
+    this.refresh();
+    this.current = this.beats.at(-1);
+    this.shownId = Math.max(0, ...this.beats.map(({ id }) => id));
+    this.readAtMs = 0;
+    this.isStepping = false;
+  }
+
+  private refresh(): void {
+    const { selectedKey, selectedNode, stage } = useUiStore.getState();
+    const { story } = this.feed;
+    const { current } = this;
+    this.feed.catchUp(selectedKey);
+    this.beats = this.feed.beats({ view: stage, node: selectedNode });
+    if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
+    else {
+      // The story was read again, with other ids.
+      this.current = this.beats.findLast(({ index }) => index <= (current?.index ?? Number.POSITIVE_INFINITY));
+      this.shownId = Math.max(0, ...this.beats.filter(({ at }) => at <= (this.current?.at ?? 0)).map(({ id }) => id));
+    }
+  }
+
+  private unread(): readonly Beat[] {
+    const unread = this.beats.filter(({ id }) => id > this.shownId);
+    const recent = unread.filter(({ at }) => this.lab.now() - at <= OUTDATED_US);
+    return recent.length > 0 ? recent : unread.slice(-1);
+  }
+
+  private show(beat: Beat): void {
+    this.current = beat;
+    this.shownId = Math.max(this.shownId, beat.id);
+    this.shownAtMs = performance.now();
+    this.readAtMs = this.shownAtMs + readingMs(beat);
+    this.follow = followMessages(beat, this.lab.trace) ?? this.follow;
+  }
+
+  private updateSoon(): void {
+    const waitMs = this.updatedAtMs + UNPACED_UPDATE_MS - performance.now();
+    if (this.lastSent !== undefined || this.pauseAfter !== undefined || waitMs <= 0) this.update();
+    else this.wakeIn(waitMs);
+  }
+
+  private wakeIn(ms: number): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.update(), ms);
+  }
+
+  private update(): void {
+    clearTimeout(this.timer);
+    this.updatedAtMs = performance.now();
+    this.refresh();
+    const position = useUiStore.getState().viewPosition;
+    const isPaced = position === 'live' && this.canPace();
+    if (position === 'live') this.chooseLiveCaption(isPaced);
+    else this.choosePastCaption(position);
+    const { beats, current } = this;
+    const shown = useStoryStore.getState();
+    if (shown.beats !== beats || shown.current !== current) useStoryStore.setState({ beats, current });
+    if (position === 'live') this.pauseIfFinished();
+    this.send(isPaced ? this.narration() : undefined);
+  }
+
+  /** A program's awaited calls and crowds of requests run at the plain `auto` speed. */
+  private canPace(): boolean {
+    const open = this.feed.story.unansweredRequests;
+    const isCrowded =
+      this.isLoadRunning || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
+    const { speed, transport } = this.lab.status();
+    return (
+      speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !document.hidden
+    );
+  }
+
+  private chooseLiveCaption(isPaced: boolean): void {
+    const { transport } = this.lab.status();
+    const unread = this.unread();
+    const isPlaying = transport === 'playing';
+    if (isPlaying && this.pauseAfter?.what !== 'beat') this.isStepping = false;
+    const beat = isPaced && isPlaying ? unread[0] : unread.at(-1);
+    const dueMs = !isPlaying ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
+    // A pause keeps the caption that is being read, unless the lab is then moved by other means.
+    const isKept = this.isStepping || (transport === 'paused' && beat?.at === this.pausedAt());
+    if (beat !== undefined && !isKept && performance.now() >= dueMs) this.show(beat);
+    const nextMs = (isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS) - performance.now();
+    if (nextMs > 0) this.wakeIn(nextMs + 1);
+  }
+
+  private pausedAt(): number | undefined {
+    return this.current !== undefined && this.lab.trace.lastAt === this.current.at ? this.current.at : undefined;
+  }
+
+  private choosePastCaption(position: Exclude<ViewPosition, 'live'>): void {
+    const { beats, current, pinned } = this;
+    const index = traceIndexOf(this.lab, position);
+    const latest = beats.findLast((beat) => beat.index <= index);
+    if (pinned?.position === position) this.current = beats.find(({ id }) => id === pinned.id);
+    else if (position.playing !== true || latest === undefined) this.current = latest;
+    else if (current?.at !== latest.at) this.show(beats.find(({ at }) => at === latest.at) ?? latest);
+    else if (current !== latest && performance.now() >= this.readAtMs) this.show(this.neighbour(1) ?? latest);
+  }
+
+  private isActionOver(): boolean {
+    const now = this.lab.now();
+    const isBusy = this.isLoadRunning || this.feed.story.isInProgress(now) !== undefined;
+    const hasRun = this.lab.trace.lastAt >= (this.pauseAfter?.since ?? 0) || now > (this.pauseAfter?.since ?? 0);
+    return hasRun && !isBusy && now >= this.follow.until && useStoryStore.getState().actions.pending === 0;
+  }
+
+  private pauseIfFinished(): void {
+    const { pauseAfter } = this;
+    if (pauseAfter === undefined || this.lab.status().transport !== 'playing') return;
+    const isRead = this.lastSent === undefined || (performance.now() >= this.readAtMs && this.unread().length === 0);
+    if (!isRead || (pauseAfter.what === 'action' && !this.isActionOver())) return;
+    this.pauseAfter = undefined;
+    this.readAtMs = performance.now() + PAUSE_MARGIN_MS;
+    void this.lab.pause().catch(() => undefined); // a failure appears in the lab's status
+  }
+
+  private narration(): Narration {
+    const { lab, current, pauseAfter } = this;
+    const now = lab.now();
+    const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
+    const progress = this.feed.story.isInProgress(now);
+    const isAftermath = this.beats
+      .slice(-40)
+      .some(({ topic, at }) => (topic === 'fault' || topic === 'ring') && now - at < AFTERMATH_US);
+    const isPastTimeout = current?.kind === 'timed-out' && current.messages.length === 0;
+    const quietPace =
+      progress === 'request'
+        ? isPastTimeout
+          ? DEADLINE_PACE
+          : 0
+        : isAftermath && pauseAfter === undefined
+          ? QUIET_PACE
+          : 0;
+    const isQueued = this.unread().length > 0;
+    const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
+    const leftMs = Math.max(0, this.readAtMs - performance.now());
+    return {
+      seenAt: lab.trace.lastAt,
+      passes: hasStops
+        ? [...QUIET_KINDS, ...(useUiStore.getState().stage === 'gossip' ? [] : GOSSIP_KINDS)]
+        : undefined,
+      holdMs: leftMs + (isQueued || endsInPause ? PAUSE_MARGIN_MS : 0),
+      glides: !isQueued,
+      follow: this.follow,
+      minPace: hasStops ? quietPace : 0,
+    };
+  }
+
+  /** Sends the narration if it has changed, or if the conductor is waiting for the page to see an event. */
+  private send(narration: Narration | undefined): void {
+    const id =
+      narration && JSON.stringify({ ...narration, holdMs: narration.holdMs > 0 && [this.readAtMs, this.pauseAfter] });
+    if (id === this.lastSent) return;
+    this.lastSent = id;
+    this.lab.narrate?.(narration).catch(() => undefined); // a closed or failed lab reports that in its status
+  }
+}
+
+const narrators = new WeakMap<ObservableLab, Narrator>();
+
+export function narratorOf(lab: ObservableLab): Narrator {
+  const narrator = narrators.get(lab) ?? new Narrator(lab);
+  narrators.set(lab, narrator);
+  return narrator;
+}
