@@ -5,6 +5,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
 import type { LabEvent } from '../../trace/events/event';
 import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
+import type { ObservableLab } from '../api/lab-api';
 import type { RingLab } from '../facade/ring-lab';
 import { connectWorker, type WorkerClient } from '../workers/worker-rpc';
 import type { HistoryWorker } from './history.worker';
@@ -26,6 +27,11 @@ export function onHistoryFailure(listener: (message: string) => void): void {
   failureListeners.add(listener);
 }
 
+const restoring = new WeakMap<ObservableLab, Promise<void>>();
+
+/** Returns a promise for the end of the lab's history replay, or undefined if none is running. It never rejects. */
+export const pendingHistory = (lab: ObservableLab): Promise<void> | undefined => restoring.get(lab);
+
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
   // An unreadable journal is reported elsewhere, so it needs no warning here.
@@ -42,7 +48,7 @@ export function restoreHistory(lab: RingLab): () => void {
     client.terminate();
     reportFailure(`Replaying it takes more than a minute. ${DATA_IS_SAFE}`);
   });
-  void replayAndPrepend(lab, client)
+  const replay = replayAndPrepend(lab, client)
     .then(reportFailure)
     .catch((thrown: unknown) => {
       if (!(thrown instanceof LabError && thrown.code === 'closed')) reportFailure(thrownMessage(thrown));
@@ -50,7 +56,9 @@ export function restoreHistory(lab: RingLab): () => void {
     .finally(() => {
       cancelTimeout();
       client.terminate();
+      restoring.delete(lab);
     });
+  restoring.set(lab, replay);
   return client.terminate;
 }
 

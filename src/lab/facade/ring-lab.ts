@@ -15,6 +15,7 @@ import { checkQuorum } from '../../protocol/quorum-levels';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
+import { lastResponseOf } from '../../trace/projections/client-contexts';
 import type { LoadResult } from '../../trace/projections/load-metrics';
 import type { ClusterView, ViewName } from '../../trace/views/views';
 import {
@@ -383,7 +384,7 @@ export class RingLab implements ObservableLab {
     const { session } = this.opened;
     const request = requestId(`r${session === 1 ? '' : `${session}.`}${this.requests + 1}`);
     const node = via === undefined ? undefined : this.requireNode(via);
-    const command: RequestCommand = { kind: 'Request', request: build(request), via: node };
+    const command: RequestCommand = { kind: 'Request', request: this.withRestoredContext(build(request)), via: node };
     checkQuorum(this.config, command.request.quorum);
     this.requests += 1;
     const result = this.operations.register(command.request);
@@ -398,6 +399,14 @@ export class RingLab implements ObservableLab {
       else if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(request);
       this.warnIfPaused(() => this.operations.isOpen(request));
     });
+  }
+
+  // The conductor knows only this session's contexts, so a context from before a reload is sent, and logged, explicitly.
+  private withRestoredContext(request: RequestCommand['request']): RequestCommand['request'] {
+    if (this.opened.session === 1 || request.op === 'get' || request.context !== 'known') return request;
+    const known = lastResponseOf(this.view('requests'), request.client ?? '', request.key);
+    const isRestored = known !== undefined && !known.request.startsWith(`r${this.opened.session}.`);
+    return isRestored ? { ...request, context: known.context } : request;
   }
 
   /** Implements `client.wait`: resolves after this much lab time. */

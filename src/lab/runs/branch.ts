@@ -2,6 +2,7 @@
 
 import { addTime, type LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
+import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
@@ -30,12 +31,26 @@ export async function branchOf(lab: ObservableLab, at: LabTime, changes: Setting
     name: undefined,
     settings,
     seed,
-    commands: played.flatMap(({ commands }) => commands).filter((logged) => logged.at <= at),
+    commands: played
+      .flatMap(({ commands }, i) => (i === 0 ? commands : commands.map(withClientsOwnContext)))
+      .filter((logged) => logged.at <= at),
     until: addTime(at, 1),
     trace: undefined,
     shown: undefined,
     ...(begun.length > 1 || hasInitialDiskData({ sessions }) ? { sessions: begun.map(withoutLastCommands) } : {}),
   };
+}
+
+/**
+ * After a reload, a client's context is logged as a vector clock. That clock does not apply to a rerun, which has no
+ * reload, so there the client sends the context that it has.
+ */
+function withClientsOwnContext(logged: LoggedCommand): LoggedCommand {
+  const { command } = logged;
+  if (command.kind !== 'Request') return logged;
+  const { request } = command;
+  if (request.op === 'get' || request.client === undefined || !Array.isArray(request.context)) return logged;
+  return { ...logged, command: { ...command, request: { ...request, context: 'known' } } };
 }
 
 /** Returns all sessions, including the current session's commands. */

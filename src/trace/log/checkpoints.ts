@@ -29,13 +29,18 @@ export const CHECKPOINT_LIMITS: CheckpointLimits = {
 
 export class Checkpoints {
   /** The state just before the oldest retained event. */
-  private base: Checkpoint = { index: 0, state: initialState() };
+  private base: Checkpoint;
   /** Checkpoints after the base, at multiples of `spacing`, in ascending order. */
   private kept: { readonly checkpoint: Checkpoint; readonly weight: number }[] = [];
   private spacing: number;
   private weight = 0;
 
-  constructor(readonly limits: CheckpointLimits) {
+  /** `initial` is the state before the first event. It is never changed. */
+  constructor(
+    readonly limits: CheckpointLimits,
+    initial: FoldState = initialState(),
+  ) {
+    this.base = { index: 0, state: initial };
     this.spacing = limits.spacing;
   }
 

@@ -190,13 +190,13 @@ describe('TraceLog', () => {
             expect(log.prepend(earlier)).toBe(true);
             expect([log.firstIndex, log.length, log.beginsAt]).toEqual([-first.length, events.length, first[0]?.at]);
             for (const index of indexes.map((one) => Math.min(Math.max(one, log.firstIndex), log.length))) {
-              const shown = index > 0 ? events.slice(0, index) : first.slice(0, first.length + index);
+              const shown = index > 0 ? [...first, ...events.slice(0, index)] : first.slice(0, first.length + index);
               expect(plain(log.atIndex(index))).toBe(plain(foldOf(shown)));
               expect(log.eventAt(index)).toBe(index < 0 ? first[first.length + index] : events[index]);
               const at = log.eventAt(index)?.at ?? 0;
               expect(log.eventAt(log.indexAfter(at) - 1)?.at ?? at).toBe(at);
             }
-            expect(plain(log.latest())).toBe(plain(foldOf(events)));
+            expect(plain(log.latest())).toBe(plain(foldOf([...first, ...events])));
             expect(log.events()).toEqual(events);
             expect(log.events({ from: 0 })).toEqual([...first, ...events]);
           },

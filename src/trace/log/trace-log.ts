@@ -23,9 +23,8 @@ export interface TraceLimits {
 export const TRACE_LIMITS: TraceLimits = { events: MAX_EVENTS, unfolded: 5_000, checkpoints: CHECKPOINT_LIMITS };
 
 /**
- * The trace of one session, which lasts until the page is reloaded. Each session has its own log, because only the
- * disks survive a reload. Logs of earlier sessions can be prepended; their events get negative indexes, so existing
- * indexes stay valid.
+ * The trace of one session, which lasts until the page is reloaded. Logs of earlier sessions can be prepended. Their
+ * events get negative indexes, so existing indexes stay valid, and this session's views then continue theirs.
  */
 export class TraceLog {
   private earlier: TraceLog | undefined;
@@ -33,10 +32,10 @@ export class TraceLog {
   /** Index of `kept[0]` among all events of the session. */
   private first = 0;
   private droppedAt: LabTime | undefined;
-  private readonly checkpoints: Checkpoints;
+  private checkpoints: Checkpoints;
   /** Separate cursors for the present and for history, so that seeking does not disturb the live view. */
   private live: Cursor;
-  private readonly past: Cursor;
+  private past: Cursor;
   /** Applies a backlog of events without changing the view that callers hold. `latest` swaps it with `live`. */
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
@@ -93,7 +92,11 @@ export class TraceLog {
     assert(this.first === 0 && earlier.lastAt <= this.beginsAt, 'sessions must be appended in order');
     this.earlier = earlier;
     this.dropSessionsOverLimit();
-    return this.earlier !== undefined;
+    if (this.earlier === undefined) return false;
+    earlier.latest();
+    this.checkpoints = new Checkpoints(this.limits.checkpoints, earlier.live.snapshot());
+    [this.live, this.past, this.lookahead] = [this.newCursor(), this.newCursor(), this.newCursor()];
+    return true;
   }
 
   /** Returns undefined if the event was dropped or has not happened yet. */
@@ -211,6 +214,10 @@ class Cursor {
   /** Number of events applied. */
   get position(): number {
     return this.index;
+  }
+
+  snapshot(): FoldState {
+    return copyState(this.state);
   }
 
   /** Returns the view after `target` events, valid until the next call. REQUIRES: `target` is in the retained trace. */

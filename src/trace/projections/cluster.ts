@@ -8,6 +8,7 @@ export interface ClusterState {
   settings: Settings | undefined;
   seed: number;
   session: number;
+  firstSession: number;
   everyNode: readonly NodeId[];
   numbers: ReadonlyMap<NodeId, number>;
 }
@@ -16,7 +17,7 @@ export interface ClusterState {
 export const DISTINCT_NUMBERS = 12;
 
 export const clusterProjection: Projection<ClusterState> = {
-  initial: () => ({ settings: undefined, seed: 0, session: 0, everyNode: [], numbers: new Map() }),
+  initial: () => ({ settings: undefined, seed: 0, session: 0, firstSession: 0, everyNode: [], numbers: new Map() }),
   copy: (state) => ({ ...state }),
   weight: () => 4,
   apply(state: ClusterState, event: LabEvent, { nodes }: ClusterView): void {
@@ -25,6 +26,7 @@ export const clusterProjection: Projection<ClusterState> = {
     state.settings = event.settings;
     state.seed = event.seed;
     state.session = event.session;
+    state.firstSession ||= event.session;
     assignColourNumbers(
       state,
       event.settings.nodes.map(({ id }) => id),

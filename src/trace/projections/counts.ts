@@ -27,6 +27,9 @@ export const countsProjection: Projection<CountsState> = {
   apply(state: CountsState, event: LabEvent): void {
     state.events++;
     switch (event.kind) {
+      case 'LabOpened':
+        state.events = 1; // views use it as an index into the session's trace
+        return;
       case 'MessageSent':
         state.messagesSent++;
         return;

@@ -25,6 +25,11 @@ export const loadsProjection: Projection<LoadsState> = {
   weight: ({ all, reads }) => all.size + reads.size,
   apply(state: LoadsState, event: LabEvent, whole: ClusterView): void {
     switch (event.kind) {
+      case 'LabOpened': // a page reload ends every load
+        for (const [name, load] of state.all)
+          if (isLoadRunning(load))
+            state.all.set(name, { ...load, stoppedAt: load.stoppedAt ?? event.at, endedAt: event.at });
+        return;
       case 'LoadStarted': {
         const { at, node: _lab, seq: _seq, kind: _kind, ...plan } = event;
         const begun = { plan, startedAt: at, stoppedAt: undefined, endedAt: undefined, nodes: new Map(), recent: [] };

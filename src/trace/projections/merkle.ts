@@ -44,6 +44,7 @@ export const merkleProjection: Projection<MerkleState> = {
   apply(state: MerkleState, event: LabEvent): void {
     if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed' || event.kind === 'NodeLeft')
       abortRounds(state, event.subject, event.at);
+    if (event.kind === 'LabOpened') abortRounds(state, undefined, event.at);
     if (event.node === LAB) return;
     switch (event.kind) {
       case 'AntiEntropyStarted':
@@ -98,9 +99,9 @@ function beginRound(state: MerkleState, event: EventOf<'AntiEntropyStarted'>, no
 }
 
 /** Ends a stopped node's running rounds, since it will emit no end event for them. */
-function abortRounds({ latest, differed }: MerkleState, node: NodeId, at: LabTime): void {
+function abortRounds({ latest, differed }: MerkleState, node: NodeId | undefined, at: LabTime): void {
   for (const [pair, view] of latest) {
-    if (view.node !== node || view.outcome !== 'running') continue;
+    if ((node !== undefined && view.node !== node) || view.outcome !== 'running') continue;
     const ended: MerkleRoundView = { ...view, outcome: 'cut-short', endedAt: at };
     latest.set(pair, ended);
     if (differed.has(view.round)) differed.set(view.round, ended);

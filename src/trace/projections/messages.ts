@@ -24,6 +24,7 @@ export const messagesProjection: Projection<MessagesState> = {
     switch (event.kind) {
       case 'LabOpened':
         state.inFlight.clear();
+        state.ended.length = 0; // each session numbers its messages from the start
         return;
       case 'MessageSent':
         // This test only narrows the type: the sender is always a node.

@@ -26,16 +26,14 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
     case 'LabOpened':
       // After a page reload some nodes stay down, so each node is marked dead until its NodeStarted event.
       for (const { id, capacity, rack, dc } of event.settings.nodes) {
-        state.set(id, { ...initialNode(id, at), ...state.get(id), state: 'dead', capacity, rack, ...dcField(dc) });
+        updateNode(state, id, at, { capacity, rack, ...dcField(dc) });
       }
+      for (const [id, { state: was }] of state)
+        if (was === 'live') updateNode(state, id, at, { ...fieldsToResetOnStop(state, id, at), state: 'dead' });
       return;
     case 'NodeAdded':
-      state.set(event.subject, {
-        ...initialNode(event.subject, at),
-        capacity: event.capacity,
-        rack: event.rack,
-        ...dcField(event.dc),
-      });
+      // Every session reports the added nodes again.
+      updateNode(state, event.subject, at, { capacity: event.capacity, rack: event.rack, ...dcField(event.dc) });
       return;
     case 'NodeLeft':
       state.delete(event.subject);

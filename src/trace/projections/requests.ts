@@ -34,6 +34,7 @@ export const requestsProjection: Projection<RequestsState> = {
   }),
   weight: ({ recent, acknowledged, expected, known }) => recent.size + acknowledged.size + expected.size + known.size,
   apply(state: RequestsState, event: LabEvent): void {
+    if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) beginRequest(state, started);
     dropObsoleteWrites(state.acknowledged, event);
@@ -52,6 +53,18 @@ export const requestsProjection: Projection<RequestsState> = {
 function beginRequest({ recent, acknowledged, expected }: RequestsState, started: RequestView): void {
   setBounded(recent, started.request, started, MAX_REQUESTS);
   if (started.op === 'get') setBounded(expected, started.request, acknowledged.get(started.key) ?? [], MAX_REQUESTS);
+}
+
+/** Ends the requests that a page reload interrupted. No event reports their outcome. */
+function abandonOpenRequests({ recent, expected }: RequestsState, at: LabTime): void {
+  expected.clear();
+  for (const view of recent.values()) {
+    if (view.outcome === 'running') {
+      const reason = 'the page was reloaded before the response arrived';
+      recent.set(view.request, { ...view, outcome: 'unknown', reason, answeredAt: at, closedAt: at });
+    } else if (view.closedAt === undefined && view.replicas.some(({ state }) => state === 'waiting'))
+      recent.set(view.request, { ...view, closedAt: at });
+  }
 }
 
 /** Records a successful write as acknowledged, or checks a successful read for staleness. */
@@ -96,17 +109,20 @@ function requestStartedBy(state: RequestsState, event: LabEvent): RequestView | 
   }
   if (event.kind !== 'RequestAnswered' || event.node !== LAB || state.recent.has(event.request)) return undefined;
   const oldest = state.recent.keys().next().value;
-  if (
-    state.recent.size >= MAX_REQUESTS &&
-    oldest !== undefined &&
-    requestNumber(event.request) < requestNumber(oldest)
-  ) {
+  if (state.recent.size >= MAX_REQUESTS && oldest !== undefined && isEarlierRequest(event.request, oldest)) {
     return undefined;
   }
   return initialRequest(event.request, event.op, event.key, event);
 }
 
-const requestNumber = (request: RequestId): number => Number(request.slice(1));
+/** Compares ids such as `r7` and, from the second session on, `r2.7`. False if either is a load's request. */
+function isEarlierRequest(a: RequestId, b: RequestId): boolean {
+  const rank = (request: RequestId): number => {
+    const [, session = '1', number] = /^r(?:(\d+)\.)?(\d+)$/.exec(request) ?? [];
+    return Number(session) * 2 ** 32 + Number(number);
+  };
+  return rank(a) < rank(b);
+}
 
 const initialRequest = (request: RequestId, op: RequestView['op'], key: string, event: LabEvent): RequestView => ({
   request,

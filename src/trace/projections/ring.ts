@@ -46,7 +46,7 @@ export const ringProjection: Projection<RingState> = {
         return;
       case 'NodeLeft':
         state.added = state.added.filter(({ member }) => member.id !== event.subject);
-        state.left = [...state.left, event.subject];
+        if (!state.left.includes(event.subject)) state.left = [...state.left, event.subject];
         state.joining = joiningNodes(state);
         state.followed.delete(event.subject);
         return;
@@ -94,7 +94,6 @@ const addedHostFromEvent = ({ subject, capacity, rack, dc, seed, replaces }: Eve
 function applyLabOpened(state: RingState, { settings }: EventOf<'LabOpened'>): void {
   state.first = settings.nodes;
   state.added = [];
-  state.left = [];
   state.members = membersAfterChanges(settings.nodes, state.changes);
   state.claimant ??= settings.nodes[0]?.id;
   state.joining = joiningNodes(state);

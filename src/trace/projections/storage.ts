@@ -44,6 +44,7 @@ export const storageProjection: Projection<StorageState> = {
       if (view !== undefined) state.set(event.subject, { ...view, ...WITHOUT_MEMORY });
       return;
     }
+    if (event.kind === 'LabOpened') for (const [node, view] of state) state.set(node, { ...view, ...WITHOUT_MEMORY });
     if (event.kind === 'NodeLeft') state.delete(event.subject);
     if (event.node === 'lab') return;
     const view = state.get(event.node) ?? EMPTY;

@@ -54,6 +54,8 @@ export interface ClusterInfoView {
   readonly settings: Settings | undefined;
   readonly seed: number;
   readonly session: number;
+  /** The earliest session that the views cover. Above 1 if the history before a reload is not restored. */
+  readonly firstSession: number;
   /** Every node that ever existed, in order of appearance. Names are never reused. */
   readonly everyNode: readonly NodeId[];
   /** A stable number for each node, used to pick its colour. Nodes present at the same time never share one. */
@@ -192,6 +194,7 @@ export interface RequestsView {
 }
 
 export interface CountsView {
+  /** Counts only the current session. */
   readonly events: number;
   readonly messagesSent: number;
   readonly messagesDelivered: number;
