@@ -58,7 +58,12 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   await expect.poll(() => branchDisks(page)).toBe(6);
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
+  await tracks(page).nth(1).getByRole('button').first().click();
+  await expect(operations(page).first()).toContainText('putbranch 1');
+  await expect.poll(() => branchDisks(page)).toBe(6); // the disks from before the reload are removed
+  await strip(page).getByRole('button', { name: 'Close this run' }).click();
   await expect(tracks(page)).toHaveCount(0);
+  await inPage(page, (lab) => lab.play());
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
   await expect.poll(() => branchDisks(page)).toBe(0);
 

@@ -126,3 +126,21 @@ export async function lasso(page: Page, nodes: readonly string[]): Promise<void>
   await page.mouse.up();
   await page.keyboard.up('Shift');
 }
+
+export async function chooseVia(page: Page, via: string): Promise<void> {
+  await client(page).getByRole('button', { name: /via/ }).click();
+  await page
+    .getByRole('menu')
+    .getByText(new RegExp(`^${via}`))
+    .first()
+    .click();
+}
+
+/** Runs the first entry of the command palette that contains `command`. */
+export async function runCommand(page: Page, command: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  const search = page.getByRole('dialog').locator('[cmdk-input]');
+  await search.fill(command);
+  await page.getByRole('option', { name: command }).first().click();
+  await expect(search).toHaveCount(0);
+}

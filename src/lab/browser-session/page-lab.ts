@@ -6,7 +6,7 @@ import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { realClock } from '../../cluster/wall-clock';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { parseExecutor, parseSeed } from '../api/arguments';
-import type { CreateOptions, ExecutorName, ObservableLab } from '../api/lab-api';
+import type { CreateOptions, ExecutorName, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
@@ -27,6 +27,13 @@ export type PageLab =
     }
   | { readonly state: 'refused'; readonly code: string; readonly message: string };
 
+/** How a resumed cluster runs. */
+export interface Playback {
+  readonly speed: Speed;
+  readonly isPaused: boolean;
+}
+
+const AUTOPLAY: Playback = { speed: 'auto', isPaused: false };
 const DEFAULT_NAME = 'demo';
 const WATCH_TIMEOUT_MS = 3000;
 const RELOAD_GRACE_MS = 1500;
@@ -68,7 +75,11 @@ function exposeGlobally(lab: ObservableLab | undefined): void {
 }
 
 /** Resumes the page's cluster or creates the default one, and plays it. Calls `onOpening` once opening has begun. */
-export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () => void): Promise<PageLab> {
+export async function openPageLab(
+  name: string = DEFAULT_NAME,
+  onOpening?: () => void,
+  playback?: Playback,
+): Promise<PageLab> {
   try {
     if (!isSecureContext) {
       onOpening?.();
@@ -91,7 +102,7 @@ export async function openPageLab(name: string = DEFAULT_NAME, onOpening?: () =>
         freed: (signal) => waitUntilFree(name, signal),
       };
     }
-    const reopening = resumeSavedCluster(name);
+    const reopening = resumeSavedCluster(name, playback);
     onOpening?.();
     return { state: 'open', ...(await reopening) };
   } catch (thrown) {
@@ -187,19 +198,28 @@ async function handleLockLost(name: string): Promise<void> {
   for (const listener of replacedListeners) listener(lab);
 }
 
-async function playDefaultCluster(name: string, executor: ExecutorName, saved?: Pick<OpenOptions, 'resume'>) {
+async function playDefaultCluster(
+  name: string,
+  executor: ExecutorName,
+  saved?: Pick<OpenOptions, 'resume'>,
+  playback = AUTOPLAY,
+) {
   const lab = await openOwnedLab({
     name,
     cluster: { settings: settingsFrom({}, executor), seed: 1, executor },
     ...saved,
   });
-  await lab.speed('auto');
-  await lab.play();
+  const { speed, isPaused } = lab.opened.session > 1 ? playback : AUTOPLAY;
+  await lab.speed(speed);
+  await (isPaused ? lab.pause() : lab.play());
   return lab;
 }
 
-async function resumeSavedCluster(name: string): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const lab = await playDefaultCluster(name, 'workers', { resume: loadResumeState(name) });
+async function resumeSavedCluster(
+  name: string,
+  playback?: Playback,
+): Promise<{ lab: ObservableLab; notice: string | undefined }> {
+  const lab = await playDefaultCluster(name, 'workers', { resume: loadResumeState(name) }, playback);
   const { unreadable } = lab.opened;
   const notice =
     unreadable === undefined

@@ -13,6 +13,7 @@ import type {
   PlainValue,
 } from '../../lab/api/lab-api';
 import type { LoadOptions } from '../../lab/api/load-options';
+import { pendingHistory } from '../../lab/browser-session/restore-history';
 import type { branchOf } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -22,8 +23,8 @@ import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
 import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
-import { changeForm } from '../state/clients';
-import { faultHistory, restoreLinks } from '../state/fault-history';
+import { changeForm, formOptions } from '../state/clients';
+import { applyUndo, faultHistory } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { branchFromLesson, shownLesson } from '../state/lesson-player';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
@@ -33,7 +34,7 @@ import { openDialog, useUiStore } from '../state/ui-store';
 import type { ActionRunner } from './action-runner';
 import { nodeActions } from './node-actions';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
-import { generateFillerData, SAMPLES, type Sample } from './sample-data';
+import { fillMemtables, SAMPLES, type Sample } from './sample-data';
 
 export type Actions = ReturnType<typeof createActions>;
 
@@ -51,6 +52,7 @@ export function createActions(lab: ObservableLab, past: HistoryPlayer) {
 }
 
 export const REQUEST_TOAST = 'request';
+const RESTORING_TOAST = 'restoring';
 
 /** Id of the toast that says actions are disabled while viewing history. Returning to the live view dismisses it. */
 export const HISTORY_TOAST = 'past';
@@ -125,6 +127,8 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
     const sendAndUpdateForm = async () => {
       const by = client === undefined ? lab : lab.client(client);
+      const restoring = op === 'get' ? undefined : pendingHistory(lab);
+      if (restoring !== undefined) await waitForContexts(restoring);
       const result = await work(by);
       if (client !== undefined) {
         const merged = await mergeSiblingsIfSafe(lab, result);
@@ -147,7 +151,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         op: 'put',
         key,
         dedupeKey: [toValueInput(value), options],
-        work: (by) => by.put(key, value, options),
+        work: (by) => by.put(key, value, { ...formOptions(lab, client, 'put'), ...options }),
         follow: (form, result, merged) => formAfterPut(form, key, value, result, merged),
       }),
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
@@ -156,7 +160,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         client,
         op: 'get',
         key,
-        work: (by) => by.get(key, options),
+        work: (by) => by.get(key, { ...formOptions(lab, client, 'get'), ...options }),
         follow: (form, result, merged) => formAfterRead(form, key, result, merged),
       }),
     remove: (client: string, key: string, options: ClientPutOptions) =>
@@ -165,13 +169,20 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         op: 'delete',
         key,
         dedupeKey: options,
-        work: (by) => by.delete(key, options),
+        work: (by) => by.delete(key, { ...formOptions(lab, client, 'delete'), ...options }),
         follow: formAfterDelete,
       }),
     loadSamples: () => writeSamples(SAMPLES),
     /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
-    fillMemtables: () => writeSamples(generateFillerData(lab.config, lab.view('nodes').size)),
+    fillMemtables: async () => void (await runWithPauseWarning(() => once('fill', () => fillMemtables(lab)))),
   };
+}
+
+/** Delays a write after a reload until the clients' contexts are restored. Without them it would create a sibling. */
+async function waitForContexts(restoring: Promise<void>): Promise<void> {
+  toast('The write will be sent when the history before the reload is restored.', { id: RESTORING_TOAST });
+  await restoring;
+  toast.dismiss(RESTORING_TOAST);
 }
 
 /** Merges the siblings. Returns undefined if the merge would resurrect an item that one sibling removed. */
@@ -234,9 +245,9 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
   /** Applies a link change and records an undo that restores the previous set of cuts. */
   const changeLinks = (label: string, act: () => Promise<unknown>) =>
     run(async () => {
-      const before = new Set(lab.view('links').cut.keys());
+      const cut = [...lab.view('links').cut.keys()];
       await act();
-      faultHistory.push(lab, label, () => restoreLinks(lab, before));
+      faultHistory.push(lab, label, { kind: 'links', cut });
     });
   return {
     /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
@@ -268,7 +279,7 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       await run(async () => {
         // Pop first, so that an undo that fails (e.g. its node has left) does not block the undo of earlier faults.
         faultHistory.pop(lab);
-        await fault.undo?.();
+        if (fault.undo !== undefined) await applyUndo(lab, fault.undo);
         const next = faultHistory.last(lab);
         if (fault.undo !== undefined) toast(`Undone: ${fault.label}`);
         else {

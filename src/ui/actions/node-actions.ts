@@ -7,7 +7,7 @@ import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { countText } from '../format/numbers';
 import { nodesOfDatacenter } from '../selectors/datacenters';
-import { faultHistory, restoreDisk, snapshotDisk } from '../state/fault-history';
+import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 
 export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
@@ -23,19 +23,18 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   const killNode = (node: NodeId) =>
     run(async () => {
       await lab.kill(node);
-      faultHistory.push(lab, `kill ${node}`, () => lab.start(node));
+      faultHistory.push(lab, `kill ${node}`, { kind: 'start', nodes: [node] });
     });
   const startNode = (node: NodeId) =>
     run(async () => {
       await lab.start(node);
-      faultHistory.push(lab, `start ${node}`, () => lab.kill(node));
+      faultHistory.push(lab, `start ${node}`, { kind: 'kill', nodes: [node] });
     });
   /** Snapshots the disk before changing it, so that undo can restore it. */
   const changeDisk = async (node: NodeId, label: string, act: () => Promise<void>) => {
     const zip = await snapshotDisk(lab, node);
     await act();
-    const undo = zip === undefined ? undefined : () => restoreDisk(lab, node, zip);
-    faultHistory.push(lab, label, undo, zip?.length);
+    faultHistory.push(lab, label, zip && { kind: 'disk', node, zip });
   };
   return {
     killNode,
@@ -62,9 +61,10 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
       run(async () => {
         const paused = nodeStateOf(lab, node)?.paused === true;
         await (paused ? lab.resumeNode(node) : lab.pauseNode(node));
-        faultHistory.push(lab, paused ? `resume ${node}` : `pause ${node}`, () =>
-          paused ? lab.pauseNode(node) : lab.resumeNode(node),
-        );
+        faultHistory.push(lab, paused ? `resume ${node}` : `pause ${node}`, {
+          kind: paused ? 'pauseNode' : 'resumeNode',
+          nodes: [node],
+        });
       }),
   };
 }
@@ -77,9 +77,7 @@ function datacenterActions(lab: ObservableLab, run: ActionRunner) {
         (node) => (nodeStateOf(lab, node)?.state === 'live') === (verb === 'kill'),
       );
       await lab[`${verb}Datacenter`](dc);
-      faultHistory.push(lab, `${verb} datacenter ${dc}`, async () => {
-        await Promise.all(changed.map((node) => lab[inverse](node)));
-      });
+      faultHistory.push(lab, `${verb} datacenter ${dc}`, { kind: inverse, nodes: changed });
     });
   return { killDatacenter: datacenterAction('kill', 'start'), startDatacenter: datacenterAction('start', 'kill') };
 }
@@ -90,17 +88,13 @@ function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
       run(async () => {
         const before = nodeStateOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
         await lab.setClock(node, { offsetMs, driftPpm });
-        faultHistory.push(lab, `set the clock of ${node}`, () =>
-          lab.setClock(node, { offsetMs: before.offsetMs, driftPpm: before.driftPpm }),
-        );
+        faultHistory.push(lab, `set the clock of ${node}`, { kind: 'clock', node, ...before });
       }),
     setDisk: (node: NodeId, { minMs, maxMs }: DiskLatency) =>
       run(async () => {
         const before = nodeStateOf(lab, node)?.disk ?? lab.config.disk;
         await lab.setDisk(node, { latency: [minMs, maxMs] });
-        faultHistory.push(lab, `set the disk latency of ${node}`, () =>
-          lab.setDisk(node, { latency: [before.minMs, before.maxMs] }),
-        );
+        faultHistory.push(lab, `set the disk latency of ${node}`, { kind: 'latency', node, ...before });
       }),
   };
 }

@@ -21,11 +21,22 @@ export const MAX_FILLED_BYTES = 4 * 1024 * 1024;
 const OVERFILL_FACTOR = 2;
 
 /** Generates enough data to fill the memtable of each of `nodes` nodes. */
-export function generateFillerData({ memtableBytes, n }: ObservableLab['config'], nodes: number): readonly Sample[] {
+function generateFillerData({ memtableBytes, n }: ObservableLab['config'], nodes: number): readonly Sample[] {
   const bytes = (OVERFILL_FACTOR * memtableBytes * nodes) / Math.min(n, nodes);
   const size = Math.ceil(Math.min(8 * 1024, memtableBytes / 4));
   return Array.from({ length: Math.ceil(bytes / size) }, (_, i) => {
     const key = `filling:${String(i + 1).padStart(3, '0')}`;
-    return { key, value: key.repeat(Math.ceil(size / key.length)) };
+    return { key, value: key.padEnd(size, '.') };
   });
+}
+
+/**
+ * Writes the filler data. A named client remembers each key's context, so a repeated call overwrites the keys without
+ * reading them first. Those reads would make the run too long for a link.
+ */
+export async function fillMemtables(lab: ObservableLab): Promise<void> {
+  const writer = lab.client('filler');
+  await Promise.all(
+    generateFillerData(lab.config, lab.view('nodes').size).map(({ key, value }) => writer.put(key, value)),
+  );
 }

@@ -9,8 +9,9 @@ import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
 import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { type Dialog, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
+import { dialogFromUrl } from '../state/view-history';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { DesktopLayout } from './layout/desktop-layout';
 import { PhoneLayout } from './layout/phone-layout';
@@ -20,8 +21,6 @@ import { LazyDialogs } from './lazy-dialogs';
 import { RunStrip } from './top-bar/run-strip';
 import { StatusBanner } from './top-bar/status-banner';
 import { TopBar } from './top-bar/top-bar';
-
-const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', 'debug-conflict'];
 
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
@@ -87,9 +86,7 @@ function useLargeType(enabled: boolean): void {
   }, [enabled]);
 }
 
-const dialogFromUrl = (): Dialog | undefined => ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
-
-/** Syncs the URL hash with dialogs that have their own route, such as `#placement`. */
+/** Opens the dialog that the URL names, such as `#placement`. */
 function useDialogRoute(): void {
   useEffect(() => {
     const openRoutedDialog = (): void => {
@@ -98,16 +95,6 @@ function useDialogRoute(): void {
     };
     openRoutedDialog();
     window.addEventListener('hashchange', openRoutedDialog);
-    const stop = useUiStore.subscribe(({ dialog }, before) => {
-      if (dialog === before.dialog) return;
-      const { hash, pathname, search } = window.location;
-      if (hash !== '' && dialogFromUrl() === undefined) return; // do not overwrite a run or lesson link
-      const routed = ROUTED_DIALOGS.find((each) => each === dialog);
-      window.history.replaceState(null, '', pathname + search + (routed === undefined ? '' : `#${routed}`));
-    });
-    return () => {
-      window.removeEventListener('hashchange', openRoutedDialog);
-      stop();
-    };
+    return () => window.removeEventListener('hashchange', openRoutedDialog);
   }, []);
 }

@@ -1,8 +1,8 @@
-// Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster. For the main cluster,
-// the URL also records the chosen diagram, as `#stage=…`.
+// Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster.
 import { useEffect } from 'react';
 import { thrownMessage } from '../../base/lab-error';
 import { withChunkRetry } from '../browser/chunk-retry';
+import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
 import { openSharedRun } from '../features/sharing/shared-view-state';
@@ -25,12 +25,11 @@ import {
   useRuns,
   waitUntilNoRunOpening,
 } from '../state/runs';
-import { parseStage, type Stage, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
+import { recordViewHistory, stageFromUrl, withoutHistoryEntry } from '../state/view-history';
+import { readMainPlayback } from '../state/workspace-record';
 
 const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
-
-const stageFromUrl = (): Stage | undefined =>
-  parseStage(/^#stage=(\w+)$/.exec(window.location.hash)?.[1]?.toLowerCase());
 
 export function useRunRoute(): void {
   useEffect(() => {
@@ -45,32 +44,33 @@ export function useRunRoute(): void {
       const { hash } = window.location;
       const leavesRun = OPENS_A_RUN.test(oldURL) || (shownRun(useRuns.getState())?.route ?? '') !== '';
       const stage = stageFromUrl() ?? (hash === '' && oldURL.includes('#stage=') ? 'ring' : undefined);
-      if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
-      if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
+      withoutHistoryEntry(() => {
+        if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
+        if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
+      });
       openCurrentUrl();
     };
     const linked = stageFromUrl();
     if (linked !== undefined) choose({ stage: linked });
-    openCurrentUrl();
+    // A shared run is restored with the commands given since it was opened, so its link must not open it a second time.
+    const { signal } = navigation;
+    const resumed = resumeWorkspace();
+    if (!window.location.hash.startsWith('#run=') || readMainPlayback() === undefined) openCurrentUrl();
+    else void resumed.then(() => signal.aborted || openCurrentUrl());
     window.addEventListener('hashchange', onHashChange);
-    const subscriptions = [
-      useUiStore.subscribe(({ stage }, before) => stage !== before.stage && writeStageToUrl()),
-      useRuns.subscribe(({ shown }, before) => shown !== before.shown && queueMicrotask(writeStageToUrl)),
-    ];
+    const stopRecording = recordViewHistory();
     return () => {
       window.removeEventListener('hashchange', onHashChange);
-      for (const unsubscribe of subscriptions) unsubscribe();
+      stopRecording();
     };
   }, []);
 }
 
-/** Writes `#stage=…` to the URL, unless the URL names a lesson, a run or a dialog. */
-function writeStageToUrl(): void {
-  const { hash, pathname, search } = window.location;
-  const { stage } = useUiStore.getState();
-  const isMainAddress = hash === '' || hash === CLUSTER_ROUTE || stageFromUrl() !== undefined;
-  if (!isMainAddress || useRuns.getState().shown !== MAIN_RUN || (stageFromUrl() ?? 'ring') === stage) return;
-  window.history.replaceState(null, '', pathname + search + (stage === 'ring' ? '' : `#stage=${stage}`));
+/** Never rejects: if the chunk fails to load, the cluster runs without the rest of the workspace. */
+async function resumeWorkspace(): Promise<void> {
+  if (readMainPlayback() === undefined) await firstPaint;
+  const workspace = await import('../state/workspace').catch(() => undefined);
+  await workspace?.resumeWorkspace();
 }
 
 /** Opens the link. If that fails or is cancelled, resets the URL. The next navigation aborts `signal`. */

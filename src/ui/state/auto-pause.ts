@@ -24,3 +24,8 @@ export function autoResume(lab: ObservableLab): void {
     .catch(() => undefined) // a lab failure is reported in its status
     .then(() => resuming.delete(lab));
 }
+
+export const isAutoPaused = (lab: ObservableLab): boolean => autoPaused.has(lab);
+
+/** Marks a paused lab for `autoResume`, as it was before a reload. */
+export const markAutoPaused = (lab: ObservableLab): void => void autoPaused.add(lab);

@@ -1,5 +1,10 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
+import { omitUndefined } from '../../base/collections';
+import { nodeId } from '../../base/ids';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { quorumField } from '../../lab/settings/quorum-queries';
+import type { Operation } from '../../trace/events/event';
 import { type ClientForm, DEFAULT_FORM, MAX_CLIENTS, validateClientName } from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
@@ -10,6 +15,14 @@ const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', '
 const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
 
 export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
+
+/** The entry node and quorum that a client's form has chosen. They apply to every request on that client's behalf. */
+export function formOptions(lab: ObservableLab, client: string | undefined, op: Operation) {
+  if (client === undefined) return {};
+  const { via, quorum } = formOf(useUiStore.getState(), client);
+  // The node may have left, or may have been chosen in another cluster.
+  return { ...(lab.view('nodes').has(nodeId(via)) && { via }), ...quorumField(op, quorum)?.quorum };
+}
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {
   const { forms, choose } = useUiStore.getState();
@@ -29,12 +42,15 @@ export function selectKeyAndFillForm(key: string): void {
   changeForm(client, (form) => (form.typed ? form : { ...form, key }));
 }
 
-/** Makes a client active. An untouched form inherits the previous client's key. */
+/** Makes a client active. An untouched form inherits the previous client's key, R and W. */
 export function activateClient(name: string): void {
   const { client, forms, choose } = useUiStore.getState();
-  const { key } = formOf(useUiStore.getState(), client);
+  const {
+    key,
+    quorum: { r, w },
+  } = formOf(useUiStore.getState(), client);
   choose({ client: name });
-  if (!forms.has(name)) changeForm(name, (form) => ({ ...form, key }));
+  if (!forms.has(name)) changeForm(name, (form) => ({ ...form, key, quorum: omitUndefined({ r, w }) }));
 }
 
 /** Adds and activates a client. Returns its name, or undefined at the limit. */

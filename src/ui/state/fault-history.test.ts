@@ -26,13 +26,13 @@ describe('undoing a link fault', () => {
 it('the undo history has a size limit and is kept separately for each lab', async () => {
   const lab = await create();
   const other = await create();
-  for (let i = 0; i < 60; i++) faultHistory.push(lab, `fault ${i}`, () => Promise.resolve());
+  for (let i = 0; i < 60; i++) faultHistory.push(lab, `fault ${i}`, undefined);
   expect(faultHistory.last(lab)?.label).toBe('fault 59');
   for (let i = 0; i < 50; i++) faultHistory.pop(lab);
   expect(faultHistory.last(lab)).toBeUndefined();
-  faultHistory.push(lab, 'kill n1', () => Promise.resolve());
+  faultHistory.push(lab, 'kill n1', undefined);
   expect(faultHistory.last(other)).toBeUndefined();
-  faultHistory.push(other, 'kill n2', () => Promise.resolve());
+  faultHistory.push(other, 'kill n2', undefined);
   expect(faultHistory.last(lab)?.label).toBe('kill n1');
   await lab.close();
   await other.close();
@@ -53,9 +53,9 @@ describe('undoing a disk fault', () => {
 
   it('keeps the newest disk snapshots within the memory limit', async () => {
     const lab = await create();
-    const undo = () => Promise.resolve();
-    for (const label of ['old', 'new']) faultHistory.push(lab, label, undo, 40 * 1024 * 1024);
-    expect(faultHistory.last(lab)).toMatchObject({ label: 'new', undo });
+    const undo = { kind: 'disk', node: nodeId('n1'), zip: new Uint8Array(40 * 1024 * 1024) } as const;
+    for (const label of ['old', 'new']) faultHistory.push(lab, label, undo);
+    expect(faultHistory.last(lab)?.undo).toBe(undo);
     faultHistory.pop(lab);
     expect(faultHistory.last(lab)).toMatchObject({ label: 'old', undo: undefined });
     await lab.close();

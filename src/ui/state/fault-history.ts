@@ -3,12 +3,18 @@ import { create } from 'zustand';
 import type { NodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 
+/** How to revert a fault. It is data, so that it can be stored across a reload. */
+export type Undo =
+  | { readonly kind: 'kill' | 'start' | 'pauseNode' | 'resumeNode'; readonly nodes: readonly string[] }
+  | { readonly kind: 'links'; readonly cut: readonly string[] }
+  | { readonly kind: 'clock'; readonly node: string; readonly offsetMs: number; readonly driftPpm: number }
+  | { readonly kind: 'latency'; readonly node: string; readonly minMs: number; readonly maxMs: number }
+  | { readonly kind: 'disk'; readonly node: NodeId; readonly zip: Uint8Array };
+
 interface UndoEntry {
   readonly label: string;
   /** Undefined if the fault cannot be undone. */
-  readonly undo: (() => Promise<void>) | undefined;
-  /** Size of the disk snapshot retained for `undo`. */
-  readonly keptBytes: number;
+  readonly undo: Undo | undefined;
 }
 
 const MAX_ENTRIES = 50;
@@ -27,9 +33,10 @@ function setEntries(lab: ObservableLab, entries: readonly UndoEntry[]): void {
 }
 
 export const faultHistory = {
-  push(lab: ObservableLab, label: string, undo: UndoEntry['undo'], keptBytes = 0): void {
-    setEntries(lab, enforceMemoryLimit([...entriesOf(lab), { label, undo, keptBytes }].slice(-MAX_ENTRIES)));
+  push(lab: ObservableLab, label: string, undo: Undo | undefined): void {
+    setEntries(lab, enforceMemoryLimit([...entriesOf(lab), { label, undo }].slice(-MAX_ENTRIES)));
   },
+  all: entriesOf,
   last: (lab: ObservableLab): UndoEntry | undefined => entriesOf(lab).at(-1),
   pop: (lab: ObservableLab): void => setEntries(lab, entriesOf(lab).slice(0, -1)),
 };
@@ -40,14 +47,30 @@ function enforceMemoryLimit(entries: readonly UndoEntry[]): readonly UndoEntry[]
   return entries
     .toReversed()
     .map((fault) => {
-      left -= fault.keptBytes;
-      return left >= 0 || fault.keptBytes === 0 ? fault : { ...fault, undo: undefined, keptBytes: 0 };
+      if (fault.undo?.kind !== 'disk') return fault;
+      left -= fault.undo.zip.length;
+      return left >= 0 ? fault : { ...fault, undo: undefined };
     })
     .toReversed();
 }
 
 /** Returns the label of the last fault, or undefined if there is none. */
 export const useLastFault = (lab: ObservableLab): string | undefined => useChanges(() => entriesOf(lab).at(-1)?.label);
+
+export async function applyUndo(lab: ObservableLab, undo: Undo): Promise<void> {
+  switch (undo.kind) {
+    case 'links':
+      return restoreLinks(lab, new Set(undo.cut));
+    case 'clock':
+      return lab.setClock(undo.node, { offsetMs: undo.offsetMs, driftPpm: undo.driftPpm });
+    case 'latency':
+      return lab.setDisk(undo.node, { latency: [undo.minMs, undo.maxMs] });
+    case 'disk':
+      return restoreDisk(lab, undo.node, undo.zip);
+    default:
+      await Promise.all(undo.nodes.map((node) => lab[undo.kind](node)));
+  }
+}
 
 /** Heals and cuts links, all at the same lab time, so that only the `wanted` directions (`n1>n2`) are cut. */
 export async function restoreLinks(lab: ObservableLab, wanted: ReadonlySet<string>): Promise<void> {

@@ -2,6 +2,7 @@
 import { onLabReplaced, openPageLab, type PageLab } from '../../lab/browser-session/page-lab';
 import { onHistoryFailure } from '../../lab/browser-session/restore-history';
 import { toast } from '../browser/toast';
+import { readMainPlayback } from './workspace-record';
 
 let opening: Promise<PageLab> | undefined;
 
@@ -14,7 +15,7 @@ onLabReplaced((lab) => {
 onHistoryFailure((message) => toast.error(message, { duration: 20_000, closeButton: true }));
 
 export function openMainLab(onStarted?: () => void): Promise<PageLab> {
-  opening ??= openPageLab(undefined, onStarted);
+  opening ??= openPageLab(undefined, onStarted, readMainPlayback());
   return opening;
 }
 

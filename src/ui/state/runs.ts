@@ -39,6 +39,8 @@ export interface OpenRun extends PageRun {
   /** The URL fragment that reopens this run, or '' if there is none. */
   readonly route: string;
   readonly onClose: (() => void) | undefined;
+  /** The run as it was opened, without the commands given since. */
+  readonly source: Run;
 }
 
 interface Opening {
@@ -229,7 +231,27 @@ async function replayRun(
   );
   const skippedCommands = parent === undefined ? [] : describeUnappliedChanges(played.lab, parent);
   const isSame = played.isSame && (parent === undefined || fork?.at === 0 || matchesParent(parent, played.lab));
-  return { ...played, isSame, id, name: name ?? id, fork, skippedCommands, route, onClose };
+  return { ...played, isSame, id, name: name ?? id, fork, skippedCommands, route, onClose, source: run };
+}
+
+/** Replays a run that was open before a reload, and displays it if `isShown`. Rejects with a LabError. */
+export async function reopenRun(
+  run: Run,
+  executor: ExecutorName,
+  was: Pick<OpenRun, 'name' | 'fork' | 'route' | 'isSame' | 'mismatch' | 'skippedCommands'>,
+  isShown: boolean,
+): Promise<OpenRun> {
+  const opening = isShown ? beginOpeningRun(was.name, undefined, undefined) : undefined;
+  try {
+    const signal = opening?.signal ?? new AbortController().signal;
+    const replayed = await replayRun(run, { executor }, signal, (done) => opening?.report(done));
+    const reopened = { ...replayed, ...was, activity: undefined };
+    useRuns.setState(({ runs }) => ({ runs: [...runs, reopened] }));
+    if (isShown && !signal.aborted) switchToRun(reopened.id, 'live');
+    return reopened;
+  } finally {
+    opening?.end();
+  }
 }
 
 /** Resolves once `read` returns a value. `store` must notify whenever that may have changed. */
@@ -277,7 +299,7 @@ const routeOf = (id: string): string => useRuns.getState().runs.find((run) => ru
 
 function writeUrlHash(hash: string): void {
   const { pathname, search } = window.location;
-  if (hash !== window.location.hash) window.history.replaceState(null, '', pathname + search + hash);
+  if (hash !== window.location.hash) window.history.replaceState(window.history.state, '', pathname + search + hash);
 }
 
 /** Resets the URL to that of the displayed run, after a link failed to open. */
@@ -298,7 +320,7 @@ export function labOf(id: string): ObservableLab | undefined {
 }
 
 /** Follows branch parents up to the original run. */
-function rootRunId(id: string): string {
+export function rootRunId(id: string): string {
   const parent = useRuns.getState().runs.find((run) => run.id === id)?.fork?.run;
   return parent === undefined ? id : rootRunId(parent);
 }

@@ -1,0 +1,184 @@
+// Saves this tab's open runs, playback, selection and undo history when the page closes, and restores them after a
+// reload. The main cluster itself resumes from its journal.
+import { z } from 'zod';
+import { addTime, labTime, nodeId, requestId } from '../../base/ids';
+import { LabError, thrownMessage } from '../../base/lab-error';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { pendingHistory } from '../../lab/browser-session/restore-history';
+import { parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { readStored, writeStored } from '../browser/local-storage';
+import { toast } from '../browser/toast';
+import { parseValueInput, toValueInput } from '../format/values';
+import { autoResume, isAutoPaused, markAutoPaused } from './auto-pause';
+import { changeForm } from './clients';
+import { faultHistory } from './fault-history';
+import { openMainLab } from './main-lab';
+import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from './runs';
+import { STAGES, useUiStore } from './ui-store';
+import { withoutHistoryEntry } from './view-history';
+import { playbackSchema, readWorkspace, WORKSPACE_KEY } from './workspace-record';
+
+/** The run files are stored apart, so that the rest is saved even if they exceed the storage quota. */
+const RUNS_KEY = 'ringside.workspace-runs';
+
+const time = z.int().min(0).transform(labTime);
+const undoSchema = z.union([
+  z.object({ kind: z.enum(['kill', 'start', 'pauseNode', 'resumeNode']), nodes: z.array(z.string()).readonly() }),
+  z.object({ kind: z.literal('links'), cut: z.array(z.string()).readonly() }),
+  z.object({ kind: z.literal('clock'), node: z.string(), offsetMs: z.number(), driftPpm: z.number() }),
+  z.object({ kind: z.literal('latency'), node: z.string(), minMs: z.number(), maxMs: z.number() }),
+]);
+const labSchema = playbackSchema.extend({
+  isAutoPaused: z.boolean(),
+  faults: z.array(z.object({ label: z.string(), undo: undoSchema.optional() })),
+});
+const valueSchema = z.object({ text: z.string(), type: z.enum(['auto', 'string', 'json', 'bytes']) });
+const workspaceSchema = z.object({
+  hash: z.string(),
+  main: labSchema.extend({ session: z.int() }),
+  runs: z.array(
+    labSchema.extend({
+      id: z.string(),
+      name: z.string(),
+      executor: z.enum(['workers', 'in-process']),
+      fork: z.object({ run: z.string(), at: time }).optional(),
+      route: z.string(),
+      isSame: z.boolean(),
+      mismatch: z.string().optional(),
+      skippedCommands: z.array(z.string()).readonly(),
+    }),
+  ),
+  shown: z.string(),
+  compares: z.boolean(),
+  view: z.object({
+    at: time.optional(),
+    stage: z.enum(STAGES),
+    phoneTab: z.enum(['ring', 'client', 'inspect', 'timeline']),
+    selectedKey: z.string().optional(),
+    selectedNode: z.string().transform(nodeId).optional(),
+    selectedRequest: z.string().transform(requestId).optional(),
+    responses: z.array(z.object({ client: z.string(), request: z.string().transform(requestId), value: valueSchema })),
+  }),
+});
+type Workspace = z.output<typeof workspaceSchema>;
+
+/** Restores the saved workspace, if any, and saves it from then on. Never rejects. */
+export async function resumeWorkspace(): Promise<void> {
+  const saved = readWorkspace(workspaceSchema);
+  if (saved !== undefined && (await openMainLab()).state === 'open')
+    await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
+  // Added only now, so that a reload during the restore keeps the complete record.
+  window.addEventListener('pagehide', save);
+}
+
+function save(): void {
+  const { mainLab, runs: all, shown, compares } = useRuns.getState();
+  if (mainLab === undefined) return;
+  // Lessons and exercises reopen from their address, so their runs and branches are not saved.
+  const isOwn = (id: string): boolean => all.find((run) => run.id === rootRunId(id))?.activity === undefined;
+  const runs = all.filter(({ id }) => isOwn(id));
+  const { viewPosition, stage, phoneTab, selectedKey, selectedNode, selectedRequest, forms } = useUiStore.getState();
+  const responses = [...forms].flatMap(([client, { given }]) =>
+    given?.single === undefined ? [] : { client, request: given.request, value: toValueInput(given.single) },
+  );
+  const at = viewPosition === 'live' ? undefined : viewPosition.at;
+  const workspace: Workspace = {
+    hash: window.location.hash,
+    main: { ...labState(mainLab), session: mainLab.view('cluster').session },
+    runs: runs.map(({ id, name, lab, fork, route, isSame, mismatch, skippedCommands }) => ({
+      ...{ id, name, fork, route, isSame, mismatch, skippedCommands },
+      ...labState(lab),
+      executor: lab.executor,
+    })),
+    shown,
+    compares: compares === true,
+    view: { at, stage, phoneTab, selectedKey, selectedNode, selectedRequest, responses },
+  };
+  writeStored(RUNS_KEY, [], 'sessionStorage'); // older runs must not remain if the new ones do not fit
+  writeStored(WORKSPACE_KEY, workspace, 'sessionStorage');
+  writeStored(RUNS_KEY, runs.map(runText), 'sessionStorage');
+}
+
+const labState = (lab: ObservableLab): z.output<typeof labSchema> => ({
+  speed: lab.status().speed,
+  isPaused: lab.status().transport === 'paused',
+  isAutoPaused: isAutoPaused(lab),
+  faults: faultHistory.all(lab).map(({ label, undo }) => ({ label, undo: undo?.kind === 'disk' ? undefined : undo })),
+});
+
+function runText({ source, lab }: OpenRun): string {
+  const commands = lab.commandLog();
+  const until = labTime(Math.max(lab.now(), addTime(commands.at(-1)?.at ?? labTime(0), 1)));
+  return serialiseRun({ ...source, commands, until, trace: undefined });
+}
+
+async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {
+  const isSamePage = saved.hash === window.location.hash;
+  /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
+  const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
+  if (ids.has(MAIN_RUN)) restoreLabState(mainLab, saved.main);
+  const showsMain = isSamePage && ids.has(saved.shown);
+  if (showsMain) restoreView(saved.view, mainLab);
+  const staysAway = showsMain
+    ? saved.view.at !== undefined
+    : isSamePage && saved.runs.some(({ id }) => id === saved.shown);
+  if (!staysAway && useRuns.getState().shown === MAIN_RUN) autoResume(mainLab);
+  const texts = readStored(RUNS_KEY, z.array(z.string()), 'sessionStorage') ?? [];
+  for (const [i, run] of saved.runs.entries()) {
+    const isShown = isSamePage && run.id === saved.shown;
+    try {
+      const { id, lab } = await restoreRun(run, texts[i], ids, isShown);
+      ids.set(run.id, id);
+      if (isShown && saved.main.isAutoPaused) markAutoPaused(mainLab); // leaving a paused lab clears the mark
+      if (isShown) restoreView(saved.view, lab);
+    } catch (thrown) {
+      if (isShown) autoResume(mainLab);
+      if (!(thrown instanceof LabError && thrown.code === 'cancelled'))
+        toast.error(`The run “${run.name}” could not be reopened after the reload. ${thrownMessage(thrown)}`);
+    }
+  }
+  if (saved.compares && isSamePage) useRuns.setState({ compares: true });
+}
+
+async function restoreRun(
+  saved: Workspace['runs'][number],
+  text: string | undefined,
+  ids: ReadonlyMap<string, string>,
+  isShown: boolean,
+): Promise<OpenRun> {
+  if (text === undefined) throw new LabError('no-room', 'It was too large to keep. Save such a run before you reload.');
+  const { name, route, isSame, mismatch, skippedCommands, executor, speed, isPaused } = saved;
+  const parent = saved.fork && ids.get(saved.fork.run);
+  const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
+  const run = await reopenRun(
+    parseRun(text),
+    executor,
+    { name, fork, route, isSame, mismatch, skippedCommands },
+    isShown,
+  );
+  restoreLabState(run.lab, saved);
+  await run.lab.speed(speed);
+  if (!isPaused) await run.lab.play();
+  return run;
+}
+
+function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>): void {
+  if (saved.isAutoPaused) markAutoPaused(lab);
+  for (const { label, undo } of saved.faults) faultHistory.push(lab, label, undo);
+}
+
+function restoreView({ at, responses, ...view }: Workspace['view'], lab: ObservableLab): void {
+  const { stage, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
+  withoutHistoryEntry(() => useUiStore.setState({ stage, phoneTab, selectedKey, selectedNode, selectedRequest }));
+  for (const { client, request, value } of responses) {
+    const read = parseValueInput(value.text, value.type);
+    if (read.ok) changeForm(client, (form) => ({ ...form, given: { request, single: read.value } }));
+  }
+  if (at === undefined) return;
+  const commands = lab.commandLog().length;
+  void Promise.resolve(pendingHistory(lab)).then(() => {
+    const isUntouched = labOf(useRuns.getState().shown) === lab && lab.commandLog().length === commands;
+    if (isUntouched && at >= lab.trace.beginsAt) useUiStore.getState().goTo({ at });
+    else if (isUntouched) autoResume(lab);
+  });
+}
