@@ -13,6 +13,7 @@ import type { Plan } from './plan';
 import type * as RunSeed from './run-seed';
 import { FORMER_BUGS } from './testing/former-bugs';
 import { MUTATIONS, type Mutation } from './testing/mutations';
+import { hasSavedPlan, savedPlan, savePlan } from './testing/saved-plans';
 
 const ALL = [...MUTATIONS, ...FORMER_BUGS];
 
@@ -67,25 +68,26 @@ afterAll(() => {
   rmSync(outDir, { recursive: true, force: true });
 });
 
-const findingsOf = (mutation: string | undefined, seed: number, options: RunSeed.SeedOptions): readonly string[] => {
+const failedChecks = (mutation: string | undefined, plan: Plan): readonly string[] => {
   globalThis.ringsideMutation = mutation;
-  return mutated.runSeed(seed, options).findings.map(({ check }) => check);
+  return mutated.checkPlan(plan).findings.map(({ check }) => check);
 };
 
-/** Returns the first seed that fails with the mutation and passes without it, and the checks that fail. */
-function findDetectingSeed({
-  name,
-  config,
-  quorums = false,
-  scenario,
-  operations = OPERATIONS,
-  firstSeed = 1,
-}: Mutation): string | undefined {
+/** Yields the mutation's saved plan, if it has one, and then generated plans. */
+function* candidatePlans(mutation: Mutation): Generator<Plan> {
+  const { name, config, quorums = false, scenario, operations = OPERATIONS, firstSeed = 1 } = mutation;
+  if (hasSavedPlan(name)) yield savedPlan(name);
   const options = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
-  for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
-    const checks = findingsOf(name, seed, options);
-    if (checks.length === 0 || findingsOf(undefined, seed, options).length > 0) continue;
-    return `seed ${seed} by ${[...new Set(checks)].join(', ')}`;
+  for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) yield generatePlan(seed, options);
+}
+
+/** Names the first plan that fails with the mutation and passes without it. `SAVE_PLANS=1` saves that plan. */
+function findDetectingPlan(mutation: Mutation): string | undefined {
+  for (const plan of candidatePlans(mutation)) {
+    const checks = failedChecks(mutation.name, plan);
+    if (checks.length === 0 || failedChecks(undefined, plan).length > 0) continue;
+    if (process.env.SAVE_PLANS === '1') savePlan(mutation.name, plan);
+    return `seed ${plan.seed} by ${[...new Set(checks)].join(', ')}`;
   }
   return undefined;
 }
@@ -119,7 +121,7 @@ describe('minimise', () => {
 describe('the swarm (randomised testing) detects a deliberately broken store that', () => {
   // The title uses `%s` because Vitest would truncate `$name`, cutting off the rule numbers at its end.
   it.for(ALL.map((one) => [one.name, one] as const))('%s', async ([, mutation], { annotate }) => {
-    const finder = findDetectingSeed(mutation);
+    const finder = findDetectingPlan(mutation);
     await annotate(finder ?? `not found in ${MAX_SEEDS} seeds`);
     expect(finder).toBeDefined();
   });

@@ -9,8 +9,9 @@ import { foldOf } from '../trace/testing/plain-view';
 import { generatePlan } from './generate-plan';
 import type { Plan } from './plan';
 import { runPlan } from './run-plan';
-import { runSeed } from './run-seed';
+import { checkPlan, runSeed } from './run-seed';
 import { SCENARIO_NAMES } from './scenarios';
+import { savedPlan } from './testing/saved-plans';
 
 const OPERATIONS = 100;
 const SEEDS = sweep({ whole: 40, sample: 8 });
@@ -32,83 +33,84 @@ describe('all guarantees hold under random settings, workloads and faults', () =
 });
 
 describe('regressions found by randomised testing', () => {
+  const findingsOfSavedPlan = (seed: number) => checkPlan(savedPlan(`seed ${seed}`)).findings;
+
   it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
-    expect(runSeed(1153, { operations: OPERATIONS, scenario: 'dead-contact' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(1153)).toEqual([]);
   });
 
   it('a value streamed in a paused ring change does not reappear after its deletion (seed 3100154; rule 28)', () => {
-    expect(runSeed(3100154, { operations: 60 }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(3100154)).toEqual([]);
   });
 
   it('a new owner rejects a deleted value from a removed node that returns (seed 8301429; rule 28)', () => {
-    expect(runSeed(8301429, { operations: 300, scenario: 'long-absence' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(8301429)).toEqual([]);
   });
 
   it('a resurrection is reported even if the node that purged the key was replaced (seed 9202250; rule 28)', () => {
-    expect(runSeed(9202250, { operations: 300, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(9202250)).toEqual([]);
   });
 
   it('a ring change completes even if the vote of a node whose disk was full is lost (seed 9101570; rule 33)', () => {
-    expect(runSeed(9101570, { operations: 300 }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(9101570)).toEqual([]);
   });
 
   it('with `grace-only`, a cp get may return a value just before its resurrection (seed 11301188; rule 28)', () => {
-    expect(runSeed(11301188, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(11301188)).toEqual([]);
   });
 
   it('two wiped nodes in one datacenter do not pre-empt each other’s elections forever (seed 12200305; rule 33)', () => {
-    expect(runSeed(12200305, { operations: 60, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(12200305)).toEqual([]);
   });
 
   it('a resurrection is reported even if the key was purged twice before a restart (seed 4300306; rule 28)', () => {
-    expect(runSeed(4300306, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(4300306)).toEqual([]);
   });
 
   it('with `grace-only`, a wiped cp replica may keep a deleted value handed off to it (seed 5301399; rule 28)', () => {
-    expect(runSeed(5301399, { operations: 60, scenario: 'forgotten-ring' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(5301399)).toEqual([]);
   });
 
   it('a claimant resumes ring changes even if it voted for a candidate that has left (seed 5306282; rule 33)', () => {
-    expect(runSeed(5306282, { operations: 60, scenario: 'slow-links' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(5306282)).toEqual([]);
   });
 
   it('a joining node that was marked down is marked up when its paused join resumes (seed 5105961; rule 33)', () => {
-    const outcome = runPlan(generatePlan(5105961, { operations: 60 }));
+    const outcome = runPlan(savedPlan('seed 5105961'));
     expect(outcome.findings).toEqual([]);
     expect(foldOf(outcome.events).membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
   });
 
   it('a cluster becomes idle even if its anti-entropy rounds always overlap (seed 3203944; rule 30)', () => {
-    expect(runSeed(3203944, { operations: 60, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(3203944)).toEqual([]);
   });
 
   it('with `grace-only`, a cp replica that missed a delete may keep the value (seed 300321; rule 28)', () => {
-    expect(runSeed(300321, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(300321)).toEqual([]);
   });
 
   it('a new owner may drop a handed-off value for a key that it knows was purged (seed 300387; rule 28)', () => {
-    expect(runSeed(300387, { operations: 60, scenario: 'long-absence' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(300387)).toEqual([]);
   });
 
   it('a node that was down during a ring change can be replaced after it restarts (seed 500057; rule 33)', () => {
-    expect(runSeed(500057, { operations: 60, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(500057)).toEqual([]);
   });
 
   it('two dead nodes that would take over each other’s ranges can both be removed (seed 601464; rule 33)', () => {
-    expect(runSeed(601464, { operations: 60, scenario: 'dead-nodes' }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(601464)).toEqual([]);
   });
 
   it('the checks allow a resurrected value as a sibling of a later write by the node that purged it (rule 28)', () => {
-    const config = { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted', clockLimit: 100 } as const;
-    expect(runSeed(941, { operations: 120, config }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(941)).toEqual([]);
   });
 
   it.each([3193, 3805, 4499])('a deleted value may be a sibling of a later put (seed %i; rule 28)', (seed) => {
-    expect(runSeed(seed, { operations: 300 }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(seed)).toEqual([]);
   });
 
   it.each([20246, 20703])('a node detects that its log was truncated (seed %i; rules 15, 37)', (seed) => {
-    expect(runSeed(seed, { operations: 300 }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(seed)).toEqual([]);
   });
 
   it.each([
@@ -117,11 +119,15 @@ describe('regressions found by randomised testing', () => {
     [4049, 'candidates in different datacenters back off until one wins (rule 33)'],
     [8162, 'voters start a new election if their candidate has been replaced (rule 33)'],
   ])('in seed %i, with datacenters and per-request quorums, %s', (seed) => {
-    expect(runSeed(seed, { operations: 300, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(seed)).toEqual([]);
+  });
+
+  it('a delete that a fallback recovers from a torn commit is not taken for a lost write (seed 7611148)', () => {
+    expect(findingsOfSavedPlan(7611148)).toEqual([]);
   });
 
   it('a leaving node does not purge a tombstone before handing it off (seed 4269; rule 28)', () => {
-    expect(runSeed(4269, { operations: 300, quorums: true }).findings).toEqual([]);
+    expect(findingsOfSavedPlan(4269)).toEqual([]);
   });
 });
 
