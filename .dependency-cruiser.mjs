@@ -12,7 +12,7 @@ const MAY_IMPORT = {
   sandbox: ['base', 'types of protocol'],
   cluster: ['base', 'protocol', 'storage', 'sandbox'],
   trace: ['base', 'types of protocol', 'types of storage', 'types of cluster'],
-  checks: ['base', 'trace'],
+  checks: ['base', 'protocol/ring', 'trace'],
   lab: ENGINE,
   analysis: [...ENGINE, 'lab'],
   course: [...ENGINE, 'lab', 'analysis'],

@@ -17,6 +17,7 @@ describe('checkRun', () => {
       'acknowledged-writes-kept',
       'acknowledged-writes-present',
       'causal-maxima',
+      'client-durability',
       'contexts-shown',
       'convergence',
       'counters-unique',
@@ -29,6 +30,7 @@ describe('checkRun', () => {
       'put-replaces-covered',
       'quorum-accounting',
       'resurrection',
+      'ring-agreement',
     ]);
     expect(reported(opened().events)).toEqual([
       "linearizability: 'ap' does not guarantee it",
@@ -42,6 +44,7 @@ describe('checkRun', () => {
       'in cp mode, requires linearizability and the session guarantees',
       { consistency: 'cp' },
       [
+        'client-durability: a cp register keeps only its newest version',
         'contexts-shown: a cp register keeps only its newest version',
         'convergence: a register read contacts only a majority, and nothing else compares replicas: antiEntropy is off',
       ],
@@ -142,53 +145,8 @@ describe('checkRun', () => {
     );
   });
 
-  it('stops requiring durability and linearizability once a quorum of disks has been lost', () => {
-    const wiped = opened({ consistency: 'cp' })
-      .by('lab', { kind: 'DiskWiped', subject: node('n1') })
-      .by('n1', { kind: 'RecordUnreadable', key: 'k', what: 'copy', reason: 'damaged' });
-    expect(mustHold(wiped.events)).toContain('linearizability');
-    expect(mustHold(wiped.events)).toContain('acknowledged-writes-present');
-    wiped.by('lab', { kind: 'DiskImported', subject: node('n2'), files: 3, bytes: 900, records: 1 });
-    const because = '2 disks were lost or damaged,';
-    expect(reported(wiped.events)).toContain(
-      `linearizability: ${because} at least as many as the smaller of R and W (2)`,
-    );
-    expect(reported(wiped.events)).toContain(
-      `acknowledged-writes-present: ${because} enough to lose a write with W = 2`,
-    );
-  });
-
-  it('counts a truncated log as a disk loss', () => {
-    const recovered = { logs: 1, records: 1, droppedBytes: 0, entries: 1, logBytes: 1, memtableBytes: 1 };
-    const opening = { ...recovered, memtableLimitBytes: 1, tables: [], orphans: 0 };
-    const run = opened({ consistency: 'cp' })
-      .by('lab', { kind: 'DiskWiped', subject: node('n1') })
-      .by('n2', { kind: 'EngineRecovered', ...opening, lostBytes: 0 });
-    expect(mustHold(run.events)).toContain('linearizability');
-    run.by('n2', { kind: 'EngineRecovered', ...opening, lostBytes: 40 });
-    const because = '2 disks were lost or damaged,';
-    expect(reported(run.events)).toContain(
-      `linearizability: ${because} at least as many as the smaller of R and W (2)`,
-    );
-  });
-
-  it('requires linearizability in a run with ring changes only while fewer than N/2 disks are lost', () => {
-    const changed = opened({ consistency: 'cp', r: 3, w: 3 }).by('n1', {
-      kind: 'RingAdopted',
-      term: 0,
-      epoch: 1,
-      claimant: node('n1'),
-      changes: [],
-      change: { kind: 'remove', node: node('n5') },
-      queue: [],
-    });
-    expect(mustHold(changed.events)).toContain('linearizability');
-    changed.by('lab', { kind: 'DiskWiped', subject: node('n1') });
-    expect(mustHold(changed.events)).toContain('linearizability');
-    changed.by('lab', { kind: 'DiskWiped', subject: node('n2') });
-    expect(reported(changed.events)).toContain(
-      'linearizability: 2 disks were lost or damaged in a run with ring changes, at least half of N = 3',
-    );
+  it('reports that no check examined anything in a run without activity', () => {
+    expect(checkRun(opened().events).filter(({ ok, examined }) => !ok || examined > 0)).toEqual([]);
   });
 
   it('keeps only the first 100 violations of a failed check', () => {

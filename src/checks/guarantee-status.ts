@@ -3,7 +3,7 @@
 
 import type { LabEvent, Settings } from '../trace/events/event';
 import { describeEvent } from '../trace/text/describe-event';
-import { isGuaranteed, verdictsOf } from './check-registry';
+import { examinedText, isGuaranteed, verdictsOf } from './check-registry';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
@@ -11,7 +11,7 @@ import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 interface GuaranteeDefinition {
   readonly name: string;
   readonly meaning: string;
-  /** Checks that must pass at all times. */
+  /** Checks that must pass at all times. The first of all the checks is the main one. */
   readonly always: readonly string[];
   /** Checks that must pass once the cluster is healed and idle. */
   readonly settled: readonly string[];
@@ -24,9 +24,11 @@ interface GuaranteeDefinition {
 export interface GuaranteeState {
   readonly name: string;
   readonly meaning: string;
-  readonly state: 'holds' | 'broken' | 'not-yet' | 'undecided';
+  readonly state: 'holds' | 'broken' | 'not-yet' | 'undecided' | 'not-checked';
   /** Why the result is still pending, or why the run is exempt from the guarantee. */
   readonly because: string | undefined;
+  /** How much the guarantee's main check examined, such as `3 keys`. */
+  readonly examined: string;
   /** The violations, or recent supporting events if there are none. Latest first. */
   readonly moments: readonly Violation[];
 }
@@ -79,7 +81,8 @@ function evaluateGuarantee(
 ): GuaranteeState | undefined {
   const guaranteedVerdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
   const [now, eventual] = [guaranteedVerdicts(always), guaranteedVerdicts(settled)];
-  if (now.length + eventual.length === 0) return undefined;
+  const [main] = [...now, ...eventual];
+  if (main === undefined) return undefined;
   const found = eventual.flatMap(({ violations }) => violations.slice(-MAX_SHOWN_VIOLATIONS));
   const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
   const wrong = [
@@ -87,7 +90,7 @@ function evaluateGuarantee(
     // Ignore a violation that repair may still fix. Keep an undecided one, because waiting will not decide it.
     ...due.flatMap(({ violation, because }) => (because === undefined || violation.undecided ? [violation] : [])),
   ];
-  const state = { name, meaning };
+  const state = { name, meaning, examined: examinedText(main) };
   if (wrong.length > 0) {
     const isOpen = wrong.every(({ undecided }) => undecided);
     return {
@@ -101,6 +104,7 @@ function evaluateGuarantee(
   if (awaits && first !== undefined) {
     return { ...state, state: 'not-yet', because: first.because, moments: latestViolations(found) };
   }
+  if (main.examined === 0) return { ...state, state: 'not-checked', because: undefined, moments: [] };
   return { ...state, state: 'holds', because: undefined, moments: supportingEvents(run.events, proof) };
 }
 

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { LabError } from '../base/lab-error';
 import { PROBES, type ProbeName } from '../base/probe';
-import type { Finding } from '../swarm/finding';
+import { CHECK_NAMES, type Finding } from '../swarm/finding';
 import { generatePlan, type PlanOptions } from '../swarm/generate-plan';
 import { minimise } from '../swarm/minimise';
 import type { Plan } from '../swarm/plan';
@@ -115,8 +115,8 @@ const planText = ({ steps, ...rest }: Plan): string =>
   `${JSON.stringify(rest).slice(0, -1)},"steps":[\n${steps.map((step) => JSON.stringify(step)).join(',\n')}\n]}\n`;
 
 async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
-  const { findings, requests, events } = runAndReport(await readPlanFile(path));
-  console.log(`${requests} requests, ${events} events`);
+  const { findings, checked, requests, events } = runAndReport(await readPlanFile(path));
+  console.log(`${requests} requests, ${events} events; checked: ${checked.join(', ') || 'nothing'}`);
   if (findings.length === 0) console.log('No violations found.');
   else {
     process.exitCode = 1;
@@ -136,12 +136,15 @@ class SwarmReport {
   #undecided = 0;
   #staleReads = 0;
   readonly #answered = { ok: 0, failed: 0, unknown: 0 };
+  /** For each check, the number of seeds in which it examined something. */
+  readonly #checked = new Map(CHECK_NAMES.map((name) => [name, 0]));
   /** For each coverage probe, the number of seeds that reached it and its total hits. */
   readonly #probes = new Map<ProbeName, { seeds: number; hits: number }>();
 
   add(report: SeedReport): void {
     this.#seeds++;
     if (report.findings.length > 0) this.failed.push(report.seed);
+    for (const name of report.checked) this.#checked.set(name, (this.#checked.get(name) ?? 0) + 1);
     this.#requests += report.requests;
     this.#events += report.events;
     this.#labUs += report.labUs;
@@ -166,6 +169,10 @@ class SwarmReport {
     return [
       `${this.#seeds} seeds in ${seconds.toFixed(1)} s: ${this.#requests} requests (${rate}/s), ${this.#events} events, ${(this.#labUs / 1e6).toFixed(0)} s of lab time`,
       `responses: ${ok} ok, ${failed} failed, ${unknown} unknown; ${this.#staleReads} stale reads in ap; ${this.#undecided} keys undecided in cp`,
+      'seeds in which each check examined something:',
+      ...[...this.#checked].map(
+        ([name, seeds]) => `  ${String(seeds).padStart(6)}  ${name}${seeds === 0 ? ': not checked' : ''}`,
+      ),
       `probes: ${Object.keys(PROBES).length - unreached.length} of ${Object.keys(PROBES).length} reached`,
       ...this.#probeLines(),
       ...unreached.map((name) => `  never   ${name}: ${PROBES[name]}`),

@@ -2,8 +2,9 @@
 
 import type { RequestId } from '../base/ids';
 import { runGuaranteedChecks } from '../checks/check-registry';
+import { diskLossesIn } from '../checks/trace-model/disk-losses';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
-import type { Violation } from '../checks/trace-model/verdict';
+import type { KnownFaults } from '../checks/trace-model/run';
 import type { LabEvent } from '../cluster/wire/lab-event';
 import { type Finding, newFinding } from './finding';
 import { exceedsLossBudget, type Plan } from './plan';
@@ -12,13 +13,6 @@ import { countStaleReads } from './stale-reads';
 
 /** Faults after which a disk's contents differ from what the trace shows. */
 const CORRUPTING_FAULTS: ReadonlySet<string> = new Set(['Damage', 'TearCommit']);
-
-/** Checks that assume a node never loses data, and so do not apply to a damaged disk. */
-const CHECKS_NEEDING_INTACT_DISK: ReadonlySet<string> = new Set([
-  'hint-accounting',
-  'causal-maxima',
-  'put-replaces-covered',
-]);
 
 /** A node may crash only with these disk errors. Any other crash is a bug. */
 const DISK_ERROR_CODES: ReadonlySet<string> = new Set([
@@ -31,6 +25,8 @@ const DISK_ERROR_CODES: ReadonlySet<string> = new Set([
 
 export interface PlanCheckResult {
   readonly findings: readonly Finding[];
+  /** The checks that examined at least one item for which the guarantee applies. */
+  readonly checked: readonly string[];
   /** The number of keys whose history the linearizability check could not decide. */
   readonly undecided: number;
   /** The number of `ap` reads that missed an acknowledged write, which rule 17 allows. */
@@ -39,9 +35,9 @@ export interface PlanCheckResult {
 
 export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult {
   const { settings, events } = outcome;
-  const { findings, undecided } = exceedsLossBudget(plan, settings)
-    ? { findings: [], undecided: 0 }
-    : checkGuarantees(plan, events);
+  const verdicts = runGuaranteedChecks(events, knownFaults(plan, outcome));
+  const violations = verdicts.flatMap(({ check, violations: all }) => all.map((one) => ({ ...one, check })));
+  const decided = violations.filter(({ undecided }) => !undecided);
   return {
     findings: [
       ...outcome.findings,
@@ -49,9 +45,10 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
       ...findCrashLoops(plan, events),
       ...unfinishedRequests(plan, outcome),
       ...unreportedResurrections(outcome),
-      ...findings,
+      ...decided.map(({ check, at, sentence }) => newFinding(check, at, sentence)),
     ],
-    undecided,
+    checked: verdicts.flatMap(({ check, examined }) => (examined > 0 ? check : [])),
+    undecided: violations.length - decided.length,
     staleReads: settings.consistency === 'ap' ? countStaleReads(events) : 0,
   };
 }
@@ -79,15 +76,16 @@ function findCrashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[]
   });
 }
 
-// Reports a deleted value that reappeared in the trace without a KeyResurrected event.
+// Reports a deleted value that reappeared without a KeyResurrected event since the purge. A node emits one per purge.
 function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
-  const hasExactClocks =
-    settings.conflicts !== 'last-write-wins' &&
-    settings.versioning !== 'plain' &&
-    !events.some(({ kind }) => kind === 'ClockTruncated');
-  if (!hasExactClocks) return [];
-  const reported = new Set(events.flatMap((event) => (event.kind === 'KeyResurrected' ? event.key : [])));
-  const missed = findResurrections(events).find(({ key }) => !reported.has(key));
+  if (settings.conflicts === 'last-write-wins' || settings.versioning === 'plain') return [];
+  const reports = events.filter((event) => event.kind === 'KeyResurrected');
+  const truncations = events.filter((event) => event.kind === 'ClockTruncated');
+  const missed = findResurrections(events).find(
+    ({ key, at, purgedAt }) =>
+      !reports.some((report) => report.key === key && report.at >= purgedAt) &&
+      !truncations.some((truncation) => truncation.key === key && truncation.at <= at),
+  );
   return missed === undefined
     ? []
     : [newFinding('resurrection-reported', missed.at, `${missed.key} was resurrected without a KeyResurrected event`)];
@@ -103,23 +101,19 @@ function unfinishedRequests({ steps, healAt }: Plan, { replies, rejected }: Plan
   return open.map((request) => newFinding('every-request-ends', healAt, `${request} never finished`));
 }
 
-// Runs the checks that the settings guarantee to pass. Nodes with damaged disks are exempt from some checks, because
-// recovery treats a damaged log tail as a torn write and drops it.
-function checkGuarantees(plan: Plan, events: readonly LabEvent[]): { findings: Finding[]; undecided: number } {
-  const damaged = new Set(
-    plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? [step.node] : [])),
-  );
-  const isExempt = (check: string, { node }: Violation): boolean =>
-    // Either node in a Merkle comparison may have lost data that the trace shows as stored.
-    (check === 'merkle-agreement' && damaged.size > 0) ||
-    (CHECKS_NEEDING_INTACT_DISK.has(check) && node !== undefined && damaged.has(node));
-  let undecided = 0;
-  const findings: Finding[] = [];
-  for (const { check, violations } of runGuaranteedChecks(events)) {
-    for (const violation of violations) {
-      if (violation.undecided === true) undecided++;
-      else if (!isExempt(check, violation)) findings.push(newFinding(check, violation.at, violation.sentence));
-    }
-  }
-  return { findings, undecided };
+// Lists what may exempt an item from a check. Within the loss budget, no disk loss excuses a missing write. Damage
+// exempts a node from some checks, because recovery treats a damaged log tail as a torn write and drops it.
+function knownFaults(plan: Plan, { settings, events, healedAt }: PlanOutcome): KnownFaults {
+  const damage = plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? step : []));
+  const deaths = (plan.staysDown ?? []).flatMap((node) => {
+    const event = events.findLast(
+      (one) => (one.kind === 'NodeKilled' || one.kind === 'NodeCrashed') && one.subject === node,
+    );
+    return event === undefined ? [] : { node, event, isInjected: true };
+  });
+  return {
+    healedAt,
+    losses: exceedsLossBudget(plan, settings) ? [...deaths, ...diskLossesIn(events)] : [],
+    damagedAt: new Map(damage.toReversed().map(({ node, at }) => [node, at])),
+  };
 }

@@ -1,6 +1,8 @@
 // A violation found by a swarm run.
 import { rulesText } from '../checks/check-registry';
 
+export { CHECK_NAMES } from '../checks/check-registry';
+
 export interface Finding {
   readonly check: string;
   /** The violated rules, such as `rule 26`; undefined if no specific rule applies. */

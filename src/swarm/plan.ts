@@ -93,7 +93,7 @@ export function parsePlan(given: unknown, where: PathLocator = pathText): Plan {
   return { ...plan, steps };
 }
 
-/** True if more nodes stay down than the settings tolerate. Data may be lost, so guarantees are not checked. */
+/** True if more nodes stay down than the settings tolerate. Writes that only they stored may be lost. */
 export const exceedsLossBudget = ({ staysDown = [] }: Plan, settings: Settings): boolean =>
   staysDown.length > toleratedDiskLosses(settings, true);
 

@@ -60,6 +60,11 @@ export class RingMonitor {
     return [...this.#hosts];
   }
 
+  hasExisted(node: NodeId): boolean {
+    const isAdded = this.#accepted.some((one) => joiningNodeOf(one)?.id === node);
+    return isAdded || this.#settings.nodes.some(({ id }) => id === node);
+  }
+
   get members(): readonly NodeId[] {
     return membersAfter(this.#settings.nodes, this.#newest?.changes ?? []).map(({ id }) => id);
   }

@@ -31,6 +31,8 @@ export interface PlanOutcome {
   readonly replies: ReadonlyMap<RequestId, ClientReply>;
   /** Requests that were never sent, because the lab rejected their quorum. */
   readonly rejected: ReadonlySet<RequestId>;
+  /** When the cluster had recovered from all faults; Infinity if it never did. */
+  readonly healedAt: number;
   /** Violations detected during the run. */
   readonly findings: readonly Finding[];
 }
@@ -50,7 +52,7 @@ export function runPlan(plan: Plan): PlanOutcome {
   return run;
 }
 
-/** Each key is read twice at the end. The first read repairs its replicas; the second must find them equal. */
+/** Each key is read twice at the end. The first read repairs its replicas; the second asks every node. */
 const READ_ROUNDS = 2;
 const READ_BATCH_SIZE = 25;
 /** The maximum number of waits for convergence. Each wait lasts ten anti-entropy intervals. */
@@ -63,6 +65,7 @@ class PlanRun implements PlanOutcome {
   readonly replies = new Map<RequestId, ClientReply>();
   readonly findings: Finding[] = [];
   readonly rejected = new Set<RequestId>();
+  healedAt = Number.POSITIVE_INFINITY;
   readonly #plan: Plan;
   readonly #run: ClusterRun;
   readonly #membership = new MembershipMonitor();
@@ -191,13 +194,14 @@ class PlanRun implements PlanOutcome {
 
   /** Verifies that every key is readable, through varying nodes, and waits for repair to finish. */
   verifyRecovery(): void {
+    this.healedAt = this.now;
     const keys = [...new Set(this.#plan.steps.flatMap((step) => ('command' in step ? keysOf(step.command) : [])))];
     for (let round = 0; round < READ_ROUNDS; round++) {
       for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
         let missing = keys.slice(i, i + READ_BATCH_SIZE);
         // Retry, because a read can fail while a healthy replica is still wrongly suspected.
         for (let turn = round + i; missing.length > 0; turn++) {
-          missing = this.#readKeysAndListFailures(missing, turn, turn === round + i + READ_TRIES - 1);
+          missing = this.#readKeysAndListFailures(missing, turn, round > 0, turn === round + i + READ_TRIES - 1);
         }
       }
     }
@@ -206,8 +210,8 @@ class PlanRun implements PlanOutcome {
   }
 
   /** Reads the keys and returns those to retry. On the last try, failures become findings instead. */
-  #readKeysAndListFailures(keys: readonly string[], turn: number, isLastTry: boolean): string[] {
-    const reads = keys.map((key, i) => this.#finalReadCommand(key, turn + i));
+  #readKeysAndListFailures(keys: readonly string[], turn: number, all: boolean, isLastTry: boolean): string[] {
+    const reads = keys.map((key, i) => this.#finalReadCommand(key, turn + i, all));
     this.#apply(reads);
     this.#waitUntilSettled('every read has ended', false);
     if (isLastTry) for (const read of reads) this.#reportIfReadFailed(read);
@@ -227,9 +231,13 @@ class PlanRun implements PlanOutcome {
     this.#waitUntilSettled('anti-entropy has ended', true);
   }
 
-  #finalReadCommand(key: string, turn: number): Command {
+  #finalReadCommand(key: string, turn: number, all: boolean): Command {
     const via = this.#ring.members[turn % this.#ring.members.length];
-    return { kind: 'Request', request: { request: requestId(`end${++this.#extra}`), key, op: 'get' }, via };
+    return {
+      kind: 'Request',
+      request: { request: requestId(`end${++this.#extra}`), key, op: 'get', ...(all && { all }) },
+      via,
+    };
   }
 
   #reportIfReadFailed(command: Command): void {
@@ -256,7 +264,8 @@ class PlanRun implements PlanOutcome {
           if (this.#isValidNow(command)) this.#apply([command]);
       return;
     }
-    const { command, client } = step;
+    const command = this.#forExistingNodes(step.command);
+    const { client } = step;
     if (command.kind !== 'Request') {
       if (this.#isValidNow(command)) this.#apply([command]);
       return;
@@ -267,6 +276,15 @@ class PlanRun implements PlanOutcome {
     if (slot !== undefined) this.#clients.set(request.request, slot);
     const context = slot === undefined ? undefined : this.#contexts.get(slot);
     this.#apply([request.op === 'get' ? command : { ...command, request: { ...request, context } }]);
+  }
+
+  // A planned join may have been rejected, and a removed node may have left. The rest of the command still applies.
+  #forExistingNodes(command: Command): Command {
+    const { hosts } = this.#ring;
+    if ('links' in command)
+      return { ...command, links: command.links.filter(({ from, to }) => hosts.includes(from) && hosts.includes(to)) };
+    if (command.kind !== 'Request' || command.via === undefined || this.#ring.hasExisted(command.via)) return command;
+    return { ...command, via: undefined };
   }
 
   /** Creates the disk on demand, so that faults can target a node that has not joined yet. */

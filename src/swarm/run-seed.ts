@@ -9,6 +9,7 @@ import { runPlan } from './run-plan';
 export interface SeedReport {
   readonly seed: number;
   readonly findings: readonly Finding[];
+  readonly checked: readonly string[];
   readonly requests: number;
   readonly answered: Readonly<Record<'ok' | 'failed' | 'unknown', number>>;
   readonly events: number;
@@ -25,12 +26,13 @@ export const runSeed = (seed: number, options: SeedOptions): SeedReport => runAn
 export function runAndReport(plan: Plan): SeedReport {
   const probes: ProbeCounts = new Map();
   const outcome = countProbes(probes, () => runPlan(plan));
-  const { findings, undecided, staleReads } = checkOutcome(plan, outcome);
+  const { findings, checked, undecided, staleReads } = checkOutcome(plan, outcome);
   const answered = { ok: 0, failed: 0, unknown: 0 };
   for (const { outcome: how } of outcome.replies.values()) answered[how]++;
   return {
     seed: plan.seed,
     findings,
+    checked,
     requests: outcome.replies.size,
     answered,
     events: outcome.events.length,

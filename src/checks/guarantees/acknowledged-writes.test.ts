@@ -100,7 +100,12 @@ describe('checkAcknowledgedWritesKept', () => {
 
   it('catches a write whose only copy was on a disk that was wiped', () => {
     expect(violationsIn(wiped(withStartedNodes('n1', 'n2')), checkAcknowledgedWritesKept)).toEqual([
-      { at: 2000, key: 'k', sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more' },
+      {
+        at: 2000,
+        key: 'k',
+        request: 'r1',
+        sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more',
+      },
     ]);
   });
 });

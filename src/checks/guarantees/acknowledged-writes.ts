@@ -3,54 +3,56 @@
 import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent, ResponseEvent, SiblingSummary } from '../../trace/events/event';
+import type { Dot, LabEvent, ResponseEvent } from '../../trace/events/event';
 import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Violation } from '../trace-model/verdict';
 
 /**
  * Every acknowledged write, or a version that supersedes it, is on at least one disk as a replica or a hint. Must hold
  * at all times, regardless of failures, partitions and hint age (rule 26).
  */
-export function checkAcknowledgedWritesKept(run: Run): readonly Violation[] {
+export function checkAcknowledgedWritesKept(run: Run): CheckResult {
   const copies = new ReplicaTracker();
-  const nodes = new Set<NodeId>();
-  for (const event of run.events) {
-    copies.apply(event);
-    if (event.kind === 'NodeStarted') nodes.add(event.subject);
-  }
-  const siblingsAnywhere = (key: string): readonly SiblingSummary[] =>
-    [...nodes].flatMap((node) => [
-      ...(copies.replicaOn(node, key)?.siblings ?? []),
-      ...copies.hintsOf(node, key).flat(),
-    ]);
+  for (const event of run.events) copies.apply(event);
   const has = new Map<string, (dot: Dot) => boolean>();
-  return run.events.flatMap((event) => {
-    if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') return [];
-    const { key, request, op, at } = event;
+  const examined = [...acknowledgedResponses(run.events).values()];
+  const violations = examined.flatMap(({ key, request, op, at }) => {
     const history = run.histories.get(key);
     const versions = history?.byRequest.get(request);
     if (history === undefined || versions === undefined) return [];
-    const isKept = getOrInsert(has, key, () => versionCoverageTest(run.settings, history, siblingsAnywhere(key)));
+    const isKept = getOrInsert(has, key, () =>
+      versionCoverageTest(run.settings, history, copies.versionsByDisk(key).flat()),
+    );
     if (versions.some(({ dot }) => isKept(dot))) return [];
     const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
-    return [{ at, key, sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more` }];
+    return [
+      {
+        at,
+        key,
+        request,
+        sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more`,
+      },
+    ];
   });
+  return { examined, violations };
 }
 
 /**
  * Checks that, once the cluster is healed and idle, all N home replicas hold every acknowledged put or delete, or a
  * version that supersedes it. In `cp` mode only the newest version counts.
  */
-export function checkAcknowledgedWritesPresent(run: Run): readonly Violation[] {
+export function checkAcknowledgedWritesPresent(run: Run): CheckResult {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
-  return [...acknowledgedResponses(run.events).values()].flatMap((response) => {
+  const examined = [...acknowledgedResponses(run.events).values()];
+  const violations = examined.flatMap((response) => {
     const history = run.histories.get(response.key);
     if (history === undefined) return [missingVersionViolation(response)];
     const known = getOrInsert(has, history, () => coverageByHomeReplica(run, history));
     return missingWriteViolations(response, history, known);
   });
+  return { examined, violations };
 }
 
 // Returns the first `ok` response to each write, even one that never reached the client.
@@ -81,7 +83,7 @@ function missingWriteViolations(
   const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
   return missing.map(([node]) => {
     const sentence = `${op} ${request} of ${history.key} (${ids}) was acknowledged, but ${node} holds neither that write nor a version that supersedes it: it holds ${describeReplica(history.held(node))}`;
-    return { at, node, key, sentence };
+    return { at, node, key, request, sentence };
   });
 }
 

@@ -7,7 +7,7 @@ import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/ev
 import { isLater } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest, type KeyHistory } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf, type Subject, type Violation } from '../trace-model/verdict';
 
 interface ObservedSiblings {
   /** Names the replica or read in violation messages. */
@@ -16,12 +16,13 @@ interface ObservedSiblings {
   readonly siblings: readonly SiblingSummary[];
 }
 
-export function checkCausalMaxima({ events, histories, settings }: Run): readonly Violation[] {
+export function checkCausalMaxima({ events, histories, settings }: Run): CheckResult {
   /** By key: the tombstones purged so far without confirmation from the other replicas. */
   const reaped = new Map<string, Dot[]>();
   const mayComeBack = settings.tombstoneReap === 'grace-only';
   const reported = new Set<string>();
   const violations: Violation[] = [];
+  const examined: Subject[] = [];
   for (const event of events) {
     if (mayComeBack && event.kind === 'TombstoneReaped' && event.because === 'grace-only') {
       reaped.set(event.key, [...(reaped.get(event.key) ?? []), ...event.dots]);
@@ -29,6 +30,7 @@ export function checkCausalMaxima({ events, histories, settings }: Run): readonl
     const observed = siblingsObservedIn(event);
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');
     if (observed === undefined || history === undefined) continue;
+    if (observed.siblings.length > 0) examined.push(event);
     const purgedVersionPredicate = (): ((dot: Dot) => boolean) =>
       deletedByPurgedTombstoneTest(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
     const wrong =
@@ -44,7 +46,7 @@ export function checkCausalMaxima({ events, histories, settings }: Run): readonl
       violations.push({ at: event.at, node: nodeOf(event.node), key: history.key, sentence });
     }
   }
-  return violations;
+  return { examined, violations };
 }
 
 function siblingsObservedIn(event: LabEvent): ObservedSiblings | undefined {

@@ -6,16 +6,18 @@ import type { Clock, Dot, ResponseEvent } from '../../trace/events/event';
 import type { Ancestry, CreatedVersion } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf, type Subject, type Violation } from '../trace-model/verdict';
 
-export function checkContextsShown({ events, histories, settings }: Run): readonly Violation[] {
+export function checkContextsShown({ events, histories, settings }: Run): CheckResult {
   const given = new Map<RequestId, Clock>();
   const violations: Violation[] = [];
+  const examined: Subject[] = [];
   for (const event of events) {
     if (event.kind === 'RequestReceived' && event.context !== undefined) given.set(event.request, event.context);
     if (event.kind !== 'RequestAnswered') continue;
     const history = histories.get(event.key);
-    if (history === undefined) continue;
+    if (history === undefined || event.context.length === 0) continue;
+    examined.push(event);
     const isForgotten = deletedByPurgedTombstoneTest(settings, history);
     const unseen = coveredButUnseenVersions(event, history.ancestry, given.get(event.request) ?? []);
     const violating = unseen.filter(({ dot }) => !isForgotten(dot));
@@ -25,7 +27,7 @@ export function checkContextsShown({ events, histories, settings }: Run): readon
     const sentence = `the context that ${op} ${request} of ${key} returned covers ${ids}, which the client never received`;
     violations.push({ at, node: nodeOf(node), key, sentence });
   }
-  return violations;
+  return { examined, violations };
 }
 
 // Returns the versions that the context covers but the client never saw. A version counts as seen if this request

@@ -40,7 +40,7 @@ describe('checkConvergence', () => {
       const trace = put(opened({}, 2), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       for (const holder of ['n1', 'n2']) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));
       for (let i = 0; i < otherKeys; i++) trace.by('n3', stored(`other ${i}`, 'n1:1', [], 'recovered'));
-      return violationMessages(trace, checkConvergence).length;
+      return violationsIn(trace, checkConvergence).filter(({ key }) => key === 'k').length;
     };
     expect([countViolations(MAX_TRACED_KEYS_AT_START - 1), countViolations(MAX_TRACED_KEYS_AT_START)]).toEqual([1, 0]);
   });

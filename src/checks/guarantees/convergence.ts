@@ -1,22 +1,32 @@
 // Checks that, once the cluster is healed and idle, all home replicas of a key have the same versions and the same
 // vector clock.
-import { labTime, type NodeId } from '../../base/ids';
+import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { versionId } from '../../trace/events/causality';
 import { describeReplica, type KeyHistory } from '../trace-model/key-history';
 import type { TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
-export function checkConvergence(run: Run): readonly Violation[] {
+export function checkConvergence(run: Run): CheckResult {
   const partiallyTraced = partiallyTracedNodes(run);
-  return [...run.histories.values()].flatMap((history) =>
-    divergenceViolations(
-      history,
-      history.primaries.filter((node) => !partiallyTraced.has(node) || history.held(node) !== undefined),
-      run.settings.consistency === 'cp',
-    ),
-  );
+  const started = new Set(run.events.filter((event) => event.kind === 'NodeStarted').map(({ subject }) => subject));
+  const examined: Subject[] = [];
+  const violations = [...run.histories.values()].flatMap((history): readonly Violation[] => {
+    const { key, primaries } = history;
+    const unread = run.olderThanTrace && started.size > 0 ? primaries.filter((node) => !started.has(node)) : [];
+    const known = primaries.filter(
+      (node) => history.held(node) !== undefined || !(partiallyTraced.has(node) || unread.includes(node)),
+    );
+    const held = known.flatMap((node) => history.held(node) ?? []);
+    const at = labTime(Math.max(0, ...held.map(({ since }) => since)));
+    if (held.length > 0) examined.push({ at, key });
+    const differences = divergenceViolations(history, known, at, run.settings.consistency === 'cp');
+    if (differences.length > 0 || unread.length === 0) return differences;
+    const sentence = `undecided: ${unread.join(', ')} has not run since the reload, so its replica of ${key} is unknown`;
+    return [{ at, key, sentence, undecided: true }];
+  });
+  return { examined, violations };
 }
 
 /** Returns the nodes that hit the limit on keys traced at start-up. They may hold keys that the trace never shows. */
@@ -32,6 +42,7 @@ function partiallyTracedNodes({ events, olderThanTrace }: Run): ReadonlySet<stri
 function divergenceViolations(
   history: KeyHistory,
   homeReplicas: readonly NodeId[],
+  at: LabTime,
   isRegister: boolean,
 ): readonly Violation[] {
   const { key } = history;
@@ -40,7 +51,6 @@ function divergenceViolations(
     history.reaped.length > 0 ? liveValuesFingerprint : isRegister ? versionsFingerprint : replicaFingerprint;
   const contents = new Set(homeReplicas.map((node) => contentOf(history.held(node))));
   if (contents.size <= 1) return [];
-  const at = labTime(Math.max(0, ...homeReplicas.map((node) => history.held(node)?.since ?? 0)));
   const each = homeReplicas.map((node) => `${node} holds ${describeReplica(history.held(node))}`).join('; ');
   return [{ at, key, sentence: `the home replicas of ${key} differ: ${each}` }];
 }

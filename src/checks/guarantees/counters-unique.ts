@@ -3,12 +3,12 @@
 import type { RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf } from '../trace-model/verdict';
 
-export function checkCountersUnique({ events }: Run): readonly Violation[] {
+export function checkCountersUnique({ events }: Run): CheckResult {
   const requestByDot = new Map<string, RequestId>();
-  return events.flatMap((event) => {
-    if (event.kind !== 'VersionMinted') return [];
+  const examined = events.filter((event) => event.kind === 'VersionMinted');
+  const violations = examined.flatMap((event) => {
     const { key, dot, request, at, node } = event;
     const id = `${versionId(dot)} ${key}`;
     const earlier = requestByDot.get(id);
@@ -19,4 +19,5 @@ export function checkCountersUnique({ events }: Run): readonly Violation[] {
     const sentence = `${node} created ${versionId(dot)} of ${key} for ${request}, but had created it for ${earlier} before`;
     return [{ at, node: nodeOf(node), key, sentence }];
   });
+  return { examined, violations };
 }

@@ -3,9 +3,9 @@
 import { type RequestId, usFromMs } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult } from '../trace-model/verdict';
 
-export function checkDatacenterTopology(run: Run): readonly Violation[] {
+export function checkDatacenterTopology(run: Run): CheckResult {
   const changedLinks = new Set<string>();
   const localWrites = new Set<RequestId>();
   const topologyProblemOf = (event: LabEvent): string | undefined => {
@@ -27,7 +27,7 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
         return undefined;
     }
   };
-  return run.events.flatMap((event) => {
+  const violations = run.events.flatMap((event) => {
     if (event.kind === 'LinkChanged') changedLinks.add(`${event.from}>${event.to}`);
     if (event.kind === 'RequestReceived' && event.quorum?.w === 'local_quorum') localWrites.add(event.request);
     const { at, node } = event;
@@ -35,6 +35,7 @@ export function checkDatacenterTopology(run: Run): readonly Violation[] {
     const sentence = topologyProblemOf(event);
     return sentence === undefined ? [] : [{ at, node, sentence }];
   });
+  return { examined: run.events.filter(({ kind }) => kind === 'CoordinationStarted'), violations };
 }
 
 // The trace lacks the datacenter of a node that joined and left before a page reload.

@@ -7,7 +7,7 @@ import { versionId } from '../../trace/events/causality';
 import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
 
 /** The highest counters and all versions that one node has ever stored for one key. */
@@ -24,11 +24,19 @@ interface CheckState {
   readonly accounted: VersionCoverage;
   /** The versions created for each request. A re-forwarded write may have two. */
   readonly minted: Map<RequestId, readonly Dot[]>;
+  readonly examined: Subject[];
 }
 
-export function checkDurableBeforeResponse(run: Run): readonly Violation[] {
+export function checkDurableBeforeResponse(run: Run): CheckResult {
   const accounted = new VersionCoverage(run);
-  const state: CheckState = { run, copies: new ReplicaTracker(), everHeld: new Map(), accounted, minted: new Map() };
+  const state: CheckState = {
+    run,
+    copies: new ReplicaTracker(),
+    everHeld: new Map(),
+    accounted,
+    minted: new Map(),
+    examined: [],
+  };
   const violations: Violation[] = [];
   for (const event of run.events) {
     violations.push(...checkEvent(state, event));
@@ -39,7 +47,7 @@ export function checkDurableBeforeResponse(run: Run): readonly Violation[] {
       state.minted.set(event.request, [...(state.minted.get(event.request) ?? []), event.dot]);
     }
   }
-  return violations;
+  return { examined: state.examined, violations };
 }
 
 const replicaKey = (node: string, key: string): string => `${node} ${key}`;
@@ -72,12 +80,13 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
 // Reports a node that acknowledged a write before storing it. Skips requests that created no version, such as the
 // write-back of a `cp` read.
 function checkAcknowledgement(
-  { copies, minted, accounted }: CheckState,
+  { copies, minted, accounted, examined }: CheckState,
   node: NodeId,
   { at, key, request, to }: EventOf<'MessageSent'>,
 ): readonly Violation[] {
   const dots = request === undefined ? undefined : minted.get(request);
   if (key === undefined || dots === undefined) return [];
+  examined.push({ at, node, key });
   const own = copies.replicaOn(node, key);
   const hints = copies.hintsOf(node, key);
   const durable = dots.some(
@@ -91,11 +100,12 @@ function checkAcknowledgement(
 }
 
 function checkHintDeletion(
-  { copies, everHeld, run, accounted }: CheckState,
+  { copies, everHeld, run, accounted, examined }: CheckState,
   node: NodeId,
   { at, key, owner }: EventOf<'HintDeleted'>,
 ): readonly Violation[] {
   if (run.olderThanTrace) return [];
+  examined.push({ at, node, key });
   const ever = everHeld.get(replicaKey(owner, key));
   const held = ever && asReplica(ever);
   const hint = copies.hintSiblings(node, owner, key) ?? [];

@@ -5,7 +5,7 @@ import type { MessageId, NodeId } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 import { type Heartbeat, isNewerHeartbeat, MembershipViews } from '../trace-model/membership-views';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf } from '../trace-model/verdict';
 
 interface CheckState {
   readonly olderThanTrace: boolean;
@@ -16,18 +16,28 @@ interface CheckState {
   readonly handlingDoubt: Map<NodeId, NodeId>;
 }
 
-export function checkGossipSanity({ events, olderThanTrace }: Run): readonly Violation[] {
+const EXAMINED_KINDS: ReadonlySet<LabEvent['kind']> = new Set([
+  'MembershipMerged',
+  'SuspicionConfirmed',
+  'NodeDeclaredDown',
+  'VerdictLearned',
+  'NodeSeenUp',
+  'SuspicionRefuted',
+]);
+
+export function checkGossipSanity({ events, olderThanTrace }: Run): CheckResult {
   const state: CheckState = {
     olderThanTrace,
     views: new MembershipViews(),
     sentInDoubt: new Set(),
     handlingDoubt: new Map(),
   };
-  return events.flatMap((event) => {
+  const violations = events.flatMap((event) => {
     const wrong = event.node === 'lab' ? checkStartIncarnation(state, event) : checkEvent(state, event.node, event);
     state.views.apply(event);
     return wrong.map((sentence) => ({ at: event.at, node: nodeOf(event.node), sentence }));
   });
+  return { examined: events.filter(({ kind }) => EXAMINED_KINDS.has(kind)), violations };
 }
 
 function checkStartIncarnation({ views }: CheckState, event: LabEvent): readonly string[] {

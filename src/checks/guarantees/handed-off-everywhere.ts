@@ -7,12 +7,12 @@ import { versionId } from '../../trace/events/causality';
 import type { EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
 
 type HandOff = EventOf<'KeyHandedOff'>;
 
-export function checkHandedOffEverywhere(run: Run): Violation[] {
+export function checkHandedOffEverywhere(run: Run): CheckResult {
   const owners = new Owners(run);
   const violations: Violation[] = [];
   for (const event of run.events) {
@@ -20,7 +20,7 @@ export function checkHandedOffEverywhere(run: Run): Violation[] {
       violations.push(...incompleteHandoffViolations(event, event.node, owners));
     owners.apply(event);
   }
-  return violations;
+  return { examined: run.events.filter(({ kind }) => kind === 'KeyHandedOff'), violations };
 }
 
 function incompleteHandoffViolations(event: HandOff, sender: NodeId, owners: Owners): Violation[] {

@@ -3,7 +3,7 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Violation } from '../trace-model/verdict';
 
 interface KeptHint {
   readonly holder: NodeId;
@@ -24,7 +24,7 @@ interface Ledger {
 }
 
 /** Hints left on a running node are violations only if the run ends healed and idle. */
-export function checkHintAccounting({ events, settings, unsettled }: Run): readonly Violation[] {
+export function checkHintAccounting({ events, settings, unsettled }: Run): CheckResult {
   const maxAgeMs = Math.min(settings.hintWindowMs, settings.tombstoneGraceMs);
   const ledger: Ledger = { kept: new Map(), maxAgeMs };
   const violations = events.flatMap((event) => checkEvent(ledger, event));
@@ -34,15 +34,9 @@ export function checkHintAccounting({ events, settings, unsettled }: Run): reado
       isRunning.set(event.subject, event.kind === 'NodeStarted');
   const left =
     unsettled === undefined ? [...ledger.kept.values()].filter(({ holder }) => isRunning.get(holder) !== false) : [];
-  return [
-    ...violations,
-    ...left.map(({ holder, owner, key, since }) => ({
-      at: since,
-      node: holder,
-      key,
-      sentence: `${holder} still keeps a hint of ${key} for ${owner}`,
-    })),
-  ];
+  for (const { holder, owner, key, since } of left)
+    violations.push({ at: since, node: holder, key, sentence: `${holder} still keeps a hint of ${key} for ${owner}` });
+  return { examined: events.filter(({ kind }) => kind === 'HintStored' || kind === 'HintSent'), violations };
 }
 
 function checkEvent(ledger: Ledger, event: LabEvent): readonly Violation[] {

@@ -1,16 +1,17 @@
 // Checks that each key is a linearizable register (rule 18): every operation takes effect at one instant between its
 // call and its response. `ap` mode does not guarantee this (rule 17). Keys are checked separately, because
 // linearizability is a local property (Herlihy and Wing 1990, section 3.3). Must hold at all times.
+//
+// This check is part of the client oracle: its input is requests, responses and injected faults.
 
 import { groupBy } from '../../base/collections';
 import { labTime } from '../../base/ids';
-import { versionId } from '../../trace/events/causality';
 import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
 import { type SearchResult, searchLinearization } from '../linearization/search';
-import { findResurrections, type Resurrection } from '../trace-model/resurrected-values';
-import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import { allowingResurrections, readsExposedToLoss } from '../oracle/register-exemptions';
+import { type Run, runFromTrace } from '../trace-model/run';
+import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
 /** Limits the search to a few seconds. A linearizable history usually needs a few steps per operation. */
 const STEP_LIMIT = 2_000_000;
@@ -26,48 +27,41 @@ export interface KeyVerdict {
   readonly violation?: Violation;
 }
 
-/** An undecided key is reported as a violation with `undecided` set. */
-export const checkLinearizability = ({ events, settings }: Run): readonly Violation[] =>
-  linearizabilityOfKeys(events, settings.consistency === 'cp' ? STEP_LIMIT : INFORMATIONAL_STEP_LIMIT).flatMap(
-    ({ violation }) => violation ?? [],
-  );
+/** Examines the reads. An undecided key is reported as a violation with `undecided` set. */
+export function checkLinearizability(run: Run): CheckResult {
+  const stepLimit = run.settings.consistency === 'cp' ? STEP_LIMIT : INFORMATIONAL_STEP_LIMIT;
+  const examined: Subject[] = [];
+  const violations: Violation[] = [];
+  for (const [key, operations] of registerHistories(run)) {
+    const exposed = readsExposedToLoss(run, key, operations);
+    let { violation } = checkTracedKey(run, key, operations, stepLimit);
+    if (violation !== undefined && exposed.size > 0) {
+      const guaranteed = operations.filter((one) => !exposed.has(one));
+      const [exemption] = exposed.values();
+      violation = checkTracedKey(run, key, guaranteed, stepLimit).violation ?? { ...violation, exemption };
+    }
+    if (violation !== undefined) violations.push(violation);
+    if (violation?.undecided) continue;
+    for (const read of operations.filter(({ input }) => input.kind === 'get'))
+      examined.push({ at: labTime(read.returnedAt ?? 0), key, exemption: exposed.get(read) });
+  }
+  return { examined, violations };
+}
 
 /** Returns a verdict for every key in the history, in order of first access. */
 export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
-  const olderThanTrace = events.some((event) => event.kind === 'LabOpened' && event.session > 1);
-  const history = truncateAtResurrections(historyOf(events), events);
-  return linearizabilityOfHistory(history, stepLimit).map((verdict) =>
-    olderThanTrace ? undecidedAfterReload(verdict) : verdict,
-  );
+  const run = runFromTrace(events);
+  return registerHistories(run).map(([key, operations]) => checkTracedKey(run, key, operations, stepLimit));
 }
 
-// Ignores each key's operations after a deleted value first reappears, which `grace-only` permits if a node was down
-// for longer than the grace period (rule 28). Writes in progress at that time get an unknown outcome.
-function truncateAtResurrections(history: readonly Operation[], events: readonly LabEvent[]): readonly Operation[] {
-  const backAt = new Map<string, number>();
-  for (const resurrection of findResurrections(events))
-    if (!backAt.has(resurrection.key)) backAt.set(resurrection.key, firstVisibleAt(resurrection, events));
-  return history.flatMap((operation): Operation[] => {
-    const until = backAt.get(operation.key) ?? Number.POSITIVE_INFINITY;
-    if (operation.calledAt >= until) return [];
-    if ((operation.returnedAt ?? 0) < until) return [operation];
-    return operation.input.kind === 'get' ? [] : [{ ...operation, returnedAt: undefined, output: undefined }];
-  });
-}
+const registerHistories = ({ events, settings }: Run): (readonly [string, readonly Operation[]])[] =>
+  [...groupBy(historyOf(events), ({ key }) => key)].map(([key, operations]) => [
+    key,
+    allowingResurrections(settings, operations),
+  ]);
 
-// A get can return the deleted value before its write-back reaches the node that purged the tombstone.
-function firstVisibleAt({ key, at, dots }: Resurrection, events: readonly LabEvent[]): number {
-  const earlier = events.filter((event) => event.at <= at && 'key' in event && event.key === key);
-  const sincePurge = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'TombstoneReaped') + 1);
-  const ids = dots.map(versionId);
-  const read = sincePurge.find(
-    (event) =>
-      event.kind === 'RequestAnswered' &&
-      event.op === 'get' &&
-      event.siblings?.some(({ dot }) => ids.includes(versionId(dot))),
-  );
-  return read?.at ?? at;
-}
+const checkTracedKey = (run: Run, key: string, operations: readonly Operation[], stepLimit: number): KeyVerdict =>
+  run.olderThanTrace ? undecidedAfterReload(key, operations.length) : checkKeyHistory(key, operations, stepLimit);
 
 /** Returns a verdict for every key. REQUIRES: the history starts from an empty store. */
 export function linearizabilityOfHistory(history: readonly Operation[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
@@ -99,7 +93,7 @@ function checkKeyHistory(key: string, operations: readonly Operation[], stepLimi
 }
 
 // After a page reload, the trace shows neither a key's initial value nor the writes that were in flight.
-const undecidedAfterReload = ({ key, operations }: KeyVerdict): KeyVerdict => ({
+const undecidedAfterReload = (key: string, operations: number): KeyVerdict => ({
   key,
   operations,
   outcome: 'undecided',

@@ -35,6 +35,7 @@ describe('checkMerkleAgreement', () => {
       {
         at: 6000,
         node: 'n1',
+        peer: 'n2',
         key: 'k',
         sentence: 'n1 and n2 compared the roots of n1,n2,n3 and found them equal, but they differ in k',
       },
@@ -56,11 +57,11 @@ describe('checkMerkleAgreement', () => {
     expect(violationMessages(reloaded, checkMerkleAgreement)).toEqual([]);
   });
 
-  it('ignores a run with a ring change', () => {
+  it('catches a wrong comparison in a run with a ring change', () => {
     const ring = { term: 0, epoch: 1, claimant: node('n1'), changes: [], change: undefined, queue: [] };
     const trace = round()
       .by('n1', compared('aa', 'aa'))
       .by('n1', { kind: 'RingAdopted', ...ring });
-    expect(violationMessages(trace, checkMerkleAgreement)).toEqual([]);
+    expect(violationMessages(trace, checkMerkleAgreement)).toHaveLength(1);
   });
 });

@@ -1,86 +1,113 @@
 // Checks that two Merkle roots are equal exactly when the replicas hold the same data (rules 29, 30). Skips a range if
-// either replica has modified it during the anti-entropy round, and skips runs with ring changes.
+// either replica has modified it during the anti-entropy round, or has yet to adopt the newest ring.
 
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert, groupBy } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { EventOf, LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent, RingChange } from '../../trace/events/event';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
+import { type AdoptedRing, newerRing, placementAfter } from '../trace-model/ring-history';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
-interface Replicas {
-  readonly copies: ReplicaTracker;
-  readonly keysOfRange: ReadonlyMap<string, readonly string[]>;
-  readonly began: Map<string, LabTime>;
-  /** The time of the last modification, by node and key range. */
-  readonly changed: Map<string, LabTime>;
-  readonly rangeOf: ReadonlyMap<string, string>;
-}
+type Comparison = EventOf<'MerkleLevelCompared'>;
 
-export function checkMerkleAgreement(run: Run): readonly Violation[] {
+export function checkMerkleAgreement(run: Run): CheckResult {
+  const examined: Subject[] = [];
+  const violations: Violation[] = [];
   // Data written before the trace began may differ without the trace showing it.
-  if (run.olderThanTrace) return [];
-  // Ranges are derived from each key's final home replicas, which is only valid if the ring never changed.
-  if (run.events.some(({ kind }) => kind === 'RingAdopted')) return [];
-  const replicas = newMerkleCheckState(run);
-  return run.events.flatMap((event) => {
-    replicas.copies.apply(event);
-    trackRangeModifications(replicas, event);
-    if (event.kind !== 'MerkleLevelCompared' || event.level !== 0 || event.node === 'lab') return [];
-    const wrong = checkRootComparison(replicas, event.node, event);
-    return wrong === undefined ? [] : [{ at: event.at, node: event.node, ...wrong }];
-  });
-}
-
-function newMerkleCheckState({ histories }: Run): Replicas {
-  const rangeOf = new Map<string, string>();
-  const keysOfRange = new Map<string, string[]>();
-  for (const { key, primaries } of histories.values()) {
-    const range = [...primaries].sort().join();
-    rangeOf.set(key, range);
-    getOrInsert(keysOfRange, range, () => []).push(key);
+  if (run.olderThanTrace || !run.events.some(({ kind }) => kind === 'MerkleLevelCompared'))
+    return { examined, violations };
+  const replicas = new ReplicaTracker();
+  const ranges = new Ranges(run);
+  for (const event of run.events) {
+    replicas.apply(event);
+    ranges.apply(event);
+    if (event.kind !== 'MerkleLevelCompared' || event.level !== 0 || event.node === 'lab') continue;
+    const keys = ranges.keysIfUnmodified(event);
+    if (keys === undefined) continue;
+    const { at, node, peer } = event;
+    const wrong = checkRootComparison(replicas, keys, node, event);
+    if (wrong !== undefined) violations.push({ at, node, peer, ...wrong });
+    if (wrong !== undefined || keys.some((key) => replicas.replicaOn(node, key) !== undefined)) examined.push(event);
   }
-  return { copies: new ReplicaTracker(), keysOfRange, began: new Map(), changed: new Map(), rangeOf };
+  return { examined, violations };
 }
 
-function trackRangeModifications({ began, changed, rangeOf }: Replicas, event: LabEvent): void {
-  switch (event.kind) {
-    case 'AntiEntropyStarted':
-      began.set(event.round, event.at);
-      break;
-    case 'VersionStored':
-    case 'TombstoneReaped':
-      changed.set(`${event.node} ${rangeOf.get(event.key)}`, event.at);
-      break;
-    case 'DiskWiped':
-    case 'RecordUnreadable':
-    case 'NodeStarted': {
-      const node = 'subject' in event ? event.subject : event.node;
-      for (const range of new Set(rangeOf.values())) changed.set(`${node} ${range}`, event.at);
-      break;
+/** Tracks the keys of each range in the newest ring, and when each node last modified them. */
+class Ranges {
+  readonly #run: Run;
+  readonly #began = new Map<string, LabTime>();
+  /** The time of the last modification, by node and key. The node's name alone stands for all its keys. */
+  readonly #modified = new Map<string, LabTime>();
+  /** The number of completed changes in each node's ring. */
+  readonly #changeCounts = new Map<string, number>();
+  #newest: AdoptedRing | undefined;
+  #keysByRange: ReadonlyMap<string, readonly string[]> | undefined;
+
+  constructor(run: Run) {
+    this.#run = run;
+  }
+
+  apply(event: LabEvent): void {
+    switch (event.kind) {
+      case 'AntiEntropyStarted':
+        this.#began.set(event.round, event.at);
+        break;
+      case 'VersionStored':
+      case 'TombstoneReaped':
+      case 'KeyHandedOff':
+        this.#modified.set(`${event.node} ${event.key}`, event.at);
+        break;
+      case 'RecordUnreadable':
+        this.#modified.set(event.node, event.at);
+        break;
+      case 'DiskWiped':
+      case 'NodeStarted':
+        this.#modified.set(event.subject, event.at);
+        this.#changeCounts.delete(event.subject);
+        break;
+      case 'RingAdopted':
+        this.#modified.set(event.node, event.at);
+        this.#changeCounts.set(event.node, event.changes.length);
+        this.#newest = newerRing(this.#newest, event);
+        if (this.#newest === event) this.#keysByRange = undefined;
+        break;
+      default:
     }
-    default:
   }
+
+  /** Returns the keys of the compared range, or undefined if the two roots may not reflect the current replicas. */
+  keysIfUnmodified({ round, node, peer, range }: Comparison): readonly string[] | undefined {
+    const since = this.#began.get(round);
+    const changes = this.#newest?.changes ?? [];
+    this.#keysByRange ??= keysByRange(this.#run, changes);
+    const keys = this.#keysByRange.get(range) ?? [];
+    const isCurrent = (one: string): boolean =>
+      (this.#changeCounts.get(one) ?? 0) === changes.length &&
+      [one, ...keys.map((key) => `${one} ${key}`)].every((name) => (this.#modified.get(name) ?? -1) < (since ?? -1));
+    return isCurrent(node) && isCurrent(peer) ? keys : undefined;
+  }
+}
+
+function keysByRange({ settings, histories, events }: Run, changes: readonly RingChange[]) {
+  const homeReplicasOf = events.some((event) => event.kind === 'RingAdopted' && event.changes.length > 0)
+    ? placementAfter(settings, changes)
+    : (key: string) => histories.get(key)?.primaries ?? [];
+  return groupBy([...histories.keys()], (key) => homeReplicasOf(key).toSorted().join());
 }
 
 function checkRootComparison(
-  { copies, keysOfRange, began, changed }: Replicas,
+  replicas: ReplicaTracker,
+  keys: readonly string[],
   node: NodeId,
-  { round, peer, range, nodes }: EventOf<'MerkleLevelCompared'>,
+  { peer, range, nodes: [root] }: Comparison,
 ): { readonly key?: string; readonly sentence: string } | undefined {
-  const since = began.get(round);
-  const [root] = nodes;
-  if (since === undefined || root === undefined) return undefined;
-  const isQuiet = [node, peer].every((one) => (changed.get(`${one} ${range}`) ?? -1) < since);
-  if (!isQuiet) return undefined;
-  const key = keysOfRange
-    .get(range)
-    ?.find(
-      (one) => replicaFingerprint(copies.replicaOn(node, one)) !== replicaFingerprint(copies.replicaOn(peer, one)),
-    );
+  const key = keys.find(
+    (one) => replicaFingerprint(replicas.replicaOn(node, one)) !== replicaFingerprint(replicas.replicaOn(peer, one)),
+  );
   const says = `${node} and ${peer} compared the roots of ${range}`;
-  if (root.mine !== root.theirs) {
+  if (root?.mine !== root?.theirs) {
     return key === undefined
       ? { sentence: `${says} and found them different, but their data is identical` }
       : undefined;

@@ -7,7 +7,7 @@ import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/
 import { isLater } from '../trace-model/ancestry';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf, type Subject, type Violation } from '../trace-model/verdict';
 
 type CreationEvent = EventOf<'VersionMinted'>;
 
@@ -19,11 +19,12 @@ interface LocalState {
 
 const EMPTY_STATE: LocalState = { siblings: [], clock: [] };
 
-export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Run): readonly Violation[] {
+export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Run): CheckResult {
   const copies = new ReplicaTracker();
   const given = new Map<RequestId, Clock>();
   const pendingCreations = new Map<NodeId, CreationEvent>();
   const violations: Violation[] = [];
+  const examined: Subject[] = [];
   for (const event of events) {
     if (event.kind === 'RequestReceived') given.set(event.request, event.context ?? []);
     if (event.kind === 'VersionMinted' && event.node !== 'lab') pendingCreations.set(event.node, event);
@@ -31,6 +32,7 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
     const copy = created === undefined ? undefined : stateBeforeWrite(copies, event, created, olderThanTrace);
     if (created !== undefined && copy !== undefined && 'siblings' in event) {
       pendingCreations.delete(created.node as NodeId);
+      examined.push(created);
       const context = given.get(created.request) ?? [];
       const wrong =
         settings.consistency === 'cp'
@@ -40,7 +42,7 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
     }
     copies.apply(event);
   }
-  return violations;
+  return { examined, violations };
 }
 
 // Returns the coordinator's replica or hint as it was before `event`, or undefined if `event` does not store the new

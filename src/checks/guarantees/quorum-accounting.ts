@@ -9,7 +9,7 @@ import type { Dot, EventOf, LabEvent, ResponseEvent } from '../../trace/events/e
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import { describeUnmetLevel, quorumSize, type ReceivedEvent } from '../trace-model/requested-quorum';
 import type { Run } from '../trace-model/run';
-import { nodeOf, type Violation } from '../trace-model/verdict';
+import { type CheckResult, nodeOf, type Violation } from '../trace-model/verdict';
 import { VersionCoverage } from '../trace-model/version-coverage';
 
 interface RequestTally {
@@ -34,14 +34,18 @@ interface CheckState {
   readonly accounted: VersionCoverage;
 }
 
-export function checkQuorumAccounting(run: Run): readonly Violation[] {
+export function checkQuorumAccounting(run: Run): CheckResult {
   const accounted = new VersionCoverage(run);
   const state: CheckState = { run, copies: new ReplicaTracker(), all: new Map(), open: new Map(), accounted };
-  return run.events.flatMap((event) => {
+  const violations = run.events.flatMap((event) => {
     state.copies.apply(event);
     accounted.apply(event);
     return checkEvent(state, event);
   });
+  const examined = [...state.all.values()].flatMap(({ answer }) =>
+    answer?.outcome === 'ok' || (answer?.outcome === 'failed' && answer.op !== 'get') ? answer : [],
+  );
+  return { examined, violations };
 }
 
 function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {

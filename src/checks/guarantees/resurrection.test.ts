@@ -38,18 +38,27 @@ describe('the checks on resurrected values (rule 28)', () => {
       .at(7)
       .by('n3', stored('k', 'n1:1', [A]));
     expect(violationsIn(back, checkNoResurrection)).toEqual([
-      { at: 7000, node: node('n3'), key: 'k', sentence: 'n3 holds n1:1 of k (“a”), which r2 had deleted' },
+      {
+        at: 7000,
+        node: node('n3'),
+        key: 'k',
+        request: 'r2',
+        sentence: 'n3 holds n1:1 of k (“a”), which r2 had deleted',
+      },
     ]);
   });
 
-  it('allow a resurrection that the trace reports, but only with `grace-only` purging', () => {
+  it('allow a resurrection that the trace reports, but only after a `grace-only` purge', () => {
     const resurrected: EventBody = { kind: 'KeyResurrected', key: 'k', dots: [dot('n1:1')], reapedAt: 0 };
-    const withResurrection = (settings: object) =>
+    const withResurrection = (settings: object, purged = [dot('n2:1')]) =>
       deleted('ok', settings)
+        .by('n2', { kind: 'TombstoneReaped', key: 'k', dots: purged, because: 'grace-only' })
         .by('n3', resurrected)
         .by('n3', stored('k', 'n1:1', [A]));
     expect(violationMessages(withResurrection({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toEqual([]);
     expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
+    const neverPurged = withResurrection({ tombstoneReap: 'grace-only' }, []);
+    expect(violationMessages(neverPurged, checkNoResurrection)).toHaveLength(1);
   });
 
   it('with `grace-only` purging, allow a resurrected value to be a sibling of a later blind write', () => {

@@ -3,18 +3,19 @@
 // (resurrected-values.ts).
 
 import { getOrInsert } from '../../base/collections';
+import { labTime } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { SiblingSummary } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
 import { type KeyHistory, versionKey } from '../trace-model/key-history';
 import { findResurrections } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult } from '../trace-model/verdict';
 
 /** A tombstone. Its context covers the versions that were deleted. */
 type Deletion = CreatedVersion;
 
-export function checkNoResurrection(run: Run): readonly Violation[] {
+export function checkNoResurrection(run: Run): CheckResult {
   const exempt = permittedResurrections(run);
   const { consistency, antiEntropy, tombstoneReap } = run.settings;
   // A `cp` read stops at a majority, so a replica may never be repaired if it missed a tombstone that was later purged.
@@ -26,7 +27,8 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
     const wiped = run.events.findLastIndex((event) => event.kind === 'DiskWiped' && event.subject === node);
     return !run.ringChanges || (deleted !== -1 && wiped > deleted);
   };
-  return [...acknowledgedDeletions(run)].flatMap(([history, deletions]) =>
+  const acknowledged = [...acknowledgedDeletions(run)];
+  const violations = acknowledged.flatMap(([history, deletions]) =>
     history.primaries.flatMap((node) => {
       const held = history.held(node);
       return (held?.siblings ?? []).flatMap((sibling) => {
@@ -35,10 +37,15 @@ export function checkNoResurrection(run: Run): readonly Violation[] {
         if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion)) return [];
         if (exempt.has(versionKey(history.key, sibling.dot))) return [];
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
-        return [{ at: held.since, node, key: history.key, sentence }];
+        return [{ at: held.since, node, key: history.key, request: deletion.request, sentence }];
       });
     }),
   );
+  const at = run.events.at(-1)?.at ?? labTime(0);
+  const examined = acknowledged.flatMap(([{ key }, deletions]) =>
+    deletions.flatMap(({ request, context }) => (context.length === 0 ? [] : { at, key, request })),
+  );
+  return { examined, violations };
 }
 
 const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>

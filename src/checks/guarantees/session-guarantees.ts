@@ -7,7 +7,7 @@ import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
-import type { Violation } from '../trace-model/verdict';
+import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
 /** What one client has seen of one key: the highest counter of each actor, and the request that observed it. */
 type SessionState = ReadonlyMap<string, { readonly counter: number; readonly by: string }>;
@@ -18,9 +18,9 @@ interface Clients {
   readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
 }
 
-export const checkMonotonicReads = (run: Run): readonly Violation[] => checkSessionGuarantee(run, returnedDots);
+export const checkMonotonicReads = (run: Run): CheckResult => checkSessionGuarantee(run, returnedDots);
 
-export function checkReadYourWrites(run: Run): readonly Violation[] {
+export function checkReadYourWrites(run: Run): CheckResult {
   return checkSessionGuarantee(run, (response) => {
     if (response.op === 'get') return [];
     const versions = run.histories.get(response.key)?.byRequest.get(response.request) ?? [];
@@ -32,22 +32,24 @@ export function checkReadYourWrites(run: Run): readonly Violation[] {
 function checkSessionGuarantee(
   { events, histories, settings }: Run,
   learns: (response: ResponseEvent) => readonly Dot[],
-): readonly Violation[] {
+): CheckResult {
   const clients: Clients = { known: new Map(), atCall: new Map() };
   const violations: Violation[] = [];
+  const examined: Subject[] = [];
   for (const event of events) {
     if (event.kind === 'RequestReceived') recordRequestStart(clients, event);
     if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok') continue;
     const called = clients.atCall.get(event.request);
     clients.atCall.delete(event.request);
     if (called === undefined || !called.client.startsWith(`${event.node} `)) continue;
-    if (event.op === 'get') {
+    if (event.op === 'get' && called.known.size > 0) {
+      examined.push(event);
       const isForgotten = deletedByPurgedTombstoneTest(settings, histories.get(event.key));
       violations.push(...staleReadViolations(called.known, event, settings.consistency === 'cp', isForgotten));
     }
     recordKnownDots(clients, called.client, event, learns(event));
   }
-  return violations;
+  return { examined, violations };
 }
 
 function recordRequestStart({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {

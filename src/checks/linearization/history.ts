@@ -15,7 +15,12 @@ export type Input =
 export type Output =
   | { readonly kind: 'stored' }
   /** The values returned: none if the key is absent, several if there are siblings. */
-  | { readonly kind: 'found'; readonly values: readonly string[] }
+  | {
+      readonly kind: 'found';
+      readonly values: readonly string[];
+      /** Set if the value may have been resurrected, so that the read is also valid on an empty register. */
+      readonly orDeleted?: true;
+    }
   | { readonly kind: 'compared'; readonly swapped: boolean };
 
 export interface Operation {
@@ -34,36 +39,42 @@ export interface Operation {
 }
 
 /**
- * Returns the operations in call order. A delete becomes a put of no value. Omits gets without a result, and failed
- * writes, which stored nothing (rule 16). REQUIRES: a complete trace.
+ * Returns the operations in call order. A delete becomes a put of no value. A failed request stored nothing (rule 16),
+ * but counts as a get if its response shows a version. Omits gets without a result. REQUIRES: a complete trace.
  */
 export function historyOf(events: readonly LabEvent[]): Operation[] {
   return collectRequests(events).flatMap((traced) => operationOf(traced) ?? []);
 }
 
 function operationOf({ received: call, answered: response }: TracedRequest): Operation | undefined {
-  if (response?.outcome === 'failed') return undefined;
-  const known = response?.outcome === 'ok' ? response : undefined;
-  if (call.op === 'get' && known === undefined) return undefined;
+  const hasFailed = response?.outcome === 'failed';
+  const isRead = call.op === 'get' || hasFailed;
+  const hasResult = response?.outcome === 'ok' || (isRead && (response?.siblings?.length ?? 0) > 0);
+  if (isRead && !hasResult) return undefined;
+  const known = hasResult ? response : undefined;
   const seen = responseValues({ received: call, answered: known });
-  const output: Output = call.op === 'get' ? { kind: 'found', values: seen.map(({ digest }) => digest) } : STORED;
+  const output: Output = isRead ? { kind: 'found', values: seen.map(({ digest }) => digest) } : STORED;
   return {
     key: call.key,
     calledAt: call.at,
     returnedAt: known?.at,
-    input: call.op === 'get' ? { kind: 'get' } : { kind: 'put', value: call.value?.digest },
+    input: isRead ? { kind: 'get' } : { kind: 'put', value: call.value?.digest },
     output: known === undefined ? undefined : output,
     node: call.node === LAB ? undefined : call.node,
-    label: labelOf(call, seen),
+    label: labelOf(call, seen, hasFailed),
   };
 }
 
 const STORED: Output = { kind: 'stored' };
 
-function labelOf({ op, request, key, node, value }: EventOf<'RequestReceived'>, seen: readonly ValueSummary[]): string {
+function labelOf(
+  { op, request, key, node, value }: EventOf<'RequestReceived'>,
+  seen: readonly ValueSummary[],
+  hasFailed: boolean,
+): string {
   const name = `${op} ${request} of ${key} through ${node}`;
-  if (op === 'put') return `${name} (“${value?.preview ?? ''}”)`;
-  if (op === 'delete') return name;
+  if (op === 'put' && !hasFailed) return `${name} (“${value?.preview ?? ''}”)`;
+  if (op === 'delete' && !hasFailed) return name;
   const found = seen.map(({ preview }) => `“${preview}”`).join(', ');
-  return `${name}, which returned ${found === '' ? 'nothing' : found}`;
+  return `${name}, which ${hasFailed ? 'failed and ' : ''}returned ${found === '' ? 'nothing' : found}`;
 }

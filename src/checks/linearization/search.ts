@@ -131,6 +131,7 @@ export class LinearizationSearch {
         if (!unseen) choices.push({ closed });
       } else if (output?.kind === 'found') {
         if (output.values.length <= 1) wanted.add(output.values[0]);
+        if (output.orDeleted) wanted.add(undefined);
       } else if (output?.kind === 'compared' && input.kind === 'compare-and-set') {
         if (!output.swapped) anything = true;
         else if (input.expected === value) choices.push({ closed });
@@ -158,7 +159,10 @@ export class LinearizationSearch {
 
 /** True for a get that returned the register's value, or a compare-and-set that correctly failed. */
 function isValidRead({ input, output }: Operation, value: RegisterValue): boolean {
-  if (output?.kind === 'found') return output.values.length <= 1 && output.values[0] === value;
+  if (output?.kind === 'found')
+    return (
+      output.values.length <= 1 && (output.values[0] === value || (output.orDeleted === true && value === undefined))
+    );
   return output?.kind === 'compared' && !output.swapped && input.kind === 'compare-and-set' && input.expected !== value;
 }
 

@@ -15,7 +15,7 @@ export const opened = (settings: Partial<Settings> = {}, session = 1): TraceBuil
   });
 
 export const violationsIn = ({ events }: TraceBuilder, check: Check): readonly Violation[] =>
-  check(runFromTrace(events));
+  check(runFromTrace(events)).violations;
 
 export const violationMessages = (trace: TraceBuilder, check: Check): readonly string[] =>
   violationsIn(trace, check).map(({ sentence }) => sentence);

@@ -3,10 +3,11 @@
 
 import { getOrInsert } from '../../base/collections';
 import { type NodeId, type RequestId, requestId } from '../../base/ids';
-import { versionId } from '../../trace/events/causality';
+import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { Ancestry, type CreatedVersion, coversDot, isLater, type SeenCounters } from './ancestry';
 import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
+import { type AdoptedRing, newerRing, placementAfter } from './ring-history';
 
 export interface KeyHistory {
   readonly key: string;
@@ -15,19 +16,29 @@ export interface KeyHistory {
   readonly byRequest: Map<RequestId, CreatedVersion[]>;
   /** Tombstones that some node has purged, and which may therefore be absent (rule 28). */
   readonly reaped: Dot[];
-  /** The home replicas, according to the most recent coordinator. */
+  /** The home replicas, in the newest ring. */
   primaries: readonly NodeId[];
   /** Returns the node's replica at the end of the trace, excluding hints. */
   held(node: NodeId): TrackedReplica | undefined;
 }
 
-export function keyHistories(events: readonly LabEvent[]): ReadonlyMap<string, KeyHistory> {
+export function keyHistories(events: readonly LabEvent[], settings: Settings): ReadonlyMap<string, KeyHistory> {
   const histories = new Map<string, KeyHistory>();
   const replicas = new ReplicaTracker();
   const older = new PreexistingVersions();
+  let ring: AdoptedRing | undefined;
   for (const event of events) {
-    replicas.apply(event);
     older.apply(event);
+    ring = newerRing(ring, event);
+    if (event.kind === 'HintsRecovered' && event.node !== 'lab') {
+      for (const { key, owner, siblings = [] } of event.hints) {
+        const before = replicas.hintSiblings(event.node, owner, key) ?? [];
+        const history = getOrCreateHistory(histories, replicas, key);
+        for (const sibling of siblings.filter(({ dot }) => !history.ancestry.has(dot) && !older.has(key, dot)))
+          recordUntracedHintVersion(history, sibling, { before, after: siblings, at: event.at }, events);
+      }
+    }
+    replicas.apply(event);
     if (event.kind === 'CoordinationStarted') {
       getOrCreateHistory(histories, replicas, event.key).primaries = event.preference;
     } else if (event.kind === 'VersionMinted') {
@@ -38,6 +49,11 @@ export function keyHistories(events: readonly LabEvent[]): ReadonlyMap<string, K
       recordUntracedVersions(getOrCreateHistory(histories, replicas, event.key), event, events, older);
     }
   }
+  // A coordinator's preference list can come from a custom function, so it is kept unless the ring has changed.
+  const changes = ring?.changes ?? [];
+  const unplaced = [...histories.values()].filter(({ primaries }) => changes.length > 0 || primaries.length === 0);
+  const homeReplicasOf = unplaced.length === 0 ? () => [] : placementAfter(settings, changes);
+  for (const history of unplaced) history.primaries = homeReplicasOf(history.key);
   return histories;
 }
 
@@ -98,6 +114,30 @@ function recordUntracedVersions(
     });
     ancestry.add({ dot, context, request: requestId('untraced') });
   }
+}
+
+type Versions = readonly SiblingSummary[];
+
+// A fallback that crashes while it coordinates a write can likewise recover the version in a hint. The trace has no
+// clock for a hint, so the version gets the context of the request that would have turned the old hint into this one.
+function recordUntracedHintVersion(
+  { key, ancestry }: KeyHistory,
+  { dot, value }: SiblingSummary,
+  { before, after, at }: { readonly before: Versions; readonly after: Versions; readonly at: number },
+  events: readonly LabEvent[],
+): void {
+  const kept = new Set(after.map((one) => versionId(one.dot)));
+  const write = events.findLast(
+    (event): event is EventOf<'RequestReceived'> =>
+      event.kind === 'RequestReceived' &&
+      event.at <= at &&
+      event.key === key &&
+      event.op !== 'get' &&
+      event.value?.digest === value?.digest &&
+      !covers(event.context ?? [], dot) &&
+      before.every((one) => covers(event.context ?? [], one.dot) !== kept.has(versionId(one.dot))),
+  );
+  if (write !== undefined) ancestry.add({ dot, context: write.context ?? [], request: write.request });
 }
 
 const storesVersion = (event: LabEvent, key: string, dot: Dot): event is StoredEvent =>

@@ -2,11 +2,13 @@
 // anti-entropy cycle or a read of every key from all its home replicas.
 
 import { getOrInsert } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
+import { type NodeId, usFromMs } from '../../base/ids';
 import type { LabEvent, Settings } from '../../trace/events/event';
 
 /** Anti-entropy cycles to wait after the last fault: one, plus a margin for peers that were still suspected. */
 const CYCLES = 1.5;
+/** The `suspectAfterMs` periods allowed for nodes to see each other up again and to deliver their hints. */
+const RECOVERY_PERIODS = 3;
 
 /**
  * Returns why replicas may still differ at the end of the trace, or undefined if they must agree. `changedAt` is the
@@ -18,7 +20,7 @@ export function reasonReplicasMayDiffer(
   keys: readonly string[],
   changedAt = 0,
 ): string | undefined {
-  const reason = activeFaultsReason(events) ?? unknownHomeReplicasReason(events, keys);
+  const reason = activeFaultsReason(events);
   if (reason !== undefined) return reason;
   const since = Math.max(changedAt, lastFaultAt(events));
   if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
@@ -30,15 +32,11 @@ export function reasonReplicasMayDiffer(
     : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
 }
 
-/** The trace shows a key's current home replicas only if a request has used the key since the last ring change. */
-function unknownHomeReplicasReason(events: readonly LabEvent[], keys: readonly string[]): string | undefined {
-  const ringChange = events.findLastIndex(({ kind }) => kind === 'RingAdopted');
-  if (ringChange < 0) return undefined;
-  const requested = new Set(
-    events.slice(ringChange).flatMap((event) => (event.kind === 'CoordinationStarted' ? [event.key] : [])),
-  );
-  const key = keys.find((one) => !requested.has(one));
-  return key === undefined ? undefined : `no client has requested ${key} since the ring changed`;
+/** Returns the time from which every node has been reachable for long enough to be marked up, or Infinity. */
+export function faultFreeSince(events: readonly LabEvent[], { link, suspectAfterMs }: Settings): number {
+  if (link.loss > 0 || activeFaultsReason(events) !== undefined) return Number.POSITIVE_INFINITY;
+  const last = lastFaultAt(events);
+  return last === 0 ? 0 : last + usFromMs(RECOVERY_PERIODS * suspectAfterMs);
 }
 
 /**

@@ -44,9 +44,20 @@ export class ReplicaTracker {
     });
   }
 
+  /** Returns the key's versions on each disk that has any, in its replica and its hints. */
+  versionsByDisk(key: string): readonly (readonly SiblingSummary[])[] {
+    return [...this.#disks.keys()]
+      .map((node) => [...(this.replicaOn(node, key)?.siblings ?? []), ...this.hintsOf(node, key).flat()])
+      .filter((versions) => versions.length > 0);
+  }
+
+  dropDisk(node: NodeId): void {
+    this.#disks.delete(node);
+  }
+
   apply(event: LabEvent): void {
     if (event.kind === 'NodeLeft' || event.kind === 'DiskWiped' || (event.kind === 'NodeStarted' && event.freshDisk)) {
-      this.#disks.delete(event.subject);
+      this.dropDisk(event.subject);
       return;
     }
     if (event.node === 'lab') return;

@@ -1,8 +1,12 @@
 // The input of every check: a complete trace, plus derived facts that several checks need.
+
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { LabEvent, Settings } from '../../trace/events/event';
+import { collectRequests, type TracedRequest } from '../../trace/events/traced-requests';
+import { type DiskLoss, diskLossesIn, KeyLosses } from './disk-losses';
 import { type KeyHistory, keyHistories } from './key-history';
-import { reasonReplicasMayDiffer } from './quiescence';
+import { faultFreeSince, reasonReplicasMayDiffer } from './quiescence';
 
 export interface Run {
   readonly events: readonly LabEvent[];
@@ -12,23 +16,36 @@ export interface Run {
   /** True if the lab was reloaded, so that the disks may hold data written before the trace began. */
   readonly olderThanTrace: boolean;
   readonly histories: ReadonlyMap<string, KeyHistory>;
-  /**
-   * The number of nodes that lost durable data through a wipe, a disk import, a truncated log, an unreadable record, or
-   * leaving the cluster without handing off their replicas.
-   */
-  readonly diskLosses: number;
+  /** The requests and the responses that their clients received, in call order. */
+  readonly requests: ReadonlyMap<RequestId, TracedRequest>;
+  readonly losses: KeyLosses;
+  /** The losses that an injected fault caused. Only these excuse a violation that a client can see. */
+  readonly injectedLosses: KeyLosses;
   /** True if a ring change was made or attempted. */
   readonly ringChanges: boolean;
-  /** The number of vector clock truncations. Each can cause false siblings (rule 14). */
-  readonly clockCuts: number;
+  /** When each key's vector clock was first truncated. From then on it can have false siblings (rule 14). */
+  readonly clockTruncatedAt: ReadonlyMap<string, LabTime>;
+  readonly keysWithExpiredHints: ReadonlySet<string>;
+  /** When each node's disk was first damaged in a way that the trace does not show. */
+  readonly damagedAt: ReadonlyMap<string, number>;
   /** A message if generated load recorded only metrics, so that the trace omits requests. Otherwise undefined. */
   readonly untracedReason: string | undefined;
   /** Why replicas may still differ at the end; undefined if they must agree. */
   readonly unsettled: string | undefined;
+  /** The time from which every node is reachable and known to be. Infinity if a fault is active at the end. */
+  readonly healedAt: number;
+}
+
+/** What a test harness knows about its own run. It replaces what the trace suggests. The run must end idle. */
+export interface KnownFaults {
+  readonly healedAt: number;
+  /** The losses that may excuse a missing write. */
+  readonly losses: readonly DiskLoss[];
+  readonly damagedAt: ReadonlyMap<NodeId, number>;
 }
 
 /** Throws LabError `incomplete-trace` if the beginning of the trace is missing. */
-export function runFromTrace(events: readonly LabEvent[]): Run {
+export function runFromTrace(events: readonly LabEvent[], known?: KnownFaults): Run {
   const [first] = events;
   if (first?.kind !== 'LabOpened') {
     throw new LabError(
@@ -37,18 +54,28 @@ export function runFromTrace(events: readonly LabEvent[]): Run {
     );
   }
   const { settings, session } = first;
-  const histories = keyHistories(events);
+  const histories = keyHistories(events, settings);
+  const losses = known?.losses ?? diskLossesIn(events);
+  const injected = losses.filter(({ isInjected }) => isInjected);
+  const keyLosses = new KeyLosses(events, settings, histories, losses);
+  const truncations = events.filter((event) => event.kind === 'ClockTruncated');
   return {
     events,
     settings,
     datacenters: datacentersIn(settings, events),
     olderThanTrace: session > 1,
     histories,
-    diskLosses: nodesWithDataLoss(events).size,
+    requests: new Map(collectRequests(events).map((traced) => [traced.received.request, traced])),
+    losses: keyLosses,
+    injectedLosses:
+      injected.length === losses.length ? keyLosses : new KeyLosses(events, settings, histories, injected),
     ringChanges: events.some((event) => event.kind === 'RingAdopted' && event.change !== undefined),
-    clockCuts: events.filter(({ kind }) => kind === 'ClockTruncated').length,
+    clockTruncatedAt: new Map(truncations.toReversed().map(({ key, at }) => [key, at])),
+    keysWithExpiredHints: new Set(events.filter((event) => event.kind === 'HintExpired').map(({ key }) => key)),
+    damagedAt: known?.damagedAt ?? new Map(),
     untracedReason: describeUntracedLoad(events),
-    unsettled: reasonReplicasMayDiffer(events, settings, [...histories.keys()]),
+    unsettled: known ? undefined : reasonReplicasMayDiffer(events, settings, [...histories.keys()]),
+    healedAt: known?.healedAt ?? faultFreeSince(events, settings),
   };
 }
 
@@ -65,15 +92,3 @@ function describeUntracedLoad(events: readonly LabEvent[]): string | undefined {
   if (loads.length === 0) return undefined;
   return `the trace omits requests of ${loads.join(', ')}, for which only metrics were recorded`;
 }
-
-const nodesWithDataLoss = (events: readonly LabEvent[]): ReadonlySet<string> =>
-  new Set(
-    events.flatMap((event) => {
-      if (event.kind === 'DiskWiped' || event.kind === 'DiskImported') return [event.subject];
-      const hasLost =
-        event.kind === 'EngineRecovered'
-          ? event.lostBytes > 0
-          : event.kind === 'RecordUnreadable' || event.kind === 'CopiesLeftBehind';
-      return hasLost ? [event.node] : [];
-    }),
-  );

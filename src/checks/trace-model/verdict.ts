@@ -1,11 +1,22 @@
 // The types of a check and its result. Checks see only trace events, never node internals.
-import type { LabTime, NodeId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { Run } from './run';
 
-export interface Violation {
+/** One item that a check examined, such as a response. An exemption applies to an item by its time, key and nodes. */
+export interface Subject {
   readonly at: LabTime;
-  readonly node?: NodeId | undefined;
+  readonly node?: NodeId | 'lab' | undefined;
+  /** The other node in a comparison. */
+  readonly peer?: NodeId | undefined;
   readonly key?: string | undefined;
+  /** The request concerned. For a missing write, this is the write. */
+  readonly request?: RequestId | undefined;
+  /** Set if the check itself found that the guarantee does not cover this item. Gives the reason. */
+  readonly exemption?: string | undefined;
+}
+
+export interface Violation extends Subject {
+  readonly node?: NodeId | undefined;
   /** The message shown to the user. */
   readonly sentence: string;
   /** Set if the check was inconclusive. `sentence` gives the reason. */
@@ -21,12 +32,20 @@ export interface Verdict {
   readonly kind: 'must' | 'report';
   /** Why the result is only informational. */
   readonly because: string | undefined;
+  /** True if no violation was found. The property holds only if `examined` is also above 0. */
   readonly ok: boolean;
+  /** The number of items examined. A `must` verdict does not count exempt items. */
+  readonly examined: number;
   /** The first `MAX_VIOLATIONS` violations. */
   readonly violations: readonly Violation[];
 }
 
-/** Finds the violations in a run. May stop after `MAX_VIOLATIONS`. */
-export type Check = (run: Run) => readonly Violation[];
+export interface CheckResult {
+  /** The items in which the check could have found a violation. */
+  readonly examined: readonly Subject[];
+  readonly violations: readonly Violation[];
+}
+
+export type Check = (run: Run) => CheckResult;
 
 export const MAX_VIOLATIONS = 100;

@@ -1,32 +1,27 @@
-// Decides which acknowledged writes must survive the disk losses of a run, given each write's own W (rule 38).
-import type { RequestId } from '../../base/ids';
+// Decides how many disk losses an acknowledged write must survive (rules 31, 38).
+import type { KeyLosses, QuorumLoss } from './disk-losses';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
-
-/** For each write that sets its own quorum, returns how many disks are guaranteed to hold it. */
-function countDurableCopies(run: Run): ReadonlyMap<RequestId, number> {
-  const copies = new Map<RequestId, number>();
-  const keysWithExpiredHints = new Set(run.events.flatMap((event) => (event.kind === 'HintExpired' ? event.key : [])));
-  for (const event of run.events) {
-    if (event.kind !== 'RequestReceived' || event.op === 'get' || event.quorum === undefined) continue;
-    // After a hint expires or the ring changes, no more copies are guaranteed than the cluster's default W.
-    const limit = run.ringChanges || keysWithExpiredHints.has(event.key) ? run.settings.w : run.settings.n;
-    copies.set(event.request, Math.min(quorumSize(run, event), limit));
-  }
-  return copies;
-}
+import type { Subject } from './verdict';
 
 /**
- * Returns a copy of the run that keeps a write's response only if the write's W exceeds the number of lost disks. The
- * copy has `diskLosses` set to 0, so the checks excuse no loss. Returns undefined if no disk was lost or no write sets
- * its own quorum.
+ * Returns the fewest lost disks that can break a `cp` register. A node rebuilds before it serves reads, so that is
+ * min(R, W). A lost disk also loses the ring state, so with ring changes it is at most half of N, rounded up.
  */
-export function runWithGuaranteedWritesOnly(run: Run): Run | undefined {
-  if (run.diskLosses === 0) return undefined;
-  const copies = countDurableCopies(run);
-  if (copies.size === 0) return undefined;
-  const events = run.events.filter(
-    (event) => event.kind !== 'RequestAnswered' || run.diskLosses < (copies.get(event.request) ?? run.settings.w),
-  );
-  return { ...run, events, diskLosses: 0 };
+export const registerLossLimit = ({ settings: { n, r, w }, ringChanges }: Run): number =>
+  Math.min(r, w, ringChanges ? Math.ceil(n / 2) : n);
+
+/** Returns why the subject's write need not have survived, or undefined if it must have. */
+export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subject): string | undefined {
+  const write = request && run.requests.get(request)?.received;
+  if (write === undefined || write.op === 'get') return undefined;
+  const { settings, ringChanges, keysWithExpiredHints } = run;
+  // After a hint expires or the ring changes, no more copies are guaranteed than the cluster's default W.
+  const limit = ringChanges || keysWithExpiredHints.has(write.key) ? settings.w : settings.n;
+  const w = Math.min(quorumSize(run, write), limit);
+  const loss = losses.quorumLosses(write.key, w, write.at).at(-1);
+  return loss && `${describeLoss(loss)}, enough to lose a write with W = ${w}`;
 }
+
+export const describeLoss = ({ disks }: QuorumLoss): string =>
+  `${disks} ${disks === 1 ? 'disk was' : 'disks were'} lost or damaged`;

@@ -1,6 +1,7 @@
 // Checks the guarantees on arbitrary prefixes of a trace: in-flight work must never be reported as a violation.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
+import { checkRun } from '../../checks/check-registry';
 import { evaluateGuarantees } from '../../checks/guarantee-status';
 import { affectsGuarantees } from '../../checks/relevant-events';
 import type { ObservableLab } from '../../lab/api/lab-api';
@@ -46,6 +47,30 @@ describe('the guarantees', () => {
     expect(await named({})).toEqual([kept, contexts, agree]);
     expect(await named({ consistency: 'cp' })).toEqual([kept, contexts, agree, 'linearizable']);
     expect(await named({ conflicts: 'last-write-wins' })).toEqual([agree]);
+  });
+
+  it('are not checked until a request has tested them', async () => {
+    const lab = await create({ consistency: 'cp' });
+    expect(new Set(Object.values(statesOf(lab)))).toEqual(new Set(['not-checked']));
+    await lab.put('k', 1);
+    await lab.get('k');
+    await lab.whenIdle();
+    expect(new Set(Object.values(statesOf(lab)))).toEqual(new Set(['holds']));
+    await lab.close();
+  });
+
+  it('follow keys and Merkle ranges to their new owners after a ring change', async () => {
+    const lab = await create({ antiEntropyIntervalMs: 1000 });
+    for (let i = 0; i < 20; i++) await lab.put(`k${i}`, i);
+    await lab.addNode();
+    await lab.runFor(5000);
+    const merkle = () => checkRun(lab.events()).find(({ check }) => check === 'merkle-agreement');
+    const before = merkle()?.examined ?? 0;
+    await lab.runFor(5000);
+    expect(evaluateGuarantees(lab.events())[2]).toMatchObject({ state: 'holds', examined: '20 keys' });
+    expect(merkle()).toMatchObject({ ok: true, kind: 'must' });
+    expect(merkle()?.examined).toBeGreaterThan(before);
+    await lab.close();
   });
 
   it('are pending while a partition keeps replicas apart, and violated if every disk loses a write', async () => {

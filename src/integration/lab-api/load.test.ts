@@ -72,7 +72,7 @@ describe('generated load', () => {
     expect(JSON.stringify(metricsOnly.events())).not.toContain('~');
     expect(metricsOnly.events().length).toBeLessThan(traced.events().length / 10);
     const holding = checkRun(metricsOnly.events()).filter(({ ok }) => ok);
-    expect(holding.map(({ check }) => check)).toEqual(['gossip-sanity']);
+    expect(holding.map(({ check }) => check)).toEqual(['gossip-sanity', 'ring-agreement']);
     const guarantees = evaluateGuarantees(metricsOnly.events().filter(affectsGuarantees));
     expect(guarantees.map(({ state }) => state)).toEqual(guarantees.map(() => 'undecided'));
     await traced.close();

@@ -12,9 +12,14 @@ describe('checkLab', () => {
     await lab.whenIdle();
     const report = checkLab(lab);
     expect(report.passed).toBe(true);
-    expect(formatCheckReport(report)).toContain('quorum-accounting (rules 16, 17, 20, 38, 39, 40, 44, 45): holds');
+    expect(formatCheckReport(report)).toContain(
+      'quorum-accounting (rules 16, 17, 20, 38, 39, 40, 44, 45): holds; examined 3 responses',
+    );
+    expect(formatCheckReport(report)).toContain('ring-agreement (rule 33): not checked');
     const text = formatCheckReport(report).join('\n');
-    expect(text).toContain("linearizability (rule 18): does not hold (not guaranteed: 'ap' does not guarantee it)\n");
+    expect(text).toContain(
+      "linearizability (rule 18): does not hold (not guaranteed: 'ap' does not guarantee it); examined 1 read\n",
+    );
     expect(text).toContain('get r3 of k through n1, which returned “left”, “right”: these are siblings');
     await lab.close();
   });
@@ -27,7 +32,7 @@ describe('checkLab', () => {
     const report = checkLab({ events: () => without });
     expect(report.passed).toBe(false);
     expect(formatCheckReport(report).join('\n')).toContain(
-      'quorum-accounting (rules 16, 17, 20, 38, 39, 40, 44, 45): BROKEN\n',
+      'quorum-accounting (rules 16, 17, 20, 38, 39, 40, 44, 45): BROKEN; examined 1 response\n',
     );
     await lab.close();
   });

@@ -1,5 +1,5 @@
 // Runs the checks on a lab's trace and formats the verdicts for a terminal.
-import { checkRun, failedVerdicts, rulesText } from '../../checks/check-registry';
+import { checkRun, examinedText, failedVerdicts, rulesText } from '../../checks/check-registry';
 import type { Verdict } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../api/lab-api';
 
@@ -23,13 +23,15 @@ export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
 
 export const formatCheckReport = ({ verdicts }: CheckReport): readonly string[] => verdicts.flatMap(verdictLines);
 
-function verdictLines({ check, kind, because, ok, violations }: Verdict): readonly string[] {
+function verdictLines(verdict: Verdict): readonly string[] {
+  const { check, kind, because, ok, examined, violations } = verdict;
+  if (ok && examined === 0) return [`${check} (${rulesText(check)}): not checked`];
   const isOpen = !ok && violations.every(({ undecided }) => undecided);
   if (isOpen && because !== undefined) return [`${check} (${rulesText(check)}): undecided (${because})`];
   const state = ok ? 'holds' : kind === 'must' ? 'BROKEN' : 'does not hold';
   const why = because === undefined ? '' : ` (not guaranteed: ${because})`;
   return [
-    `${check} (${rulesText(check)}): ${state}${why}`,
+    `${check} (${rulesText(check)}): ${state}${why}; examined ${examinedText(verdict)}`,
     ...violations
       .slice(0, MAX_PRINTED_VIOLATIONS)
       .map(({ at, sentence }) => `  ${(at / 1000).toFixed(3)} ms  ${sentence}`),

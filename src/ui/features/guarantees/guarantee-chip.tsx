@@ -1,5 +1,5 @@
 // Shows one guarantee's status. Its popover lists the relevant events, each linking to its time and key.
-import { Check, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
+import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
 import type { GuaranteeState } from '../../../checks/guarantee-status';
 import { Popover } from '../../components/popover';
 import { clockText } from '../../format/numbers';
@@ -12,6 +12,7 @@ const STYLES: Readonly<
   broken: { icon: X, ink: 'text-bad', word: 'violated' },
   'not-yet': { icon: Hourglass, ink: 'text-warn', word: 'pending' },
   undecided: { icon: CircleHelp, ink: 'text-ink-2', word: 'inconclusive' },
+  'not-checked': { icon: CircleDashed, ink: 'text-ink-2', word: 'not checked' },
 };
 
 export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeState }) {
@@ -36,6 +37,13 @@ export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeStat
         <>
           <p className="font-medium">{guarantee.meaning}</p>
           {guarantee.because !== undefined && <p className={`mt-1 break-words ${ink}`}>{guarantee.because}</p>}
+          {guarantee.state !== 'undecided' && (
+            <p className="mt-1 text-xs text-ink-2">
+              {guarantee.state === 'not-checked'
+                ? 'No request since the page loaded has tested this guarantee.'
+                : `Checked ${guarantee.examined}.`}
+            </p>
+          )}
           <RelatedEvents moments={guarantee.moments} onGo={close} />
         </>
       )}
@@ -45,8 +53,6 @@ export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeStat
 
 function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { readonly onGo: () => void }) {
   const { select, goTo } = useUiStore.getState();
-  if (moments.length === 0)
-    return <p className="mt-2 text-xs text-ink-2">No operation has tested this guarantee yet.</p>;
   const seekTo = ({ at, key, node }: (typeof moments)[number]) => {
     select({ selectedKey: key, selectedNode: node, selectedRequest: undefined });
     goTo({ at });
