@@ -1,7 +1,7 @@
 // Spreads a generated cluster over datacenters, and generates faults that affect a whole datacenter.
 import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Settings, SettingsInput } from '../protocol/settings';
-import { cutBetween, type GeneratorContext, killAndStart, randomFaultTime } from './generate-faults';
+import { contextAt, cutBetween, type GeneratorContext, killAndStart, randomFaultTime } from './generate-faults';
 import type { PlanStep } from './plan';
 
 /** The settings that a generated topology replaces. If the user sets any of them, no topology is generated. */
@@ -43,9 +43,10 @@ export function generateDatacenterFaults(context: GeneratorContext): PlanStep[] 
   if (names.length === 0) return [];
   return Array.from({ length: random.integer(1, 3) }).flatMap(() => {
     const name = pick(random, names);
-    const inside = settings.nodes.flatMap(({ id, dc }) => (dc === name ? id : []));
-    const outside = settings.nodes.flatMap(({ id, dc }) => (dc === name ? [] : id));
     const start = randomFaultTime(context);
+    const { nodes } = contextAt(context, start).settings;
+    const inside = nodes.flatMap(({ id, dc }) => (dc === name ? id : []));
+    const outside = nodes.flatMap(({ id, dc }) => (dc === name ? [] : id));
     const end = start + logUniform(random, 100 * settings.suspectAfterMs, 4000 * settings.suspectAfterMs);
     if (random.chance(0.5)) return inside.flatMap((node) => killAndStart(node, start, end));
     return cutBetween([inside, outside], start, end, true);

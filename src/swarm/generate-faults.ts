@@ -3,7 +3,7 @@ import { type NodeId, nodeId } from '../base/ids';
 import { logUniform, pick, type RandomStream } from '../base/random';
 import type { Command, Link } from '../cluster/conductor/commands/command';
 import type { LinkSettings } from '../cluster/wire/link';
-import type { Settings } from '../protocol/settings';
+import type { NodeSettings, Settings } from '../protocol/settings';
 import type { DiskFault } from '../storage/disk/faulty-disk';
 import { LOG_END } from '../storage/format/integrity-records';
 import type { Feature, Features } from './features';
@@ -19,6 +19,24 @@ export interface GeneratorContext {
   readonly endUs: number;
   /** The request times, around which faults are concentrated. */
   readonly busyAt: readonly number[];
+  /** The nodes that the plan adds, in time order. */
+  readonly joins: readonly PlannedJoin[];
+}
+
+export interface PlannedJoin {
+  readonly at: number;
+  readonly member: NodeSettings;
+}
+
+/**
+ * Returns the context for a fault at `time`. Its settings list the nodes that have joined by then too. Removed nodes
+ * stay listed, because they run until they have handed off their data.
+ */
+export function contextAt(context: GeneratorContext, time: number): GeneratorContext {
+  const { settings, joins, mayLose } = context;
+  const nodes = [...settings.nodes, ...joins.flatMap(({ at, member }) => (at <= time ? member : []))];
+  const present = mayLose.filter((node) => nodes.some(({ id }) => id === node));
+  return { ...context, settings: { ...settings, nodes }, mayLose: present };
 }
 
 interface Episode {
@@ -40,7 +58,7 @@ export function generateFaults(scene: GeneratorContext, features: Features): Pla
     for (let i = 0; i < count; i++) {
       const from = randomFaultTime(scene);
       const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
-      steps.push(...generate({ scene, from, to }));
+      steps.push(...generate({ scene: contextAt(scene, from), from, to }));
     }
   }
   return steps;
@@ -51,8 +69,8 @@ export function generateConnectionFaults(scene: GeneratorContext): PlanStep[] {
   const { random, settings } = scene;
   if (!random.chance(0.2)) return [];
   return Array.from({ length: random.integer(1, 4) }).flatMap(() => {
-    const node = randomNode(scene);
     const from = randomFaultTime(scene);
+    const node = randomNode(contextAt(scene, from));
     const to = from + logUniform(random, 1000, 4000 * settings.suspectAfterMs);
     const start = stepAt(to, { kind: 'Start', node });
     if (random.chance(0.5)) return [{ at: from, node, disk: { kind: 'Disconnect' } }, start];

@@ -4,7 +4,7 @@ import { usFromMs } from '../base/ids';
 import type { RandomStream } from '../base/random';
 import { isSloppy } from '../protocol/quorum-kind';
 import type { Settings, SettingsInput } from '../protocol/settings';
-import { cutBetween, type GeneratorContext, killAndStart } from './generate-faults';
+import { contextAt, cutBetween, type GeneratorContext, killAndStart } from './generate-faults';
 import type { PlanStep } from './plan';
 
 const PROBABILITY = 0.35;
@@ -24,13 +24,14 @@ export function generateLongPartitions(context: GeneratorContext): PlanStep[] {
   return Array.from({ length: context.random.integer(1, MAX_PARTITIONS) }).flatMap(() => generatePartition(context));
 }
 
-function generatePartition({ random, settings, endUs }: GeneratorContext): PlanStep[] {
+function generatePartition(context: GeneratorContext): PlanStep[] {
+  const from = context.random.integer(0, context.endUs);
+  const { random, settings } = contextAt(context, from);
   const { nodes, w, suspectAfterMs, hintWindowMs, tombstoneGraceMs } = settings;
   const ids = random.sample(nodes, nodes.length).map(({ id }) => id);
   // One side keeps at least W nodes where possible, so that it can still write.
   const size = random.integer(Math.min(w, ids.length - 1), ids.length - 1);
   const [here, there] = [ids.slice(0, size), ids.slice(size)];
-  const from = random.integer(0, endUs);
   const windowUs = usFromMs(Math.min(hintWindowMs, tombstoneGraceMs));
   const to = from + usFromMs(suspectAfterMs) + windowUs * random.integer(1, 4);
   const cut = cutBetween([here, there], from, to, true);

@@ -1,17 +1,18 @@
 // Generates a complete swarm plan from a seed: settings, workload and faults.
 
-import { type NodeId, usFromMs } from '../base/ids';
-import { randomStream } from '../base/random';
+import { type NodeId, requestId, usFromMs } from '../base/ids';
+import { pick, type RandomStream, randomStream } from '../base/random';
 import { toleratedDiskLosses } from '../protocol/loss-budget';
 import { type Settings, type SettingsInput, settingsFrom } from '../protocol/settings';
 import { generateFeatures } from './features';
 import { generateBackups } from './generate-backups';
 import { generateConfig } from './generate-config';
 import { generateDatacenterFaults, generateDatacenters } from './generate-datacenters';
-import { generateConnectionFaults, generateFaults } from './generate-faults';
+import { contextAt, type GeneratorContext, generateConnectionFaults, generateFaults } from './generate-faults';
 import { generateLongPartitions, generateShortHintWindow } from './generate-long-partitions';
+import { generatePurges, generateShortGrace } from './generate-purges';
 import { withRandomQuorums } from './generate-quorums';
-import { generateRingChanges, hasRingChangeFeature } from './generate-ring-changes';
+import { generateRingChanges, hasRingChangeFeature, type MemberChanges } from './generate-ring-changes';
 import { generateWorkload } from './generate-workload';
 import type { Plan, PlanStep } from './plan';
 import { SCENARIO_NAMES, SCENARIOS, type ScenarioName } from './scenarios';
@@ -61,7 +62,14 @@ function scenarioPlan(seed: number, name: ScenarioName, { operations, config: gi
   // Drop steps after the base plan's heal time, so that faults still active then last until the scenario ends.
   const kept = base.steps.filter((step) => step.at < base.healAt && isKept(step));
   const healAt = own.reduce((latest, { at }) => Math.max(latest, at + 1000), base.healAt);
-  return { ...base, ...fields, mayLose, gone: [], steps: sortByTime([...kept, ...own]), healAt };
+  return {
+    ...base,
+    ...fields,
+    mayLose,
+    gone: [],
+    steps: inOrder([...kept, ...own], 2 * FIRST_SCRIPTED_REQUEST),
+    healAt,
+  };
 }
 
 function randomPlan(seed: number, { operations, config: given, quorums = false }: PlanOptions): Plan {
@@ -70,7 +78,9 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
   const generated = quorums ? { ...basic, ...generateDatacenters(quorumRandom, settingsFrom(basic), given) } : basic;
   const partitionRandom = randomStream(seed, 'swarm outlasting');
   const shortWindows = generateShortHintWindow(partitionRandom, settingsFrom(generated));
-  const config = { ...generated, ...shortWindows, ...given };
+  const purgeRandom = randomStream(seed, 'swarm purges');
+  const shortGrace = generateShortGrace(purgeRandom, settingsFrom(generated), given);
+  const config = { ...generated, ...shortWindows, ...shortGrace, ...given };
   const settings = settingsFrom(config);
   const features = new Set(generateFeatures(randomStream(seed, 'swarm features')));
   if (shortWindows !== undefined)
@@ -83,22 +93,48 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
     isPlain ? Math.ceil(operations * PLAIN_SHARE) : operations,
   );
   // Some plans get no disk losses, because a write with W = 1 could not survive one.
-  const mayLose =
+  const initialLosses =
     quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, hasRingChangeFeature(features));
-  const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, workload.steps) : workload.steps;
-  const context = { settings, mayLose, endUs: workload.endUs, busyAt: workload.steps.map(({ at }) => at) };
+  const busyAt = workload.steps.map(({ at }) => at);
+  const initial = { settings, mayLose: initialLosses, endUs: workload.endUs, busyAt, joins: [] };
+  const members = generateRingChanges({ ...initial, random: randomStream(seed, 'swarm members') }, features);
+  const joinRandom = randomStream(seed, 'swarm joined nodes');
+  const mayLose = withJoinedNode(joinRandom, initialLosses, members);
+  const context = { ...initial, mayLose, joins: members.joins };
+  const purges = shortGrace === undefined ? [] : generatePurges({ ...context, random: purgeRandom });
+  const routed = throughJoinedNodes({ ...context, random: joinRandom }, workload.steps);
+  const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, routed) : routed;
   const faults = [
     ...generateFaults({ ...context, random: randomStream(seed, 'swarm faults') }, features),
     ...generateConnectionFaults({ ...context, random: randomStream(seed, 'swarm connections') }),
     ...generateDatacenterFaults({ ...context, random: randomStream(seed, 'swarm datacenters') }),
   ];
-  const members = generateRingChanges({ ...context, random: randomStream(seed, 'swarm members') }, features);
   const partitions = shortWindows === undefined ? [] : generateLongPartitions({ ...context, random: partitionRandom });
   const backups = generateBackups({ ...context, random: randomStream(seed, 'swarm backups') });
-  const steps = sortByTime([...requests, ...faults, ...members.steps, ...partitions, ...backups]);
-  const endUs = partitions.reduce((latest, { at }) => Math.max(latest, at), workload.endUs);
+  const steps = inOrder(
+    [...requests, ...members.steps, ...faults, ...partitions, ...purges, ...backups],
+    FIRST_SCRIPTED_REQUEST,
+  );
+  const endUs = [...partitions, ...purges].reduce((latest, { at }) => Math.max(latest, at), workload.endUs);
   return { seed, config, mayLose, gone: members.gone, steps, healAt: endUs + 1000 };
 }
+
+/** Sometimes lets a joining node lose its disk in place of an initial one, which keeps the loss budget. */
+function withJoinedNode(random: RandomStream, mayLose: readonly NodeId[], { joins, gone }: MemberChanges) {
+  const spared = mayLose.find((node) => !gone.includes(node));
+  if (joins.length === 0 || random.chance(0.6)) return mayLose;
+  return mayLose.map((node) => (node === spared ? pick(random, joins).member.id : node));
+}
+
+/** Sends a share of the requests through the nodes that have joined by then. */
+const throughJoinedNodes = (context: GeneratorContext, steps: readonly PlanStep[]): PlanStep[] =>
+  steps.map((step) => {
+    if (!('command' in step) || step.command.kind !== 'Request' || context.joins.length === 0) return step;
+    const { id } = pick(context.random, contextAt(context, step.at).settings.nodes);
+    return context.joins.some(({ member }) => member.id === id)
+      ? { ...step, command: { ...step.command, via: id } }
+      : step;
+  });
 
 function pickDiskLossNodes(seed: number, settings: Settings, ringChanges: boolean): NodeId[] {
   const random = randomStream(seed, 'swarm losses');
@@ -106,5 +142,16 @@ function pickDiskLossNodes(seed: number, settings: Settings, ringChanges: boolea
   return random.sample(settings.nodes, random.integer(Math.min(1, budget), budget)).map(({ id }) => id);
 }
 
-/** The sort is stable, so steps with equal times keep their order. */
-const sortByTime = (steps: readonly PlanStep[]): PlanStep[] => [...steps].sort((a, b) => a.at - b.at);
+/** Scripted requests are numbered from here, above those of any workload. */
+const FIRST_SCRIPTED_REQUEST = 10_000_000;
+
+/** Sorts the steps by time, stably, and numbers the scripted requests, because a plan file accepts only r1, r2, …. */
+const inOrder = (steps: readonly PlanStep[], firstNumber: number): PlanStep[] =>
+  steps
+    .toSorted((a, b) => a.at - b.at)
+    .map((step, i) => {
+      if (!('command' in step) || step.command.kind !== 'Request' || /^r\d+$/.test(step.command.request.request))
+        return step;
+      const request = { ...step.command.request, request: requestId(`r${firstNumber + i}`) };
+      return { ...step, command: { ...step.command, request } };
+    });

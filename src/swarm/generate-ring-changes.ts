@@ -6,7 +6,7 @@ import { type NodeId, nodeId } from '../base/ids';
 import { logUniform, pick } from '../base/random';
 import { datacentersOf } from '../protocol/ring/datacenters';
 import type { Features } from './features';
-import { type GeneratorContext, killAndStart, stepAt } from './generate-faults';
+import { type GeneratorContext, killAndStart, type PlannedJoin, stepAt } from './generate-faults';
 import type { PlanStep } from './plan';
 
 /** Larger clusters slow a run down without adding coverage. */
@@ -17,12 +17,13 @@ export interface MemberChanges {
   readonly steps: readonly PlanStep[];
   /** Members that fail permanently and are removed from the ring. */
   readonly gone: readonly NodeId[];
+  readonly joins: readonly PlannedJoin[];
 }
 
 /** The expected membership, assuming that every change is accepted immediately. */
 interface PlannedMembership extends GeneratorContext {
   members: NodeId[];
-  joined: number;
+  readonly joins: PlannedJoin[];
   readonly datacenters: Map<NodeId, string>;
   readonly gone: NodeId[];
 }
@@ -33,18 +34,18 @@ export const hasRingChangeFeature = (features: Features): boolean =>
 export function generateRingChanges(context: GeneratorContext, features: Features): MemberChanges {
   const { random, settings, endUs } = context;
   const kinds = (['join', 'leave', 'replace'] as const).filter((kind) => features.has(kind));
-  if (kinds.length === 0) return { steps: [], gone: [] };
+  if (kinds.length === 0) return { steps: [], gone: [], joins: [] };
   const planned: PlannedMembership = {
     ...context,
     members: settings.nodes.map(({ id }) => id),
-    joined: 0,
+    joins: [],
     datacenters: new Map(datacentersOf(settings.nodes)),
     gone: [],
   };
   const times = Array.from({ length: random.integer(1, MAX_CHANGES) }, () => random.integer(0, endUs));
   const inOrder = times.sort((a, b) => a - b);
   const steps = inOrder.flatMap((time, i) => generateChange(planned, pick(random, kinds), time, i === 0));
-  return { steps, gone: planned.gone };
+  return { steps, gone: planned.gone, joins: planned.joins };
 }
 
 function generateChange(
@@ -97,7 +98,7 @@ function generateJoin(
   time: number,
 ): PlanStep[] {
   const { random, settings } = planned;
-  const id = nodeId(`n${settings.nodes.length + ++planned.joined}`);
+  const id = nodeId(`n${settings.nodes.length + planned.joins.length + 1}`);
   const racks = settings.nodes.flatMap(({ rack }) => (rack === undefined ? [] : [rack]));
   const dc = planned.datacenters.size === 0 ? undefined : planned.datacenters.get(replaces ?? pick(random, staying));
   if (dc !== undefined) planned.datacenters.set(id, dc);
@@ -108,6 +109,7 @@ function generateJoin(
     ...dcField(dc),
   };
   planned.members = [...staying, id];
+  planned.joins.push({ at: time, member });
   // Tries two seed nodes in case the first is down. If the first join succeeds, the second is rejected as a duplicate.
   const seeds = random.sample(staying, Math.min(2, staying.length));
   return seeds.map((seed) => stepAt(time, { kind: 'AddNode', member, seed, replaces }));

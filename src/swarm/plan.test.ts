@@ -2,10 +2,41 @@
 import { expect, it } from 'vitest';
 import { generatePlan } from './generate-plan';
 import { parsePlan } from './plan';
+import { runPlan } from './run-plan';
+import { runSeed } from './run-seed';
+
+it('generated plans send requests through nodes that joined, partition them and wipe them', () => {
+  const reached = new Set<string>();
+  for (let seed = 1; seed <= 100; seed++) {
+    const commands = generatePlan(seed, { operations: 60 }).steps.flatMap((one) =>
+      'command' in one ? one.command : [],
+    );
+    const joined = commands.flatMap((one) => (one.kind === 'AddNode' ? one.member.id : []));
+    for (const command of commands)
+      if (joined.some((node) => JSON.stringify(command).includes(`"${node}"`))) reached.add(command.kind);
+  }
+  expect([...reached]).toEqual(expect.arrayContaining(['Request', 'Cut', 'Wipe', 'PauseNode']));
+});
+
+it('most plans with a short grace period reach a `confirmed` purge (rule 28)', () => {
+  const plans = Array.from({ length: 30 }, (_, i) =>
+    generatePlan(i + 1, { operations: 10, config: { tombstoneReap: 'confirmed' } }),
+  ).filter(({ steps }) => JSON.stringify(steps).includes('purged 0'));
+  const purging = plans.filter((plan) => runPlan(plan).events.some(({ kind }) => kind === 'TombstoneReaped'));
+  expect(purging.length).toBeGreaterThan(plans.length / 2);
+});
+
+it('a plan that loses more nodes than the settings tolerate is still checked', () => {
+  const config = { consistency: 'cp' } as const;
+  const reports = [1, 2, 3].map((seed) => runSeed(seed, { operations: 60, scenario: 'lost-majority', config }));
+  expect(reports.flatMap(({ checked }) => checked)).toEqual(
+    expect.arrayContaining(['acknowledged-writes-kept', 'linearizability', 'ring-agreement']),
+  );
+});
 
 it('parsePlan parses a generated plan back from its JSON', () => {
   for (let seed = 1; seed <= 200; seed++) {
-    const plan = generatePlan(seed, { operations: 20 });
+    const plan = generatePlan(seed, { operations: 20, scenario: seed % 2 === 0 ? 'all' : undefined });
     expect(parsePlan(JSON.parse(JSON.stringify(plan)))).toEqual(plan);
   }
 });

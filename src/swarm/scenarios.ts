@@ -1,74 +1,11 @@
 // Scripted scenarios for bugs that need lasting faults; random faults are all healed before the checks run. Each
 // scenario adjusts the settings of a random plan and replaces its ring changes with scripted steps.
-import { type NodeId, nodeId, requestId, usFromMs } from '../base/ids';
-import { logUniform, pick, type RandomStream } from '../base/random';
-import type { Command } from '../cluster/conductor/commands/command';
+import { type NodeId, nodeId, usFromMs } from '../base/ids';
+import { logUniform, pick } from '../base/random';
 import { toleratedDiskLosses } from '../protocol/loss-budget';
-import type { Settings, SettingsInput } from '../protocol/settings';
 import { twoWayLinks } from './generate-faults';
-import type { Plan, PlanStep } from './plan';
-
-interface Scene {
-  readonly random: RandomStream;
-  readonly settings: Settings;
-  /** The initial nodes, in random order. */
-  readonly nodes: readonly NodeId[];
-  /** A random time during the workload. */
-  readonly start: number;
-  readonly suspectUs: number;
-}
-
-export interface Script extends Pick<Plan, 'steps' | 'limits' | 'staysDown'> {
-  /** Nodes that the steps wipe or whose data may be discarded. */
-  readonly mayLose?: readonly NodeId[];
-  /** If true, the plan's random faults are left out. */
-  readonly isQuiet?: boolean;
-}
-
-interface Scenario {
-  /** Returns overrides for the random settings. */
-  configure(random: RandomStream, settings: Settings): SettingsInput;
-  script(scene: Scene): Script;
-}
-
-const stepAt = (time: number, command: Command): PlanStep => ({ at: Math.round(time), command });
-
-/** Tries the join through every seed node, because some may be down. After one succeeds, the rest are skipped. */
-const joinSteps = (time: number, id: string, seeds: readonly NodeId[], replaces?: NodeId): PlanStep[] =>
-  seeds.map((seed) =>
-    stepAt(time, { kind: 'AddNode', member: { id: nodeId(id), capacity: 1, rack: undefined }, seed, replaces }),
-  );
-
-/** Builds a request step. All such steps share one client, so that a delete uses the context of the preceding get. */
-function requestStep(
-  time: number,
-  id: string,
-  key: string,
-  op: 'get' | 'delete' | { put: string },
-  via?: NodeId,
-): PlanStep {
-  const common = { request: requestId(id), key, context: undefined };
-  const asked =
-    typeof op === 'string'
-      ? { ...common, op }
-      : { ...common, op: 'put' as const, value: { type: 'string' as const, text: op.put } };
-  return { ...stepAt(time, { kind: 'Request', request: asked, via }), client: 99 };
-}
-
-/** Returns settings with at least five nodes, and quorums that usually tolerate the loss of one or two nodes. */
-function tolerantClusterSettings(random: RandomStream, { nodes }: Settings): SettingsInput {
-  const count = Math.min(8, Math.max(nodes.length, random.integer(5, 6)));
-  const [n, w] = pick(random, [
-    [3, 2],
-    [3, 2],
-    [3, 3],
-    [4, 3],
-    [5, 3],
-    [2, 2],
-    [1, 1],
-  ] as const);
-  return { nodes: count, n, r: random.integer(Math.min(2, n), n), w };
-}
+import { lastSurvivor, splitRecovery, truncatedClaimant } from './ring-scenarios';
+import { joinSteps, requestStep, type Scenario, stepAt, tolerantClusterSettings } from './scenario-script';
 
 /** A minority of nodes fails permanently, before or during other ring changes, and is then removed or replaced. */
 const deadNodes: Scenario = {
@@ -279,6 +216,9 @@ export const SCENARIOS = {
   'nearly-full-disk': nearlyFullDisk,
   'forgotten-ring': forgottenRing,
   'lost-majority': lostMajority,
+  'last-survivor': lastSurvivor,
+  'split-recovery': splitRecovery,
+  'truncated-claimant': truncatedClaimant,
 };
 
 export type ScenarioName = keyof typeof SCENARIOS;
