@@ -90,10 +90,7 @@ export const PROBES = {
   'lost-proposal-repeated': 'a member proposed a change again because it had not appeared in the ring in time',
   'all-known-members-leaving': 'a removed node asked for the ring, because all members that it knew were leaving',
   'change-out-of-order': 'a ring change reached the claimant before an earlier change that it depends on',
-  'election-backed-off': 'a candidate lengthened its wait after losing two elections',
-  'failed-candidate-replaced': 'a voter took over from a candidate that was down or removed',
-  'election-outlasted-rejection':
-    'a candidate kept waiting for votes after one voter rejected the candidate’s ring as outdated',
+  'election-stalled': 'an election produced no ring in time, or its candidate was outbid',
   'purge-awaits-handoff': 'a tombstone past its grace period was kept because its key had to be handed off',
   'purge-awaits-expiry': 'a tombstone purge waited until removed nodes could no longer hand off their data',
   'expired-node-ignored': 'a removed node returned too late to hand off its data',

@@ -12,7 +12,7 @@ import { DEFAULT_LIMITS, type Limits } from './limits';
 import { GossipUpdates } from './membership/gossip-updates';
 import { Members } from './membership/members';
 import { applyRingConfiguration } from './membership/ring-adoption';
-import { encodeRingState, type RingBootSpec, recoverRingState } from './membership/ring-state';
+import { encodeRingState, type RingBootSpec, recoverRingState, votesFor } from './membership/ring-state';
 import { createProtocolNode, type ProtocolNode } from './node';
 import type { Output, WriteEntry } from './outputs';
 import {
@@ -97,7 +97,8 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   const fallbackActors = storedNumber(FALLBACK_ACTORS_KEY);
   const freshDisk = storedIdentity === undefined;
   const dataLoss = detectDataLoss(spec, records.get(REBUILDING_KEY), freshDisk);
-  const ringState = recoverRingState(spec.settings, records.get(RING_KEY), freshDisk && spec.hasStored, {
+  const hasLostVotes = freshDisk ? spec.hasStored : spec.logWasCut && !spec.isRingUntouched;
+  const ringState = recoverRingState(spec.settings, records.get(RING_KEY), hasLostVotes, {
     ...spec,
     newestRing: dataLoss && spec.newestRing,
   });
@@ -114,7 +115,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   });
   const overrides = spec.overridesOf?.(core);
   if (overrides !== undefined) Object.assign(core, { overrides, versioning: overrides.versioning ?? core.versioning });
-  if (ringState.voting) ringState.followers.add(spec.self);
+  if (votesFor(ringState, ringState.configuration)) ringState.followers.add(spec.self);
   applyRingConfiguration(core);
   beginRangeTransfer(core, dataLoss === undefined ? records.get(STREAM_KEY) : undefined);
   beginUnownedScan(core);

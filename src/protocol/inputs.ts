@@ -2,10 +2,9 @@
 
 import type { NodeId, RequestId } from '../base/ids';
 import type { Reason } from '../base/reasons';
-import type { RingRequest } from './membership/ring-state';
 import type { Message } from './messages';
 import type { QuorumOptions } from './quorum-levels';
-import type { RingChange } from './ring/configuration';
+import type { KnownRing, RingChange } from './ring/configuration';
 import type { Value } from './value';
 import type { Clock } from './versions/clock';
 
@@ -17,9 +16,11 @@ export type Input =
   /** The unfinished ring changes that the user has requested through any node. Produces no outputs. */
   | {
       readonly kind: 'RingRequests';
-      readonly requests: readonly RingRequest[];
+      readonly requests: readonly RingChange[];
       readonly finalMembers: readonly NodeId[];
     }
+  /** The lab has appointed a claimant, and restores this node's vote. Produces no outputs. */
+  | { readonly kind: 'RecoverRing'; readonly recovery: KnownRing }
   | { readonly kind: 'Timer'; readonly timer: Timer }
   | { readonly kind: 'StorageDone'; readonly op: number; readonly result: StorageResult };
 

@@ -30,6 +30,7 @@ import {
   startRing,
   tickRing,
 } from './membership/ring-dispatch';
+import { acceptRecovery, type Vote } from './membership/ring-state';
 import { detectFailures, onAnswerSuspicion, onAskSuspicion, recordContact } from './membership/suspicion';
 import type { Message } from './messages';
 import type { Output, WriteEntry } from './outputs';
@@ -70,6 +71,8 @@ export interface ProtocolNode {
   isOver(request: RequestId): boolean;
   /** True while a request, disk operation, hint delivery, anti-entropy round, purge, rebuild or ring change runs. */
   busy(): boolean;
+  /** The node's vote on ring changes; undefined if it can vote and is in no election. */
+  readonly vote?: Vote | undefined;
   /** True if the node's only work is the comparison of Merkle roots that starts a scheduled anti-entropy round. */
   isOnlyComparingRoots(): boolean;
 }
@@ -118,6 +121,10 @@ export function createProtocolNode(
     },
     isOver: (request) => !core.coordinated.has(request) && !core.forwarded.has(request),
     busy: () => core.antiEntropy.round !== undefined || hasWorkBesidesAntiEntropy(core),
+    get vote() {
+      const { voting, promised, configuration } = core.ringState;
+      return voting && promised === configuration.term ? undefined : { voting, promised };
+    },
     isOnlyComparingRoots: () =>
       core.antiEntropy.round?.step === 1 &&
       core.antiEntropy.urgentPairs.length === 0 &&
@@ -152,6 +159,10 @@ function onInput(core: Core, input: Input): void {
       return;
     case 'RingRequests':
       onRingRequests(core, input.requests, input.finalMembers);
+      return;
+    case 'RecoverRing':
+      acceptRecovery(core.ringState, input.recovery);
+      core.ringState.voting = true;
       return;
     case 'StorageDone': {
       const waiter = core.storageWaiters.get(input.op);

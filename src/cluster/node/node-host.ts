@@ -259,6 +259,7 @@ export class NodeHost {
           this.#loads.startLoad(command.load, command.at);
           break;
         case 'RingRequests':
+        case 'RecoverRing':
           this.#stepProtocol(command);
           break;
         case 'StopLoad':
@@ -423,7 +424,8 @@ export class NodeHost {
     const busy = this.#node?.busy() ?? false;
     const isOnlyComparingRoots = busy && this.#node?.isOnlyComparingRoots();
     const loads = this.#loads.takeTallies();
-    return { events, replies, loads, sent, nextAt, busy, isOnlyComparingRoots, foreign, failure };
+    const vote = this.#node?.vote;
+    return { events, replies, loads, sent, nextAt, busy, isOnlyComparingRoots, vote, foreign, failure };
   }
 }
 

@@ -3,9 +3,9 @@
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import type { ClientRequest } from '../../protocol/inputs';
-import type { RingBootSpec, RingRequest } from '../../protocol/membership/ring-state';
+import type { RingBootSpec, Vote } from '../../protocol/membership/ring-state';
 import type { ClientReply } from '../../protocol/outputs';
-import type { RingChange } from '../../protocol/ring/configuration';
+import type { KnownRing, RingChange } from '../../protocol/ring/configuration';
 import type { DiskLatency, Settings } from '../../protocol/settings';
 import type { LabEvent } from './lab-event';
 import type { LinkChange } from './link';
@@ -69,9 +69,10 @@ export type HostCommand =
   | { readonly kind: 'ChangeRing'; readonly at: LabTime; readonly change: RingChange }
   | {
       readonly kind: 'RingRequests';
-      readonly requests: readonly RingRequest[];
+      readonly requests: readonly RingChange[];
       readonly finalMembers: readonly NodeId[];
     }
+  | { readonly kind: 'RecoverRing'; readonly recovery: KnownRing }
   /** Starts load clients on this node. */
   | { readonly kind: 'Load'; readonly at: LabTime; readonly load: HostLoad }
   | { readonly kind: 'StopLoad'; readonly load: RequestId }
@@ -99,6 +100,7 @@ export interface HostReport {
   /** The node has a request, a storage access or a hint delivery under way. */
   readonly busy: boolean;
   readonly isOnlyComparingRoots?: boolean | undefined;
+  readonly vote?: Vote | undefined;
   readonly foreign: ForeignTraffic | undefined;
   /** Set if the node went down during this window. The rest of the report covers the time up to the failure. */
   readonly failure: HostFailure | undefined;

@@ -196,6 +196,13 @@ export type ConductorEvent =
     }
   /** The node has handed off its data and stopped permanently. Later sessions repeat this for configured nodes. */
   | { readonly kind: 'NodeLeft'; readonly subject: NodeId }
+  /** The lab named a claimant, because the user abandoned a node or too many nodes lost their votes (rule 33). */
+  | {
+      readonly kind: 'ClaimantAppointed';
+      readonly subject: NodeId;
+      readonly term: number;
+      readonly because: 'abandoned' | 'votes-lost';
+    }
   | { readonly kind: 'NodePaused'; readonly subject: NodeId }
   | { readonly kind: 'NodeResumed'; readonly subject: NodeId }
   | { readonly kind: 'DiskChanged'; readonly subject: NodeId; readonly latency: DiskLatency }

@@ -4,8 +4,7 @@ import { z } from 'zod';
 import { type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
 import type { LegacyCluster } from '../../cluster/conductor/conductor-api';
 import { type HostSnapshot, newHostSnapshot } from '../../cluster/conductor/journal/cluster-snapshot';
-import type { KnownRing } from '../../protocol/membership/ring-events';
-import type { RingChange } from '../../protocol/ring/configuration';
+import type { KnownRing, RingChange } from '../../protocol/ring/configuration';
 import { latencySchema, linkSchema, type NodeSettings, settingsFrom } from '../../protocol/settings';
 
 const clockSchema = z.object({ offsetMs: z.number(), driftPpm: z.number() });

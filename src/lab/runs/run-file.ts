@@ -27,8 +27,9 @@ const VERSIONS = {
   diskSnapshots: 5,
   quorumsAndDatacenters: 6,
   protocolRevisionAndStage: 7,
+  ringRecovery: 8,
 } as const;
-export const NEWEST_VERSION = VERSIONS.protocolRevisionAndStage;
+export const NEWEST_VERSION = VERSIONS.ringRecovery;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -221,6 +222,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
+  if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
   if (protocol !== undefined || shown?.stage !== undefined) return VERSIONS.protocolRevisionAndStage;
   const logs = [commands, ...sessions.map((session) => session.commands)];
   if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum)))
@@ -230,6 +232,9 @@ function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }:
   if (logs.some((log) => log.some(isGetAll))) return VERSIONS.getAll;
   return sessions.length === 0 ? VERSIONS.first : VERSIONS.sessions;
 }
+
+const hasRecoveryState = ({ standing }: ReplaySession): boolean =>
+  (standing?.recovery ?? standing?.highestTerm ?? standing?.ring?.extras) !== undefined;
 
 const hasQuorum = ({ command }: LoggedCommand): boolean =>
   (command.kind === 'Request' && command.request.quorum !== undefined) ||

@@ -44,19 +44,30 @@ const link = exactObject('field', {
   }),
 });
 
+const names = z.array(name).max(10_000);
+const ring = exactObject('field', {
+  term: count,
+  epoch: count,
+  claimant: name,
+  changes,
+  change: change.optional(),
+  queue: changes,
+  extras: exactObject('field', {
+    unfilled: names.optional(),
+    abandoned: names.optional(),
+    expired: count.optional(),
+    hasSuspended: z.literal(true).optional(),
+  }).optional(),
+});
+
 const standing = exactObject('field', {
   session: count,
   at: count,
   hosts: z.array(host).min(1).max(100_000),
   links: z.array(link).max(1_000_000),
-  ring: exactObject('field', {
-    term: count,
-    epoch: count,
-    claimant: name,
-    changes,
-    change: change.optional(),
-    queue: changes,
-  }).optional(),
+  ring: ring.optional(),
+  recovery: ring.optional(),
+  highestTerm: count.optional(),
   asked: changes,
   flips: count,
 });

@@ -10,12 +10,18 @@ import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import type { Core } from '../core';
 import { toleratedDiskLosses } from '../loss-budget';
-import { isChangeValidAfter, leavingNodeOf, type RingChange, type RingConfiguration } from '../ring/configuration';
+import {
+  isChangeValidAfter,
+  leavingNodeOf,
+  type RingChange,
+  type RingConfiguration,
+  termOf,
+} from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import type { Ring } from '../ring/ring';
 import { sharedRing } from '../ring/shared-ring';
 import { hasQuorum } from './current-ring';
-import { isDown } from './health';
+import { isAbandoned, isDown } from './health';
 
 const hasLiveMajority = (core: Core, { nodes }: Ring): boolean => hasQuorum(core, nodes, (node) => !isDown(core, node));
 
@@ -33,7 +39,8 @@ export function queueAfterSuspension(
   pending: readonly NodeId[],
 ): readonly RingChange[] | undefined {
   const { joint, term } = core.ringState.configuration;
-  if (joint === undefined || !joint.since.startsWith(`${term}.`)) return undefined;
+  if (joint === undefined || termOf(joint) !== term) return undefined;
+  if (core.ring.nodes.every((node) => isAbandoned(core, node))) return undefined; // no voter could commit a suspension
   for (const change of queue) {
     const node = leavingNodeOf(change);
     if (node === undefined || !isDown(core, node) || !(pending.includes(node) || nextRingLacksMajority(core))) continue;

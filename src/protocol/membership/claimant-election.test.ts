@@ -132,6 +132,7 @@ describe('a vote from a node that then lost its disk (rule 33)', () => {
       output.kind === 'Send' && output.message.kind === 'ClaimRing' ? [output.to] : [],
     );
     expect(asked).toEqual(['n2', 'n5']);
+    expect(becomesClaimant(promise('n5', 1, { n1: 1 }))).toBe(false); // made to the candidate before its disk loss
     expect(becomesClaimant(promise('n2', 2))).toBe(true);
   });
 });

@@ -26,71 +26,77 @@ import {
   sameChange,
   versionOf,
   versionText,
+  votingGroupsOf,
 } from '../ring/configuration';
 import { movesBetween } from '../ring/moves';
 import { sharedRing } from '../ring/shared-ring';
 import type { ReportRangesReceived } from '../transfer/transfer-messages';
 import { nextRingLacksMajority, queueAfterSuspension, unfilledOwnersIfSkippable } from './blocked-change';
 import {
-  addProposal,
   deferRingSave,
   hasNotAcknowledgedRing,
-  highestTermOfAbandonedNodes,
   isMember,
   isRingCommitted,
   otherMembers,
   saveRing,
-  votingGroupsOf,
 } from './current-ring';
-import { canBeClaimant } from './health';
-import { persistAndBroadcastRing } from './ring-adoption';
-import type { AcknowledgeRing, Amendment, AmendRing, ProposeRingChange, RefuseRingChange } from './ring-messages';
-import { pendingProposals } from './ring-state';
+import { isAbandoned, isHealthy } from './health';
+import { acknowledgeRing, installRing, traceRing } from './ring-adoption';
+import type { AcknowledgeRing, ProposeRingChange, RefuseRingChange } from './ring-messages';
+import { pendingProposals, votesFor, withProposal } from './ring-state';
 
 /** The maximum number of members to which the configuration is resent per gossip interval. */
 const MAX_RESENDS_PER_ROUND = 64;
 
-/** How many `suspectAfterMs` periods pass before a member with a full disk is asked for its vote again. */
+/** How many `suspectAfterMs` periods pass before a member that did not vote is asked again. */
 const RECHECK_PERIODS = 3;
 
 /** The size limit of `pendingRejections`. At the limit the map is cleared, which delays rejections by one epoch. */
 const MAX_PENDING_REJECTIONS = 64;
 
-export const isClaimant = ({ self, ringState: { configuration, promised, voting } }: Core): boolean =>
-  voting && configuration.claimant === self && promised === configuration.term;
+export const isClaimant = ({ self, ringState }: Core): boolean =>
+  ringState.configuration.claimant === self && votesFor(ringState, ringState.configuration);
 
 /** Writes the next epoch if the current one is committed and there is work to do. */
 export function writeNextEpochIfReady(core: Core): void {
   if (isDiskFull(core) || !isClaimant(core) || core.ringState.writing !== undefined) return;
-  if (core.ringState.configuration.term < highestTermOfAbandonedNodes(core)) return; // must first win a higher term
   const next = isRingCommitted(core) ? nextConfiguration(core) : suspendStalledChange(core);
   if (next !== undefined) writeEpoch(core, next);
 }
 
+/**
+ * Persists a configuration created by this node, then adopts and broadcasts it. Persisting first ensures that a crash
+ * cannot lead to two different configurations with one version.
+ */
 export function writeEpoch(core: Core, ring: RingConfiguration): void {
-  const begun = ring.joint !== undefined && ring.joint.since === versionText(ring) ? ring.joint.change : undefined;
-  persistAndBroadcastRing(core, ring, {
-    beforeBroadcast: () => {
-      if (begun !== undefined) traceRingChangeBegun(core, begun);
-    },
-    afterBroadcast: () => writeNextEpochIfReady(core),
-  });
+  const { ringState } = core;
+  ringState.writing = ring;
+  const publish = (): void => {
+    if (ringState.writing !== ring) return; // this node has since promised a higher term
+    installRing(core, ring);
+    if (ring.joint?.since === versionText(ring)) traceRingChangeBegun(core, ring.joint.change);
+    traceRing(core);
+    for (const node of otherMembers(core)) send(core, node, { kind: 'AdoptRing', ring });
+    ringState.isNew = true;
+    acknowledgeRing(core, ring, undefined);
+    writeNextEpochIfReady(core);
+  };
+  saveRing(core, () => {}, publish);
 }
 
-export function onAcknowledgeRing(core: Core, from: NodeId, message: AcknowledgeRing): void {
-  const { ring, voting } = message;
-  if (!isSameRing(ring, core.ringState.configuration)) return;
-  if (message.isDiskFull) core.ringState.fullDiskSince.set(from, core.now);
-  (voting ? core.ringState.followers : core.ringState.voteless).add(from);
+export function onAcknowledgeRing(core: Core, from: NodeId, { ring, voting }: AcknowledgeRing): void {
+  const { configuration, followers, nonVoters } = core.ringState;
+  if (!isSameRing(ring, configuration)) return;
+  if (voting) followers.add(from);
+  else nonVoters.set(from, core.now);
   writeNextEpochIfReady(core);
 }
 
 function nextConfiguration(core: Core): RingConfiguration | undefined {
-  const { configuration: now, amendment } = core.ringState;
+  const { configuration: now, expire } = core.ringState;
   const epoch = now.epoch + 1;
   const { queue, isUnsure } = queueWithProposals(core);
-  if (amendment !== undefined && !includesAmendment(now, amendment))
-    return { ...now, epoch, queue, ...amendedFields(now, amendment) };
+  if (expire > (now.expired ?? 0)) return { ...now, epoch, queue, expired: expire };
   if (now.joint !== undefined) {
     const pending = pendingNewOwners(core);
     const reordered = pending.length === 0 ? undefined : queueAfterSuspension(core, queue, pending);
@@ -98,7 +104,8 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
     const unfilled = pending.length === 0 ? undefined : unfilledOwnersIfSkippable(core, queue, pending);
     if (pending.length === 0 || unfilled !== undefined) {
       const changes = [...now.changes, now.joint.change];
-      const claimant = claimantAfter(core, changes);
+      const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
+      const claimant = chooseClaimant(core, members);
       const next = { ...now, epoch, changes, joint: undefined, queue, claimant, ...(unfilled && { unfilled }) };
       return now.hasSuspended && queue.length === 0 ? { ...next, hasSuspended: undefined } : next;
     }
@@ -122,23 +129,15 @@ function suspendStalledChange(core: Core): RingConfiguration | undefined {
   return reordered && { ...now, epoch: now.epoch + 1, joint: undefined, queue: reordered, hasSuspended: true };
 }
 
-const includesAmendment = ({ abandoned = [], expired = 0 }: RingConfiguration, amendment: Amendment): boolean =>
-  'abandon' in amendment ? abandoned.includes(amendment.abandon) : expired >= amendment.expire;
-
-const amendedFields = ({ abandoned = [] }: RingConfiguration, amendment: Amendment): Partial<RingConfiguration> =>
-  'abandon' in amendment ? { abandoned: [...abandoned, amendment.abandon] } : { expired: amendment.expire };
-
-/** Asks the claimant for an amendment that the configuration lacks. Callers repeat this until it is included. */
-export function requestAmendment(core: Core, amendment: Amendment): void {
-  const { configuration } = core.ringState;
-  if (includesAmendment(configuration, amendment)) return;
-  if (configuration.claimant === core.self) onAmendRing(core, { amendment });
-  else send(core, configuration.claimant, { kind: 'AmendRing', amendment });
+/** Asks the claimant to raise the ring's `expired` count. Callers repeat this until it has. */
+export function requestExpiry(core: Core, expire: number): void {
+  const { claimant } = core.ringState.configuration;
+  if (claimant === core.self) onAmendRing(core, expire);
+  else send(core, claimant, { kind: 'AmendRing', expire });
 }
 
-/** Stores a requested amendment, which the claimant includes in its next epoch. */
-export function onAmendRing({ ringState }: Core, { amendment }: Pick<AmendRing, 'amendment'>): void {
-  if (!includesAmendment(ringState.configuration, amendment)) ringState.amendment = amendment;
+export function onAmendRing({ ringState }: Core, expire: number): void {
+  if (expire > (ringState.configuration.expired ?? 0)) ringState.expire = expire;
 }
 
 // Returns the ring change queue with the valid proposals appended. `isUnsure` means that an invalid proposal cannot be
@@ -188,11 +187,14 @@ function pendingNewOwners(core: Core): NodeId[] {
   });
 }
 
-// Returns the claimant for the ring after `changes`: this node or, if it is leaving, a healthy member.
-function claimantAfter(core: Core, changes: readonly RingChange[]): NodeId {
-  const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
-  if (members.includes(core.self)) return core.self;
-  return members.find((node) => canBeClaimant(core, node)) ?? (members[0] as NodeId);
+/**
+ * Returns the claimant for a ring with these members: this node or, if it is not one of them, a healthy member. If all
+ * are abandoned, this node stays claimant until the ring has a member that can take over.
+ */
+export function chooseClaimant(core: Core, members: readonly NodeId[]): NodeId {
+  const voters = members.filter((node) => !isAbandoned(core, node));
+  if (voters.includes(core.self)) return core.self;
+  return voters.find((node) => isHealthy(core, node)) ?? voters[0] ?? core.self;
 }
 
 function traceRingChangeBegun(core: Core, change: RingChange): void {
@@ -208,7 +210,7 @@ function traceRingChangeBegun(core: Core, change: RingChange): void {
 export function resendRing(core: Core): void {
   const { configuration: ring } = core.ringState;
   if (isInitialRing(ring)) return;
-  recheckFullDisks(core);
+  recheckNonVoters(core);
   // A non-member receives no gossip, so it cannot trust its own view of which nodes are down.
   const mayBeReachable = (node: NodeId): boolean => !isMember(core) || core.members.get(node)?.status !== 'down';
   const late = otherMembers(core).filter((node) => hasNotAcknowledgedRing(core, node) && mayBeReachable(node));
@@ -217,13 +219,11 @@ export function resendRing(core: Core): void {
 
 // A member with a full disk acknowledges without voting, and votes once it has space. That second acknowledgement can
 // be lost, so the member is asked again if the configuration stays uncommitted.
-function recheckFullDisks(core: Core): void {
-  const { fullDiskSince, voteless } = core.ringState;
-  for (const [node, since] of fullDiskSince) {
-    if (core.now - since < RECHECK_PERIODS * usFromMs(core.settings.suspectAfterMs) || isRingCommitted(core)) continue;
-    fullDiskSince.delete(node);
-    voteless.delete(node);
-  }
+function recheckNonVoters(core: Core): void {
+  const { nonVoters } = core.ringState;
+  const waitUs = RECHECK_PERIODS * usFromMs(core.settings.suspectAfterMs);
+  for (const [node, since] of nonVoters)
+    if (core.now - since >= waitUs && !isRingCommitted(core)) nonVoters.delete(node);
 }
 
 /** Traces why a ring change is blocked, once per reason. `transferBlocker` is why this node's transfer is stuck. */
@@ -242,15 +242,13 @@ function reasonForWaiting(core: Core): Reason | undefined {
   const { ringState, settings } = core;
   const { configuration, followers, claim } = ringState;
   if (claim !== undefined) {
-    const votes = [...claim.promises.values()].filter(({ voteless }) => !voteless).length;
-    if (votes === 0) return undefined;
-    const electorate = votingGroupsOf(settings, configuration).flat();
-    return reasonFor('awaiting-votes', core.self, votes, new Set(electorate).size);
+    const voters = new Set(votingGroupsOf(settings, configuration).flat()).size;
+    return claim.promises.size === 0 ? undefined : reasonFor('awaiting-votes', core.self, claim.promises.size, voters);
   }
   if (!isClaimant(core)) return unresponsiveSeedReason(core);
   if (isDiskFull(core)) return reasonFor('claimant-disk-full', core.self);
   if (!isRingCommitted(core)) {
-    const late = otherMembers(core).filter((node) => !followers.has(node));
+    const late = otherMembers(core).filter((node) => !followers.has(node) && !isAbandoned(core, node));
     return reasonFor('awaiting-majority', versionText(configuration), late);
   }
   const missing = pendingNewOwners(core);
@@ -296,7 +294,9 @@ export function onProposeRingChange(core: Core, from: NodeId, { change }: Propos
 
 /** Stores a proposed ring change for the claimant. Events from `emit` are held back until the proposal is durable. */
 export function storeProposal(core: Core, change: RingChange, emit: () => void): void {
-  if (!addProposal(core, change)) return;
+  const proposals = withProposal(core.ringState.proposals, change);
+  if (proposals === core.ringState.proposals) return;
+  core.ringState.proposals = proposals;
   if (isDiskFull(core)) {
     deferRingSave(core);
     emit();

@@ -11,24 +11,12 @@ import {
   isSupersededByNewestRing,
   joiningNodeOf,
   knownChanges,
-  membersAfter,
   type RequestRing,
-  type RingChange,
-  type RingConfiguration,
   supersedesRequestRing,
+  votingGroupsOf,
 } from '../ring/configuration';
-import type { Settings } from '../settings';
 import { isAbandoned } from './health';
-import { encodeRingState, MAX_PROPOSALS, withProposal } from './ring-state';
-
-export const hasTooManyProposals = ({ ringState }: Core): boolean => ringState.proposals.length >= MAX_PROPOSALS;
-
-/** Adds a change to this node's proposals. Returns false if it is already there or the list is full. */
-export function addProposal({ ringState }: Core, change: RingChange): boolean {
-  const before = ringState.proposals;
-  ringState.proposals = withProposal(before, change);
-  return ringState.proposals !== before;
-}
+import { encodeRingState } from './ring-state';
 
 /** Persists the ring state. `release` and `then` work as in `write` (core.ts). */
 export function saveRing(core: Core, release: () => void, then: () => void): void {
@@ -46,8 +34,8 @@ export function saveRing(core: Core, release: () => void, then: () => void): voi
 export const deferRingSave = (core: Core): void =>
   deferWrite(core, { key: RING_KEY, value: encodeRingState(core.ringState) });
 
-export const hasNotAcknowledgedRing = ({ ringState: { followers, voteless } }: Core, node: NodeId): boolean =>
-  !followers.has(node) && !voteless.has(node);
+export const hasNotAcknowledgedRing = ({ ringState: { followers, nonVoters } }: Core, node: NodeId): boolean =>
+  !followers.has(node) && !nonVoters.has(node);
 
 /** True if this node is in the current ring or in the new ring of a pending change. */
 export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
@@ -55,30 +43,11 @@ export const isMember = ({ ringState }: Core): boolean => ringState.isMember;
 /** Returns the other members, including a node that is joining. */
 export const otherMembers = ({ members }: Core): readonly NodeId[] => members.others();
 
-/** Caches the results of `votingGroupsOf`. The nodes in one thread share their configuration objects. */
-const knownElectorates = new WeakMap<RingConfiguration, readonly (readonly NodeId[])[]>();
-
-/**
- * Returns the member lists that each need a majority to commit the configuration: two during a change, else one.
- * REQUIRES: each configuration is always passed with the same `settings`.
- */
-export function votingGroupsOf(settings: Settings, ring: RingConfiguration): readonly (readonly NodeId[])[] {
-  const known = knownElectorates.get(ring);
-  if (known !== undefined) return known;
-  const { changes, joint } = ring;
-  const all = joint === undefined ? [changes] : [changes, [...changes, joint.change]];
-  const found = all.map((done) => membersAfter(settings.nodes, done).map(({ id }) => id));
-  knownElectorates.set(ring, found);
-  return found;
+/** True if `supports` holds for a majority of the nodes that are not abandoned, or if all are abandoned. */
+export function hasQuorum(core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean {
+  const voters = nodes.filter((node) => !isAbandoned(core, node));
+  return voters.length === 0 || voters.filter(supports).length > voters.length / 2;
 }
-
-/** Returns the highest term that a node declared permanently lost may have used, or 0. A claimant must exceed it. */
-export const highestTermOfAbandonedNodes = ({ ringState }: Core): number =>
-  ringState.requests.reduce((term, { highestTerm = 0 }) => Math.max(term, highestTerm), 0);
-
-/** True if `supports` holds for a majority of the nodes, or for every node that is not declared permanently lost. */
-export const hasQuorum = (core: Core, nodes: readonly NodeId[], supports: (node: NodeId) => boolean): boolean =>
-  nodes.filter(supports).length > nodes.length / 2 || nodes.every((node) => supports(node) || isAbandoned(core, node));
 
 /** True if the configuration is durable on a quorum. No configuration of this or a lower term can then undo it. */
 export function isRingCommitted(core: Core): boolean {

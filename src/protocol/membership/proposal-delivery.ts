@@ -14,10 +14,10 @@ import {
   type RingChange,
   sameChange,
 } from '../ring/configuration';
-import { requestAmendment, storeProposal } from './claimant';
+import { storeProposal } from './claimant';
 import { hasQuorum, isMember } from './current-ring';
 import { canBeClaimant, isDown, isHealthy } from './health';
-import { pendingProposals, type RingRequest } from './ring-state';
+import { pendingProposals } from './ring-state';
 
 /** How many `suspectAfterMs` periods to wait before trying other nodes: long enough to elect a new claimant. */
 const FALLBACK_AFTER_PERIODS = 3;
@@ -80,15 +80,14 @@ export function requestRingIfOutdated(core: Core): void {
 /** Stores the latest list of unfinished ring changes that the user has requested. */
 export function onRingRequests(
   { ringState }: Core,
-  requests: readonly RingRequest[],
+  requests: readonly RingChange[],
   finalMembers: readonly NodeId[],
 ): void {
   ringState.finalMembers = finalMembers;
   const known = ringState.requests;
-  ringState.requests = requests.map((request) => ({
-    ...request,
-    missingMs: known.find(({ change }) => sameChange(change, request.change))?.missingMs ?? 0,
-  }));
+  ringState.requests = requests.map(
+    (change) => known.find((one) => sameChange(one.change, change)) ?? { change, missingMs: 0 },
+  );
 }
 
 /**
@@ -100,11 +99,9 @@ export function tickRingRequests(core: Core): void {
   if (ringState.requests.length === 0) return;
   ringState.requests = ringState.requests.filter(({ change }) => !isChangeComplete(configuration, change));
   for (const request of ringState.requests) {
-    const { change, abandons } = request;
+    const { change } = request;
     request.missingMs = includesChange(configuration, change) ? 0 : request.missingMs + settings.gossipIntervalMs;
-    if (backupProposersFor(core, change)[0] !== core.self) continue;
-    if (abandons !== undefined) requestAmendment(core, { abandon: abandons });
-    if (request.missingMs < fallbackAfterMs(core)) continue;
+    if (request.missingMs < fallbackAfterMs(core) || backupProposersFor(core, change)[0] !== core.self) continue;
     storeProposal(core, change, () => {
       probe('lost-proposal-repeated');
       trace(core, { kind: 'RingChangeProposed', change });

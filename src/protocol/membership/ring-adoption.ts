@@ -7,19 +7,21 @@ import {
   isChangeComplete,
   isNewerRing,
   isSameRing,
+  knownRingOf,
   type RingConfiguration,
   type RingVersion,
   versionOf,
 } from '../ring/configuration';
 import { sharedRing } from '../ring/shared-ring';
-import { otherMembers, saveRing } from './current-ring';
+import { saveRing } from './current-ring';
 import { membershipOf } from './membership';
 import type { AdoptRing } from './ring-messages';
+import { promiseTerm, votesFor } from './ring-state';
 
-/** Adopts a newer configuration, unless this node is a voter that has promised a higher term. */
+/** Adopts a newer configuration. One from a lower term than this node has promised does not get its vote. */
 export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: NodeId): void {
   const { ringState } = core;
-  if (isDiskFull(core) || !mayAdoptRing(core, ring)) return; // with a full disk, keep the persisted ring
+  if (isDiskFull(core) || !isNewerRing(ring, ringState.writing ?? ringState.configuration)) return;
   installRing(core, ring);
   saveRing(
     core,
@@ -31,63 +33,22 @@ export function adoptRingIfNewer(core: Core, ring: RingConfiguration, from: Node
   );
 }
 
-/**
- * Persists a configuration created by this node, then adopts and broadcasts it. Persisting first ensures that a crash
- * cannot lead to two different configurations with one version. `beforeBroadcast` and `afterBroadcast` run only if the
- * configuration is adopted.
- */
-export function persistAndBroadcastRing(
-  core: Core,
-  ring: RingConfiguration,
-  { beforeBroadcast, afterBroadcast }: { readonly beforeBroadcast: () => void; readonly afterBroadcast: () => void },
-): void {
-  const { ringState } = core;
-  ringState.writing = ring;
-  saveRing(
-    core,
-    () => {},
-    () => {
-      if (ringState.writing !== ring) return; // this node has since promised a higher term
-      installRing(core, ring);
-      beforeBroadcast();
-      traceRing(core);
-      for (const node of otherMembers(core)) send(core, node, { kind: 'AdoptRing', ring });
-      ringState.isNew = true;
-      acknowledgeRing(core, ring, undefined);
-      afterBroadcast();
-    },
-  );
-}
-
-const mayAdoptRing = ({ ringState: { promised, configuration, voting } }: Core, ring: RingConfiguration): boolean =>
-  (!voting || ring.term >= promised) && isNewerRing(ring, configuration);
-
-function installRing(core: Core, ring: RingConfiguration): void {
+export function installRing(core: Core, ring: RingConfiguration): void {
   const { ringState } = core;
   if (ring.joint?.since !== ringState.configuration.joint?.since) ringState.received.clear();
   ringState.configuration = ring;
-  ringState.writing = undefined;
-  ringState.highestTerm = Math.max(ringState.highestTerm, ringState.promised);
-  ringState.promised = ring.term;
-  ringState.promisedTo = ring.claimant;
-  ringState.promisedIncarnation = undefined;
-  ringState.claim = undefined;
-  ringState.claimCount = 0;
-  ringState.rejectedRing = undefined;
+  if (ring.term >= ringState.promised) promiseTerm(ringState, ring.term, ring.claimant);
   ringState.contact = undefined;
   ringState.outdatedMs = 0;
   ringState.followers.clear();
-  ringState.voteless.clear();
-  ringState.fullDiskSince.clear();
+  ringState.nonVoters.clear();
   ringState.lastTracedReason = undefined;
   ringState.proposals = ringState.proposals.filter((change) => !isChangeComplete(ring, change));
   applyRingConfiguration(core);
 }
 
-export function traceRing(core: Core): void {
-  const { term, epoch, claimant, changes, joint, queue } = core.ringState.configuration;
-  trace(core, { kind: 'RingAdopted', term, epoch, claimant, changes, change: joint?.change, queue });
-}
+export const traceRing = (core: Core): void =>
+  trace(core, { kind: 'RingAdopted', ...knownRingOf(core.ringState.configuration) });
 
 /** Updates the rings and the membership table to match the configuration. */
 export function applyRingConfiguration(core: Core): void {
@@ -100,9 +61,9 @@ export function applyRingConfiguration(core: Core): void {
   members.setMembership(membership, core.now);
 }
 
-function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | undefined): void {
+export function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | undefined): void {
   const { self, ringState } = core;
-  const { voting } = ringState;
+  const voting = votesFor(ringState, ring);
   if (voting && isSameRing(ring, ringState.configuration)) ringState.followers.add(self);
   for (const node of new Set([ring.claimant, from ?? ring.claimant])) {
     if (node !== self) send(core, node, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting });
@@ -110,30 +71,14 @@ function acknowledgeRing(core: Core, ring: RingConfiguration, from: NodeId | und
 }
 
 export function onAdoptRing(core: Core, from: NodeId, { ring }: AdoptRing): void {
-  const { configuration, durable, voting, promised } = core.ringState;
-  if (isDiskFull(core) && isNewerRing(ring, configuration)) {
-    send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting: false, isDiskFull: true });
-    return;
-  }
-  if (isNewerRing(ring, configuration) && voting && ring.term < promised) {
-    core.ringState.rejectedRing = ring;
-    // This node promised a higher term to a candidate that may never win. Ask the claimant to start a new election.
-    if (ring.claimant !== core.self) {
-      const { incarnations } = core.ringState;
-      const rejection = {
-        term: promised,
-        granted: false,
-        incarnation: core.incarnation,
-        incarnations,
-        ring: configuration,
-      };
-      send(core, ring.claimant, { kind: 'PromiseRing', rejectsRing: true, ...rejection });
-    }
-  } else if (isNewerRing(ring, configuration)) adoptRingIfNewer(core, ring, from);
-  else if (isNewerRing(configuration, ring)) send(core, from, { kind: 'AdoptRing', ring: configuration });
-  else if (isSameRing(ring, durable)) {
+  const { ringState } = core;
+  const acknowledge = (voting: boolean): void =>
     send(core, from, { kind: 'AcknowledgeRing', ring: versionOf(ring), voting });
-  }
+  if (isNewerRing(ring, ringState.configuration)) {
+    if (isDiskFull(core)) acknowledge(false);
+    else adoptRingIfNewer(core, ring, from);
+  } else if (isNewerRing(ringState.configuration, ring)) onAskRing(core, from);
+  else if (isSameRing(ring, ringState.durable)) acknowledge(votesFor(ringState, ring));
 }
 
 export const onAskRing = (core: Core, from: NodeId): void =>

@@ -33,9 +33,9 @@ import {
   writeNextEpochIfReady,
 } from './claimant';
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
-import { hasNotAcknowledgedRing, hasTooManyProposals, isMember, isRingCommitted, otherMembers } from './current-ring';
+import { hasNotAcknowledgedRing, isMember, isRingCommitted, otherMembers } from './current-ring';
 import { mayNeedToReproposeChange, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
-import { onAdoptRing, onAskRing, traceRing } from './ring-adoption';
+import { adoptRingIfNewer, onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
 import { MAX_PROPOSALS, pendingProposals } from './ring-state';
 
@@ -48,7 +48,7 @@ export function onRingMessage(core: Core, from: NodeId, message: RingMessage): v
       onRefuseRingChange(core, message);
       return;
     case 'AmendRing':
-      onAmendRing(core, message);
+      onAmendRing(core, message.expire);
       return;
     case 'AskRing':
       onAskRing(core, from);
@@ -102,7 +102,7 @@ export function beginTransfers(core: Core): void {
 
 /** Handles a ring change that the user requested through this node. */
 export function proposeUserRingChange(core: Core, change: RingChange): void {
-  if (hasTooManyProposals(core)) {
+  if (core.ringState.proposals.length >= MAX_PROPOSALS) {
     const reason = reasonFor('too-many-proposals', core.self, MAX_PROPOSALS);
     trace(core, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
     return;
@@ -114,6 +114,7 @@ export function proposeUserRingChange(core: Core, change: RingChange): void {
 export function startRing(core: Core): void {
   const { configuration, seed, voting } = core.ringState;
   if (!isInitialRing(configuration)) traceRing(core);
+  adoptRecoveredRing(core);
   if (!voting) tickElection(core);
   requestRingFromContact(core);
   if (seed === undefined || isMember(core)) return;
@@ -129,6 +130,7 @@ export function tickRing(core: Core): void {
     emitLeave(core);
     return;
   }
+  if (adoptRecoveredRing(core)) return; // its peers have had no time to acknowledge it
   requestRingFromContact(core);
   requestRingIfOutdated(core);
   tickRingRequests(core);
@@ -139,11 +141,18 @@ export function tickRing(core: Core): void {
   traceRingChangeBlocked(core, transferBlockedReason(core));
   tickRangeStreams(core);
   handOffUnownedKeys(core);
-  if (isLeaving(core) && isRingCommitted(core) && hasNothingToHandOff(core)) {
+  if (isLeaving(core) && !isClaimant(core) && isRingCommitted(core) && hasNothingToHandOff(core)) {
     const { unreadable } = core.unownedKeys;
     if (unreadable !== undefined) trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(unreadable) });
     emitLeave(core);
   }
+}
+
+/** Returns true if the ring of the lab's last recovery is new to this node, and the node has adopted it. */
+function adoptRecoveredRing(core: Core): boolean {
+  const { recovery, configuration } = core.ringState;
+  if (recovery !== undefined) adoptRingIfNewer(core, recovery, recovery.claimant);
+  return core.ringState.configuration !== configuration;
 }
 
 function requestRingFromContact(core: Core): void {

@@ -2,17 +2,7 @@
 
 import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
-import type { RingChange, RingVersion } from '../ring/configuration';
-
-/** A ring configuration as it appears in the trace. */
-export interface KnownRing extends RingVersion {
-  readonly claimant: NodeId;
-  /** Completed changes, oldest first. Applied to the initial nodes, they give the current members. */
-  readonly changes: readonly RingChange[];
-  /** The change in progress. The old ring serves requests, and new owners also receive every write. */
-  readonly change: RingChange | undefined;
-  readonly queue: readonly RingChange[];
-}
+import type { KnownRing, RingChange } from '../ring/configuration';
 
 /** Membership changes and range transfers (rules 5, 32, 33). */
 export type RingEvent =

@@ -1,5 +1,4 @@
 // Messages with which members agree on the ring (rules 32, 33).
-import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import type { RingChange, RingConfiguration, RingVersion } from '../ring/configuration';
 
@@ -24,15 +23,10 @@ export interface RefuseRingChange {
   readonly reason: Reason;
 }
 
-/**
- * `abandon` marks a node as permanently lost. `expire` rejects all data from the nodes that the first `expire` ring
- * changes removed.
- */
-export type Amendment = { readonly abandon: NodeId } | { readonly expire: number };
-
+/** Asks the claimant to reject all data from the nodes that the first `expire` ring changes removed. */
 export interface AmendRing {
   readonly kind: 'AmendRing';
-  readonly amendment: Amendment;
+  readonly expire: number;
 }
 
 export interface AskRing {
@@ -48,9 +42,8 @@ export interface AdoptRing {
 export interface AcknowledgeRing {
   readonly kind: 'AcknowledgeRing';
   readonly ring: RingVersion;
-  /** False if the sender's disk was lost or is full. It then does not count towards a majority. */
+  /** False if the sender's disk was lost or is full, or it has promised a higher term. It then does not count. */
   readonly voting: boolean;
-  readonly isDiskFull?: true;
 }
 
 /** Requests a promise to accept the sender as claimant for this term (Paxos prepare). */
@@ -70,10 +63,6 @@ export interface PromiseRing {
   readonly term: number;
   /** True if the promise was made to the receiver. */
   readonly granted: boolean;
-  /** True if this message rejects a configuration that the receiver sent, instead of answering its election request. */
-  readonly rejectsRing?: boolean;
-  /** True if the sender has lost its disk. Its promise then counts only in a unanimous election. */
-  readonly voteless?: boolean;
   /** The sender's incarnation. If the sender restarts, it may have lost this promise with its disk. */
   readonly incarnation: number;
   /** For each node to which the sender has made a promise, that node's incarnation at the time. */

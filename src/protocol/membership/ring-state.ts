@@ -3,17 +3,19 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import { decodeText, encodeText } from '../records';
 import {
+  configurationOf,
   includesChange,
   initialConfiguration,
   isChangeComplete,
   isInitialRing,
+  type KnownRing,
   type RingChange,
   type RingConfiguration,
   type RingOutline,
   type RingVersion,
 } from '../ring/configuration';
 import type { Settings } from '../settings';
-import type { Amendment, Incarnations } from './ring-messages';
+import type { Incarnations, PromiseRing } from './ring-messages';
 
 export interface Claim {
   readonly term: number;
@@ -21,18 +23,9 @@ export interface Claim {
    * This node's incarnation when the election began. Voters use it to tell a retry from a request after a disk loss.
    */
   readonly incarnation: number;
-  readonly promises: Map<NodeId, ElectionPromise>;
-  /** True if a non-voter has promised a competing candidate. This rules out a unanimous win, but not a majority. */
-  isOutbid: boolean;
-}
-
-export interface ElectionPromise {
-  /** The peer's configuration when it promised. */
-  readonly ring: RingConfiguration;
-  /** The peer's incarnation when it promised. */
-  readonly incarnation: number;
-  readonly incarnations: Incarnations;
-  readonly voteless: boolean;
+  readonly promises: Map<NodeId, Pick<PromiseRing, 'ring' | 'incarnation' | 'incarnations'>>;
+  /** The highest term for which a voter has rejected this candidate, or 0. */
+  outbidBy: number;
 }
 
 export interface NodeRingState {
@@ -42,7 +35,7 @@ export interface NodeRingState {
   writing: RingConfiguration | undefined;
   /** The number of pending writes of this state. */
   saves: number;
-  /** The promised term. Configurations from lower terms are rejected. */
+  /** The promised term. This node does not vote for configurations of lower terms. */
   promised: number;
   /** The candidate or claimant of the promised term. */
   promisedTo: NodeId;
@@ -53,10 +46,10 @@ export interface NodeRingState {
    * that a peer made before it lost its disk.
    */
   incarnations: Incarnations;
-  /** False after a disk loss. The node has forgotten its promises, so it cannot vote until it wins an election. */
+  /** False after a disk loss. The node has forgotten its promises, so it cannot vote until a new term restores that. */
   voting: boolean;
-  /** True if the user has declared this node permanently lost. It then neither votes nor starts elections. */
-  readonly isAbandoned: boolean;
+  /** The ring of the lab's last recovery, which this node adopts unless it has a newer one. */
+  recovery: RingConfiguration | undefined;
   /**
    * Ring changes proposed through this node, at most `MAX_PROPOSALS`. Each is persisted until it completes or is
    * rejected, because a configuration that merely queues it can still be superseded.
@@ -74,13 +67,13 @@ export interface NodeRingState {
    */
   readonly fence: RingOutline | undefined;
   /** Unfinished ring changes that the user has requested. `missingMs` is how long the configuration has lacked one. */
-  requests: readonly (RingRequest & { missingMs: number })[];
+  requests: readonly { readonly change: RingChange; missingMs: number }[];
   /** The members once all requested changes are complete. */
   finalMembers: readonly NodeId[];
   /** How long this node has known none of `finalMembers`. A long time suggests that its configuration is outdated. */
   outdatedMs: number;
-  /** Claimant: the amendment to include in the next epoch. It is not persisted, because the requester retries. */
-  amendment: Amendment | undefined;
+  /** Claimant: the `expired` count for the next epoch. It is not persisted, because the requester retries. */
+  expire: number;
 
   /** True if this node is in the current ring or in the new ring of a pending change. */
   isMember: boolean;
@@ -88,34 +81,20 @@ export interface NodeRingState {
   isNew: boolean;
   /** The voters that have acknowledged the configuration to this node. */
   readonly followers: Set<NodeId>;
-  /** Nodes that acknowledged the configuration but cannot vote, because their disk was lost or is full. */
-  readonly voteless: Set<NodeId>;
-  /** When a node last acknowledged the configuration with a full disk, unless it has since been asked again. */
-  readonly fullDiskSince: Map<NodeId, LabTime>;
+  /** Nodes that acknowledged the configuration without voting for it, and when they last did. */
+  readonly nonVoters: Map<NodeId, LabTime>;
   /** Claimant: the new owners that have received their ranges, each with its incarnation at the time. */
   readonly received: Map<NodeId, number>;
   /** Invalid ring changes that the claimant has yet to reject, with the ring version at which it first saw each. */
   readonly pendingRejections: Map<string, RingVersion>;
   claim: Claim | undefined;
-  /** The number of elections that this node has started since it last adopted a configuration. */
-  claimCount: number;
-  /** Claimant: how long its promise to a failed candidate has kept it from changing the ring. */
+  /** How long this node has waited for a configuration of the promised term. */
   stalledMs: number;
-  /** The last newer configuration that this node rejected because it has promised a higher term. */
-  rejectedRing: RingConfiguration | undefined;
-  /** The highest competing term seen. The next election must exceed it. */
-  highestTerm: number;
   /** The reason given in the last RingChangeWaits event, kept so that the same reason is not reported twice. */
   lastTracedReason: string | undefined;
 }
 
-export interface RingRequest {
-  readonly change: RingChange;
-  /** The leaving node, if the user has declared it permanently lost, together with its data and its vote. */
-  readonly abandons?: NodeId | undefined;
-  /** Set with `abandons`: the highest election term that any node has used. The other members may not know it. */
-  readonly highestTerm?: number;
-}
+export type Vote = Readonly<Pick<NodeRingState, 'voting' | 'promised'>>;
 
 /** The limit on a node's pending proposals. At the limit, user requests are rejected and peers have to retry. */
 export const MAX_PROPOSALS = 32;
@@ -146,10 +125,11 @@ export interface RingBootSpec {
   /** For a removed node: a member to ask for the current ring, in case all the peers it knows have left. */
   readonly contact: NodeId | undefined;
   readonly newestRing?: RingOutline | undefined;
-  readonly ringRequests?: readonly RingRequest[];
+  readonly ringRequests?: readonly RingChange[];
   readonly finalMembers?: readonly NodeId[];
-  /** True if the user has declared this node permanently lost. The ring may have changed without its vote. */
-  readonly isAbandoned?: boolean;
+  readonly recovery?: KnownRing | undefined;
+  /** True if no ring change or election has begun, so that a truncated log cannot have lost a vote. */
+  readonly isRingUntouched?: boolean;
 }
 
 const decodeRingState = (record: Uint8Array): StoredRingState => JSON.parse(decodeText(record)) as StoredRingState;
@@ -166,33 +146,21 @@ export function decodeStoredRing(record: Uint8Array | undefined): {
   return { ring: isInitialRing(configuration) ? undefined : configuration, proposals };
 }
 
-/** Restores the ring state at start-up. `hasLostDisk` is true if the node's disk was wiped or replaced by an import. */
+/** Restores the ring state at start-up. `hasLostVotes` is true if the disk may have lost promises or configurations. */
 export function recoverRingState(
   settings: Settings,
   record: Uint8Array | undefined,
-  hasLostDisk: boolean,
-  {
-    joining,
-    contact,
-    otherContacts = [],
-    newestRing,
-    ringRequests = [],
-    finalMembers = [],
-    isAbandoned = false,
-  }: RingBootSpec,
+  hasLostVotes: boolean,
+  { joining, contact, otherContacts = [], newestRing, ringRequests = [], finalMembers = [], recovery }: RingBootSpec,
 ): NodeRingState {
   const first = initialConfiguration(settings);
   const known: StoredRingState =
     record === undefined
       ? { configuration: first, promised: 0, promisedTo: first.claimant, voting: true, proposals: [] }
       : decodeRingState(record);
-  const {
-    promisedLife,
-    lives = {},
-    ...stored
-  }: StoredRingState = hasLostDisk || isAbandoned ? { ...known, voting: false, proposals: [] } : known;
+  const { promisedLife, lives = {}, ...stored } = hasLostVotes ? { ...known, voting: false, proposals: [] } : known;
   const proposals = joining === undefined ? stored.proposals : withProposal(stored.proposals, joining.change);
-  return {
+  const state: NodeRingState = {
     ...stored,
     promisedIncarnation: promisedLife,
     incarnations: lives,
@@ -203,27 +171,45 @@ export function recoverRingState(
     seed: joining?.seed,
     contact,
     otherContacts,
-    isAbandoned,
+    recovery: undefined,
     fence: newestRing,
-    requests: ringRequests.map((request) => ({ ...request, missingMs: 0 })),
+    requests: ringRequests.map((change) => ({ change, missingMs: 0 })),
     finalMembers,
     outdatedMs: 0,
-    amendment: undefined,
+    expire: 0,
     isMember: false,
     isNew: false,
     followers: new Set(),
-    voteless: new Set(),
-    fullDiskSince: new Map(),
+    nonVoters: new Map(),
     received: new Map(),
     pendingRejections: new Map(),
     claim: undefined,
-    claimCount: 0,
     stalledMs: 0,
-    rejectedRing: undefined,
-    highestTerm: 0,
     lastTracedReason: undefined,
   };
+  if (recovery !== undefined) acceptRecovery(state, recovery);
+  return state;
 }
+
+/** Promises a term, which ends this node's work as claimant or candidate of any other. The caller persists it. */
+export function promiseTerm(state: NodeRingState, term: number, to: NodeId, incarnation?: number): void {
+  state.promised = term;
+  state.promisedTo = to;
+  state.promisedIncarnation = incarnation;
+  state.claim = undefined;
+  state.writing = undefined;
+  state.stalledMs = 0;
+}
+
+/** Stops voting in the terms before a recovery. The node adopts the recovery's ring at its next tick. */
+export function acceptRecovery(state: NodeRingState, recovery: KnownRing): void {
+  state.recovery = configurationOf(recovery);
+  if (state.promised < recovery.term) promiseTerm(state, recovery.term, recovery.claimant);
+}
+
+/** True if this node's acknowledgement of the configuration counts towards its majority. */
+export const votesFor = ({ voting, promised }: NodeRingState, { term }: RingVersion): boolean =>
+  voting && promised === term;
 
 /** Returns the proposals that are not in the configuration yet and must be sent to the claimant. */
 export const pendingProposals = ({

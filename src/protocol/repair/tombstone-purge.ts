@@ -23,7 +23,7 @@ import { probe } from '../../base/probe';
 import { type Core, read, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { type LockedKey, withKeyLock } from '../key-lock';
-import { requestAmendment } from '../membership/claimant';
+import { requestExpiry } from '../membership/claimant';
 import { isHealthy } from '../membership/health';
 import { isSloppy } from '../quorum-kind';
 import { dataKey, decodeSet } from '../records';
@@ -243,7 +243,7 @@ function purgeLocally(
       const expire = expiredCountNeededToPurge(core);
       if (expire !== undefined) {
         probe('purge-awaits-expiry');
-        requestAmendment(core, { expire });
+        requestExpiry(core, expire);
         finish(false);
         return;
       }

@@ -29,7 +29,7 @@ export interface JointChange {
   readonly since: string;
 }
 
-export interface RingConfiguration extends RingVersion {
+export interface RingConfiguration extends RingVersion, RingExtras {
   /** The one node that may write the next epoch of this term. */
   readonly claimant: NodeId;
   /** Completed changes, oldest first. */
@@ -37,17 +37,48 @@ export interface RingConfiguration extends RingVersion {
   readonly joint: JointChange | undefined;
   /** Accepted changes that have not started yet. */
   readonly queue: readonly RingChange[];
+}
+
+/** The fields that a configuration has only after failures. */
+export interface RingExtras {
   /** Nodes that became owners while down, and so lack data (blocked-change.ts). Each is queued for removal. */
-  readonly unfilled?: readonly NodeId[];
-  /** Nodes whose data the user has accepted as lost, so that no transfer or rebuild waits for them. */
-  readonly abandoned?: readonly NodeId[];
+  readonly unfilled?: readonly NodeId[] | undefined;
+  /** Nodes that the user has declared permanently lost. They have no vote, and no transfer waits for their data. */
+  readonly abandoned?: readonly NodeId[] | undefined;
   /** How many of the oldest `changes` have expired. Data from the nodes they removed is rejected (purged-keys.ts). */
-  readonly expired?: number;
+  readonly expired?: number | undefined;
   /**
    * True from the suspension of a ring change (blocked-change.ts) until the queue is empty. Meanwhile, nodes may hold
    * data that they streamed for the suspended change but do not own.
    */
   readonly hasSuspended?: true | undefined;
+}
+
+/** A ring configuration as the trace and the lab know it. */
+export interface KnownRing extends Omit<RingConfiguration, 'joint' | keyof RingExtras> {
+  /** The change in progress. The old ring serves requests, and new owners also receive every write. */
+  readonly change: RingChange | undefined;
+  /** Absent if it would be empty. The trace hash does not cover it. */
+  readonly extras?: RingExtras | undefined;
+}
+
+export function knownRingOf({ term, epoch, claimant, changes, joint, queue, ...extras }: RingConfiguration): KnownRing {
+  const hasExtras = Object.values(extras).some((field) => field !== undefined);
+  return { term, epoch, claimant, changes, change: joint?.change, queue, ...(hasExtras && { extras }) };
+}
+
+/** Expands a ring that the lab has made. Its change counts as begun in an earlier term, so its transfers restart. */
+export function configurationOf({
+  term,
+  epoch,
+  claimant,
+  changes,
+  change,
+  queue,
+  extras,
+}: KnownRing): RingConfiguration {
+  const joint = change && { change, since: versionText({ term: term - 1, epoch }) };
+  return { term, epoch, claimant, changes, joint, queue, ...extras };
 }
 
 /** A ring member. Its tokens are hashed from `tokenSeed`: its own name, or the seed of the node that it replaced. */
@@ -112,6 +143,9 @@ export const versionOf = ({ term, epoch }: RingVersion): RingVersion => ({ term,
 
 export const versionText = ({ term, epoch }: RingVersion): string => `${term}.${epoch}`;
 
+/** Returns the term in which the change began. */
+export const termOf = ({ since }: JointChange): number => Number.parseInt(since, 10);
+
 export const joiningNodeOf = (change: RingChange): NodeSettings | undefined =>
   change.kind === 'remove' ? undefined : change.member;
 
@@ -132,6 +166,23 @@ export function membersAfter(nodes: readonly NodeSettings[], changes: readonly R
       members = members.map((one) => (one.id === change.node ? { ...change.member, tokenSeed: one.tokenSeed } : one));
   }
   return members;
+}
+
+/** Caches the results of `votingGroupsOf`. The nodes in one thread share their configuration objects. */
+const knownGroups = new WeakMap<RingConfiguration, readonly (readonly NodeId[])[]>();
+
+/**
+ * Returns the lists of voters that each need a majority to commit the configuration: two during a change, else one.
+ * REQUIRES: each configuration is always passed with the same `settings`.
+ */
+export function votingGroupsOf({ nodes }: Settings, ring: RingConfiguration): readonly (readonly NodeId[])[] {
+  const known = knownGroups.get(ring);
+  if (known !== undefined) return known;
+  const { changes, joint, abandoned = [] } = ring;
+  const all = joint === undefined ? [changes] : [changes, [...changes, joint.change]];
+  const groups = all.map((done) => membersAfter(nodes, done).flatMap(({ id }) => (abandoned.includes(id) ? [] : id)));
+  knownGroups.set(ring, groups);
+  return groups;
 }
 
 export const knownChanges = ({ changes, joint, queue }: RingConfiguration): readonly RingChange[] => [

@@ -86,6 +86,7 @@ const CLASSES: { readonly [Kind in LabEvent['kind']]: Entry } = {
   RingChangeBegun: ['ring', 'plain'],
   RingChangeWaits: ['ring', 'warning'],
   ClaimantSought: ['ring', 'warning'],
+  ClaimantAppointed: ['ring', 'warning'],
   RingAdopted: ['ring', 'plain'],
   RangeStreamStarted: ['ring', 'plain'],
   RangeStreamProgressed: ['ring', 'plain'],

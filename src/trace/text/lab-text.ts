@@ -49,6 +49,11 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
       return `${event.subject} stays down: ${explainDiskKept(event)}`;
     case 'DiskPutAside':
       return `${event.subject} switched to an empty disk because ${event.damage}; other replicas will rebuild it, and the damaged disk is kept for export: ${countText(event.files, 'file')} (${sizeText(event.bytes)})`;
+    case 'ClaimantAppointed': {
+      const why =
+        event.because === 'abandoned' ? 'a node was abandoned' : 'too many nodes lost their votes with their disks';
+      return `${event.subject} is appointed claimant for term ${event.term} without an election, because ${why}`;
+    }
     case 'DiskRebuilt':
       return `${event.subject} is rebuilt: it has compared all of its ranges with the other replicas since it lost data`;
     case 'DiskImported':

@@ -1,9 +1,8 @@
 // Defines the cluster state that survives a reload, apart from the nodes' disks. The journal stores it, and resume.ts
 // reconciles it with the disks.
 import type { LabTime, NodeId } from '../../../base/ids';
-import type { KnownRing } from '../../../protocol/membership/ring-events';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
-import type { RingChange } from '../../../protocol/ring/configuration';
+import type { KnownRing, RingChange } from '../../../protocol/ring/configuration';
 import type { DiskLatency } from '../../../protocol/settings';
 import type { LinkChange } from '../../wire/link';
 import type { NodeClock } from '../../wire/node-clock';
@@ -19,6 +18,10 @@ export interface ClusterSnapshot {
   readonly links: readonly LinkChange[];
   /** The newest known ring; undefined for the initial one. */
   readonly ring: KnownRing | undefined;
+  /** The ring of the last recovery without a majority, which every node gets when it starts. */
+  readonly recovery?: KnownRing | undefined;
+  /** The highest term of any election; absent unless it exceeds the ring's term. */
+  readonly highestTerm?: number | undefined;
   /** Requested ring changes that were not rejected. */
   readonly asked: readonly RingChange[];
   /** Number of bit flips so far, so that the next `FlipBit` command corrupts a different bit. */

@@ -1,11 +1,12 @@
 // Reconciles the saved snapshot with the nodes' disks when a session resumes. After a browser crash the disks may be
 // newer, because nodes write continuously while the lab saves only on commands and ring changes.
 import { labTime, type NodeId } from '../../../base/ids';
-import type { KnownRing } from '../../../protocol/membership/ring-events';
 import {
   initialConfiguration,
   isNewerRing,
   joiningNodeOf,
+  type KnownRing,
+  knownRingOf,
   leavingNodeOf,
   type RingChange,
   sameChange,
@@ -27,10 +28,11 @@ export function reconcileSnapshot(
   const diskOf = new Map(disks.map((disk) => [disk.node, disk]));
   const ring = disks.map(ringStoredOn).reduce(newerRing, snapshot.ring);
   const proposals = disks.flatMap((disk) => disk.proposals);
-  // Keep all requested joins, because a joining node proposes its join again on start. Keep a node removal only if some
-  // disk records it; otherwise the request never reached a node, and the user can repeat it.
-  const additions = snapshot.asked.filter(({ kind }) => kind !== 'remove');
-  const asked = distinctChanges([...changesIn(ring), ...additions, ...proposals]);
+  // Keep all requested joins, because a joining node proposes its join again on start. Keep a node removal only if the
+  // node is abandoned or some disk records it; otherwise the request never reached a node, and the user can repeat it.
+  const isAbandoned = (node: NodeId): boolean => snapshot.hosts.some((host) => host.node === node && host.isAbandoned);
+  const kept = snapshot.asked.filter((change) => change.kind !== 'remove' || isAbandoned(change.node));
+  const asked = distinctChanges([...changesIn(ring), ...kept, ...proposals]);
   const removed = new Set(ring?.changes.map(leavingNodeOf));
   const hasLeft = (node: NodeId): boolean => removed.has(node) && !diskOf.has(node);
   const hosts = [...snapshot.hosts, ...missingHosts(settings, snapshot, ring, asked)].flatMap((host) => {
@@ -52,14 +54,11 @@ export function reconcileSnapshot(
 const distinctChanges = (changes: readonly RingChange[]): readonly RingChange[] =>
   changes.filter((change, i) => changes.findIndex((one) => sameChange(one, change)) === i);
 
-function ringStoredOn({ ring }: DiskSummary): KnownRing | undefined {
-  if (ring === undefined) return undefined;
-  const { term, epoch, claimant, changes, joint, queue } = ring;
-  return { term, epoch, claimant, changes, change: joint?.change, queue };
-}
+const ringStoredOn = ({ ring }: DiskSummary): KnownRing | undefined => ring && knownRingOf(ring);
 
+// Prefers `b` if both have the same version, because the snapshots of earlier releases lack the ring's `extras`.
 const newerRing = (a: KnownRing | undefined, b: KnownRing | undefined): KnownRing | undefined =>
-  a === undefined || (b !== undefined && isNewerRing(b, a)) ? b : a;
+  b === undefined || (a !== undefined && isNewerRing(a, b)) ? a : b;
 
 const changesIn = (ring: KnownRing | undefined): readonly RingChange[] =>
   ring === undefined ? [] : [...ring.changes, ...(ring.change === undefined ? [] : [ring.change]), ...ring.queue];

@@ -127,7 +127,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
       yield* addNode(state, command, at);
       return;
     case 'RemoveNode':
-      removeNode(state, command.node, at);
+      yield* removeNode(state, command.node, at);
       return;
     case 'Cut':
       for (const link of command.links) setLinkCut(state, link, true, at);

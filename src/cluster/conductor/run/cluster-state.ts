@@ -101,7 +101,7 @@ export class ClusterState {
     this.session = (standing?.session ?? 0) + 1;
     this.flips = standing?.flips ?? 0;
     this.roster = new Roster(settings);
-    this.ring = new RingTracker(settings, standing?.ring, standing?.asked ?? []);
+    this.ring = new RingTracker(settings, standing);
     this.dataLoss = new DataLossTracker(settings);
     this.resurrections = new ResurrectionTracker(settings);
     this.links = new LinkTable(settings);
@@ -150,6 +150,7 @@ export class ClusterState {
         if (event.node !== LAB) this.roster.noteIncarnation(event.node, event.incarnation);
         this.#isDirty = true;
         return;
+      case 'ClaimantSought':
       case 'RingAdopted':
       case 'RingChangeRefused':
         this.#isDirty = true;
@@ -290,6 +291,8 @@ function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
     hosts: hosts.map((record) => captureHostSnapshot(state, record)),
     links: links.changes,
     ring: ring.known,
+    ...(ring.recovery && { recovery: ring.recovery }),
+    ...(ring.highestTerm > ring.outline.term && { highestTerm: ring.highestTerm }),
     asked: ring.asked,
     flips,
   };

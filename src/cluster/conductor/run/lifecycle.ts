@@ -15,6 +15,7 @@ import { ACCURATE_CLOCK } from '../../wire/node-clock';
 import type { DiskImage } from '../disk-images/disk-image';
 import type { NodeRecord } from '../state/roster';
 import type { ClusterState, Crash } from './cluster-state';
+import { highestTermOf, recoverRingIfNeeded } from './ring-recovery';
 
 /**
  * Starts the given nodes at the same instant. A node that cannot start is traced as crashed.
@@ -65,12 +66,14 @@ function* startAndFindCorruptDisks(
 ): Steps<CorruptNode[]> {
   state.window++;
   for (const record of records) state.roster.markStarting(record);
-  const specs = records.map((record) => ({ ...buildStartSpec(state, record, at), neededBytes }));
+  const isRingUntouched = state.ring.known === undefined && highestTermOf(state) === 0;
+  const specs = records.map((record) => ({ ...buildStartSpec(state, record, at), isRingUntouched, neededBytes }));
   yield* wait(state.saveSnapshot(at)); // save the new incarnation numbers first, so none is reused
   const reports = yield* wait(state.executor.start(specs));
   for (const [i, report] of reports.entries()) state.roster.applyReport(records[i] as NodeRecord, report);
   for (const report of reports) state.roster.expectSentMessages(report);
   for (const [i, report] of reports.entries()) yield* recordStart(state, records[i] as NodeRecord, report, at);
+  yield* recoverRingIfNeeded(state, at);
   return reports.flatMap(({ failure, events }, i) => {
     const found = events.findLast((event) => event.kind === 'CorruptionFound');
     if (failure?.code !== CORRUPT || found?.reasonData === undefined) return [];
@@ -243,7 +246,7 @@ function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): S
     newestRing: state.ring.outline,
     ringRequests: state.ring.requests,
     finalMembers: state.ring.finalMembers,
-    isAbandoned: state.ring.isAbandoned(record.node),
+    recovery: state.ring.recovery,
   };
 }
 

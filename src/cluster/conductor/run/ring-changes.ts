@@ -8,6 +8,7 @@ import { joiningNodeOf, leavingNodeOf, type RingChange } from '../../../protocol
 import { type AddedNode, ringChangeForAddedNode } from '../state/ring-tracker';
 import type { ClusterState } from './cluster-state';
 import { startNodes } from './lifecycle';
+import { recoverRing } from './ring-recovery';
 
 /** Starts a new node on an empty disk. The node then joins the ring by itself. */
 export function* addNode(state: ClusterState, added: AddedNode, at: LabTime): Steps<void> {
@@ -44,14 +45,10 @@ export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: Join
  * Requests the node's removal from the ring. If it is already leaving, marks it as abandoned instead, so that ring
  * changes stop waiting for its data and its vote.
  */
-export function removeNode(state: ClusterState, node: NodeId, at: LabTime): void {
+export function* removeNode(state: ClusterState, node: NodeId, at: LabTime): Steps<void> {
   if (state.ring.isLeaving(node)) {
     state.ring.markAbandoned(node);
-    // Also abandon dead nodes that were removed earlier. Members that missed those removals would wait for them
-    // forever.
-    for (const { node: other } of state.roster.records)
-      if (state.ring.isRemovedFromRing(other) && !state.roster.isLive(other)) state.ring.markAbandoned(other);
-    state.announceRingRequests();
+    yield* recoverRing(state, 'abandoned', at);
     return;
   }
   const change: RingChange = { kind: 'remove', node };

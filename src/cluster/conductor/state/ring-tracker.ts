@@ -3,13 +3,15 @@
 import type { NodeId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import { describeReason } from '../../../base/reasons';
-import type { KnownRing } from '../../../protocol/membership/ring-events';
-import { MAX_PROPOSALS, type RingRequest } from '../../../protocol/membership/ring-state';
+import { MAX_PROPOSALS } from '../../../protocol/membership/ring-state';
 import {
+  configurationOf,
   initialConfiguration,
   isInitialRing,
   isNewerRing,
+  type KnownRing,
   knownChanges,
+  knownRingOf,
   leavingNodeOf,
   membersAfter,
   nodeShortageError,
@@ -18,12 +20,14 @@ import {
   type RingOutline,
   ringChangeError,
   sameChange,
+  votingGroupsOf,
 } from '../../../protocol/ring/configuration';
 import type { Ring } from '../../../protocol/ring/ring';
 import { sharedRing } from '../../../protocol/ring/shared-ring';
 import type { NodeSettings, Settings } from '../../../protocol/settings';
 import type { LabEvent } from '../../wire/lab-event';
 import type { Command } from '../commands/command';
+import type { ClusterSnapshot } from '../journal/cluster-snapshot';
 import type { Roster } from './roster';
 
 /** A node added after the cluster was created. */
@@ -48,24 +52,68 @@ export class RingTracker {
   #requested: readonly RingChange[];
   /** Nodes that the user removed twice. Ring changes no longer wait for their data or votes. */
   readonly #abandoned = new Set<NodeId>();
-  /** The highest term seen in this session's elections of a claimant (the coordinator of ring changes). */
-  #highestTerm = 0;
+  /** The highest term of any election or ring so far. */
+  #highestTerm: number;
+  /** The ring of the last recovery (ring-recovery.ts). */
+  #recovery: KnownRing | undefined;
   #newest: KnownRing;
   #ring: Ring;
   #blockedReason: string | undefined;
 
-  /** `ring` and `asked` are the ring and requested changes from earlier sessions. */
-  constructor(settings: Settings, ring: KnownRing | undefined, asked: readonly RingChange[]) {
+  constructor(settings: Settings, standing: ClusterSnapshot | undefined) {
     this.#settings = settings;
-    this.#newest = ring ?? { ...initialConfiguration(settings), change: undefined };
+    this.#newest = standing?.ring ?? knownRingOf(initialConfiguration(settings));
     this.#ring = sharedRing(settings, this.#newest.changes);
-    this.#requested = asked;
+    this.#requested = standing?.asked ?? [];
+    this.#highestTerm = Math.max(standing?.highestTerm ?? 0, this.#newest.term);
+    this.#recovery = standing?.recovery;
+    for (const node of this.#newest.extras?.abandoned ?? []) this.#abandoned.add(node);
   }
 
   /** The newest ring; undefined while it is still the initial one. */
   get known(): KnownRing | undefined {
-    const { term, epoch, claimant, changes, change, queue } = this.#newest;
-    return isInitialRing(this.#newest) ? undefined : { term, epoch, claimant, changes, change, queue };
+    return isInitialRing(this.#newest) ? undefined : this.#newest;
+  }
+
+  get highestTerm(): number {
+    return this.#highestTerm;
+  }
+
+  get recovery(): KnownRing | undefined {
+    return this.#recovery;
+  }
+
+  /** True if a node was abandoned while no node that could become claimant was running. */
+  get hasPendingAbandonment(): boolean {
+    return this.#abandoned.size > (this.#recovery?.extras?.abandoned?.length ?? 0);
+  }
+
+  /** True if no majority can vote while these nodes cannot. A joining node counts, because its vote will be needed. */
+  lacksMajorityWithout(nodes: readonly NodeId[]): boolean {
+    const lost = nodes.filter(
+      (node) => !this.isAbandoned(node) && (!this.isRemovedFromRing(node) || node === this.claimant),
+    );
+    if (lost.length === 0) return false;
+    return votingGroupsOf(this.#settings, configurationOf(this.#newest)).some(
+      (group) =>
+        lost.filter((node) => group.includes(node) || !this.#ring.nodes.includes(node)).length >= group.length / 2,
+    );
+  }
+
+  /** Continues the newest ring in a new term, without the votes of the abandoned nodes. Returns that ring. */
+  appoint(claimant: NodeId, term: number): KnownRing {
+    const { epoch, extras } = this.#newest;
+    const abandoned = this.#abandoned.size > 0 && { extras: { ...extras, abandoned: [...this.#abandoned] } };
+    this.#recovery = { ...this.#newest, term, epoch: epoch + 1, claimant, ...abandoned };
+    this.#adopt(this.#recovery);
+    return this.#recovery;
+  }
+
+  #adopt({ term, epoch, claimant, changes, change, queue, extras }: KnownRing): void {
+    this.#newest = { term, epoch, claimant, changes, change, queue, ...(extras && { extras }) };
+    this.#highestTerm = Math.max(this.#highestTerm, term);
+    this.#blockedReason = undefined;
+    this.#ring = sharedRing(this.#settings, changes);
   }
 
   get asked(): readonly RingChange[] {
@@ -81,31 +129,17 @@ export class RingTracker {
    * The unfinished ring changes to announce to every node: removals, and joins of nodes that are also leaving. Other
    * joins are omitted, because the joining node proposes them itself. Empty while more than `MAX_PROPOSALS` changes
    * are unfinished, since a node might reject the excess.
-   *
-   * While an abandoned node is leaving, returns every requested change, because only that node may know of some.
    */
-  get requests(): readonly RingRequest[] {
-    const incomplete = this.#incomplete;
+  get requests(): readonly RingChange[] {
+    const incomplete = this.#requested.filter((one) => !this.#newest.changes.some((done) => sameChange(done, one)));
     if (incomplete.length > MAX_PROPOSALS) return [];
-    if (![...this.#abandoned].some((node) => this.isLeaving(node)))
-      return incomplete.flatMap((change) =>
-        change.kind === 'remove' || this.isLeaving(change.member.id) ? { change } : [],
-      );
-    const highestTerm = Math.max(this.#highestTerm, this.#newest.term);
-    return this.#requested.map((change) => {
-      const abandons = leavingNodeOf(change);
-      return abandons !== undefined && this.isAbandoned(abandons) ? { change, abandons, highestTerm } : { change };
-    });
+    return incomplete.filter((change) => change.kind === 'remove' || this.isLeaving(change.member.id));
   }
 
   /** The members once all requested changes are complete; empty until a node is asked to leave. */
   get finalMembers(): readonly NodeId[] {
     if (this.#requested.every(({ kind }) => kind === 'add')) return [];
     return membersAfter(this.#settings.nodes, this.#requested).map(({ id }) => id);
-  }
-
-  get #incomplete(): readonly RingChange[] {
-    return this.#requested.filter((change) => !this.#newest.changes.some((done) => sameChange(done, change)));
   }
 
   /** Whether the node's removal or replacement is requested and not complete. */
@@ -147,11 +181,7 @@ export class RingTracker {
   }
 
   observe(event: LabEvent): void {
-    if (event.kind === 'RingAdopted' && isNewerRing(event, this.#newest)) {
-      this.#newest = event;
-      this.#blockedReason = undefined;
-      this.#ring = sharedRing(this.#settings, event.changes);
-    }
+    if (event.kind === 'RingAdopted' && isNewerRing(event, this.#newest)) this.#adopt(event);
     if (event.kind === 'ClaimantSought') this.#highestTerm = Math.max(this.#highestTerm, event.term);
     if (event.kind === 'RingChangeWaits') this.#blockedReason = event.reason;
     if (event.kind === 'RingChangeRefused') this.dropRequestedChange(event.change);

@@ -1,7 +1,7 @@
 // The conductor's record of each node: its state, the time of its next event, and the commands queued for it.
 import { assert } from '../../../base/assert';
 import type { LabTime, NodeId } from '../../../base/ids';
-import type { JoinSpec } from '../../../protocol/membership/ring-state';
+import type { JoinSpec, Vote } from '../../../protocol/membership/ring-state';
 import type { Settings } from '../../../protocol/settings';
 import type { HostCommand, HostReport } from '../../wire/grant';
 import { FIRST_SENDER } from '../../wire/source-order';
@@ -31,6 +31,8 @@ export interface NodeRecord {
   pending: HostCommand[];
   busy: boolean;
   isOnlyComparingRoots?: boolean | undefined;
+  /** Set if the node last reported that it cannot vote on ring changes or is in an election. */
+  vote?: Vote | undefined;
   /** The sequence number of the last message sent to each destination. */
   readonly lastNumbers: Map<NodeId, number>;
 }
@@ -127,6 +129,7 @@ export class Roster {
     record.incarnation++;
     record.expect = 0;
     record.pending = [];
+    record.vote = undefined;
   }
 
   markStopped(record: NodeRecord, state: 'down' | 'failing' | 'left'): void {
@@ -155,6 +158,7 @@ export class Roster {
   applyReport(record: NodeRecord, report: HostReport): void {
     record.nextAt = report.nextAt ?? Number.POSITIVE_INFINITY;
     record.busy = report.busy;
+    record.vote = report.vote;
     record.isOnlyComparingRoots = report.isOnlyComparingRoots;
     for (const { to, lastNumber } of report.sent) record.lastNumbers.set(to, lastNumber);
   }

@@ -26,8 +26,12 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
   CustomFunctionCalled: 'error',
 };
 
-/** Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash. */
-function withFixedReasonText(event: LabEvent): object {
+/**
+ * Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash.
+ * Omits a ring's `extras`, which earlier releases did not trace.
+ */
+function hashedFormOf(event: LabEvent): object {
+  if (event.kind === 'RingAdopted') return { ...event, extras: undefined };
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
   const reason = 'reasonData' in event ? event.reasonData : undefined;
@@ -95,7 +99,7 @@ export class TraceRecorder {
     for (let start = 0; start < this.#unhashed.length; start += HASH_BATCH) {
       let lines = '';
       for (const event of this.#unhashed.slice(start, start + HASH_BATCH))
-        lines += `${JSON.stringify(withFixedReasonText(event))}\n`;
+        lines += `${JSON.stringify(hashedFormOf(event))}\n`;
       sha.update(lines);
     }
     this.#unhashed = [];

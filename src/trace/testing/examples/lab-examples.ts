@@ -91,6 +91,11 @@ export const LAB_EXAMPLES: readonly Example[] = [
   ],
   [
     'lab',
+    { kind: 'ClaimantAppointed', subject: node('n3'), term: 2, because: 'abandoned' },
+    'n3 is appointed claimant for term 2 without an election, because a node was abandoned',
+  ],
+  [
+    'lab',
     { kind: 'DiskRebuilt', subject: node('n5') },
     'n5 is rebuilt: it has compared all of its ranges with the other replicas since it lost data',
   ],
