@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { checkRun, failedVerdicts } from '../../checks/check-registry';
 import type { Verdict } from '../../checks/trace-model/verdict';
 import { create } from '../../lab/node-lab';
+import { nextMessage } from '../testing/message-faults';
+import { extendedPreferenceList } from '../testing/queries';
 
 const verdictOf = (verdicts: readonly Verdict[], name: string): Verdict | undefined =>
   verdicts.find(({ check }) => check === name);
@@ -42,6 +44,33 @@ describe('a lost update after writes on both sides of a partition', () => {
 });
 
 describe('under last-write-wins, the later of two sequential writes', () => {
+  it('wins although an unresponsive coordinator runs the earlier one afterwards (rule 7)', async () => {
+    const lab = await create({ conflicts: 'last-write-wins' }, { seed: 5 });
+    const [first, second, , outsider] = extendedPreferenceList(lab, 'k');
+    await lab.pauseNode(first);
+    expect(await lab.put('k', 'earlier', { via: outsider })).toMatchObject({ outcome: 'ok' });
+    expect(await lab.put('k', 'later', { via: second })).toMatchObject({ outcome: 'ok' });
+    await lab.resumeNode(first);
+    await lab.runFor(3000);
+    expect((await lab.get('k')).siblings).toEqual(['later']);
+  });
+
+  it('wins although the first coordinator finished the earlier one before the second began (rule 7)', async () => {
+    const lab = await create({ conflicts: 'last-write-wins' }, { seed: 5 });
+    const [first, second, , outsider] = extendedPreferenceList(lab, 'k');
+    await lab.pause();
+    const earlier = lab.put('k', 'earlier', { via: outsider });
+    await lab.message((await nextMessage(lab, 'AcceptWrite')).id, 'drop');
+    await lab.setLink(outsider, second, { latency: { minMs: 90, maxMs: 90 } });
+    await lab.message((await nextMessage(lab, 'ReportWrite')).id, { delayMs: 70 });
+    await lab.setLink(first, outsider, { latency: { minMs: 80, maxMs: 80 } });
+    while (lab.events({ kind: 'RequestAnswered' }).length === 0) await lab.step();
+    const later = lab.put('k', 'later', { via: first });
+    const read = lab.runFor(3000).then(() => Promise.all([lab.get('k'), lab.runFor(500)]));
+    expect(await Promise.all([earlier, later])).toMatchObject([{ outcome: 'ok' }, { outcome: 'ok' }]);
+    expect((await read)[0].siblings).toEqual(['later']);
+  });
+
   it('wins on any coordinator, with or without a context, even if the writes are under a millisecond apart', async () => {
     const latency = { minMs: 0.1, maxMs: 0.3 };
     const disk = { minMs: 0.001, maxMs: 0.001 };

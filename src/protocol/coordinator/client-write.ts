@@ -16,4 +16,6 @@ export interface ClientWrite {
   readonly mayBeAt: readonly NodeId[];
   /** The node that forwarded the write; undefined if the client contacted this node. */
   readonly origin: NodeId | undefined;
+  /** See `CoordinateWrite.stampBy`. */
+  readonly stampBy?: number | undefined;
 }

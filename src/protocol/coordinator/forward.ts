@@ -27,6 +27,13 @@ import { coordinateWrite } from './write';
 /** The number of forwarded request IDs kept to detect duplicate messages. */
 const MAX_REMEMBERED = 4096;
 
+// Not in `cp` or `ca` mode, where a write must take effect at most once. Nor with primary-secondary replication, where
+// only the primary may coordinate.
+const mayReforwardIfSilent = ({ settings }: Core): boolean =>
+  settings.consistency === 'ap' && settings.replication === 'peer-to-peer';
+
+const isLastWriteWins = ({ settings }: Core): boolean => settings.conflicts === 'last-write-wins';
+
 export function forwardWrite(core: Core, clientWrite: ClientWrite, to: NodeId): void {
   const write: ForwardedWrite = {
     clientWrite,
@@ -49,14 +56,16 @@ function forwardTo(core: Core, write: ForwardedWrite, to: NodeId): void {
   write.forwardedTo.push(to);
   write.forwardedAt = core.now;
   trace(core, { kind: 'RequestForwarded', request, key, to });
-  send(core, to, { kind: 'CoordinateWrite', request, key, value, context, quorum });
-  setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'ReplicaTimeout', request, replica: to });
+  const timeoutUs = usFromMs(core.settings.replicaTimeoutMs);
+  const stampBy = isLastWriteWins(core) && mayReforwardIfSilent(core) ? core.now + timeoutUs : undefined;
+  send(core, to, { kind: 'CoordinateWrite', request, key, value, context, quorum, stampBy });
+  setTimer(core, timeoutUs, { kind: 'ReplicaTimeout', request, replica: to });
 }
 
 export function onCoordinateWrite(
   core: Core,
   from: NodeId,
-  { request, key, value, context, quorum }: CoordinateWrite,
+  { request, key, value, context, quorum, stampBy }: CoordinateWrite,
 ): void {
   if (isDiskFull(core) && !core.seenForwards.has(request)) {
     rememberForward(core, request); // so that a duplicate of this message cannot run the rejected write
@@ -78,6 +87,7 @@ export function onCoordinateWrite(
     quorum,
     mayBeAt: [],
     origin: from,
+    stampBy,
   };
   const overload = overloadReason(core);
   if (overload !== undefined) rejectRequest(core, clientWrite, 0, overload);
@@ -100,9 +110,7 @@ export function onAcceptTimeout(core: Core, write: ForwardedWrite, unresponsive:
   if (write.accepted || write.response !== undefined || write.forwardedTo.at(-1) !== unresponsive) return;
   const { request } = write.clientWrite;
   const next = nextCoordinator(core, write);
-  // Do not re-forward in `cp` or `ca` mode, where a write must take effect at most once. Nor with primary-secondary
-  // replication, where only the primary may coordinate.
-  const mayReforward = core.settings.consistency === 'ap' && core.settings.replication === 'peer-to-peer';
+  const mayReforward = mayReforwardIfSilent(core);
   const instead = mayReforward ? next : undefined;
   if (!mayReforward && next !== undefined) probe('forward-not-retried');
   const afterUs = core.now - write.forwardedAt;
@@ -179,10 +187,11 @@ export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): vo
     probe('report-after-close');
     return;
   }
-  // Accept a success from an earlier coordinator, but not a failure: the current coordinator may still succeed.
+  // Accept a success from an earlier coordinator, but not a failure: the current coordinator may still succeed. Under
+  // last-write-wins accept neither, because the current coordinator may not have taken its timestamp yet.
   if (write.forwardedTo.at(-1) !== from) {
     probe(report.outcome === 'ok' ? 'completed-after-timeout' : 'rejected-after-timeout');
-    if (report.outcome !== 'ok') return;
+    if (report.outcome !== 'ok' || isLastWriteWins(core)) return;
   }
   const { request, replicas, siblings, merged, context, closed } = report;
   const { outcome, reason } = markUnknownIfMaybeStored(

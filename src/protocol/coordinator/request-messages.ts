@@ -33,6 +33,11 @@ export interface CoordinateWrite {
   readonly context: Clock;
   /** The per-request quorum, as resolved by the node that the client contacted. */
   readonly quorum?: RequestQuorum | undefined;
+  /**
+   * Last-write-wins: the lab time at which the sender may try another coordinator. A version created later is backdated
+   * to it, or it could beat a write that the client made after that coordinator's acknowledgement.
+   */
+  readonly stampBy?: number | undefined;
 }
 
 /** Confirms receipt of a forwarded write, so that it is not forwarded again. */

@@ -131,7 +131,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     request,
     above: Math.max(replica.floor, open.purgedCounter),
     timeMs: Math.floor(core.now / 1000),
-    writtenUs: core.clockUs,
+    writtenUs: timestampUsOf(core, clientWrite),
   });
   const rejection = replica.rejectionReason();
   if (rejection !== undefined) {
@@ -142,6 +142,9 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
   storeNewVersion(core, clientWrite, replica, created);
   lock.afterRelease(() => replicate(core, write, created.set));
 }
+
+const timestampUsOf = ({ now, clockUs }: Core, { stampBy = now }: ClientWrite): number =>
+  clockUs - Math.max(0, now - stampBy);
 
 /** Step 3: counts the coordinator's own write and sends the version to the other replicas. */
 function replicate(core: Core, { open, others }: OpenWrite, set: VersionSet): void {
@@ -205,7 +208,7 @@ function storeNewVersion(core: Core, clientWrite: ClientWrite, replica: LocalRep
       context: past,
       clock: mergeClocks(past, [{ ...dot, timeMs: Math.floor(core.now / 1000) }]),
       value: value === undefined ? undefined : summarise(value),
-      writtenMs: core.clockUs / 1000,
+      writtenMs: timestampUsOf(core, clientWrite) / 1000,
       replaced: dropped.map((sibling) => sibling.dot),
     });
   };
