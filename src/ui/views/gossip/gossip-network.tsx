@@ -105,7 +105,7 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
   );
 }
 
-const HALO = { stroke: 'var(--stage)', strokeWidth: 5, paintOrder: 'stroke' } as const;
+const HALO = { stroke: 'var(--stage)', strokeWidth: 8, strokeLinejoin: 'round', paintOrder: 'stroke' } as const;
 const CHARACTER_WIDTH = 7.2;
 
 interface NodeWithTableProps {
@@ -128,7 +128,7 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
   const condition = isDown ? 'down' : own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
   const tone = isDown ? 'bad' : condition === undefined ? (isActing ? 'accent' : undefined) : 'warn';
   const colour = `var(--${tone ?? 'ink'})`;
-  const isLarge = radius >= 32;
+  const isLarge = radius >= 31;
   const status = condition ?? (isLarge ? `heartbeat ${entries?.get(node)?.heartbeat ?? 0}` : undefined);
   const nameLength = Math.min(table.width > 150 ? 6 : 3, Math.max(...nodes.map(({ length }) => length)));
   return (

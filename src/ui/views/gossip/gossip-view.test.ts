@@ -1,10 +1,13 @@
 // Checks the content of the gossip view against real clusters.
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { summarizeNode } from '../../selectors/node-summary';
 import { resolveFocus, summarizeGossip } from './gossip-focus';
+import { HeartbeatChart } from './heartbeat-chart';
 import { HeartbeatHistory, latestExchange } from './heartbeat-history';
 import { suspicionSteps } from './suspicion-path';
 
@@ -115,5 +118,23 @@ it('the plotted heartbeats and gossip exchanges match the membership tables at a
     }
   }
   expect(history.seek(trace.length).periods).toEqual([{ kind: 'cut', from: 3_000_000, to: 10_000_000 }]);
+  await lab.close();
+});
+
+it('the heartbeat chart draws no rectangle of negative height while a lesson hides it', async () => {
+  const lab = await started();
+  await lab.kill('n3');
+  await lab.runFor(1000);
+  const view = lab.trace.latest();
+  const props = {
+    state: { view, at: lab.now(), nodes: [...view.nodes.keys()], settings: lab.config },
+    focus: { subject: n3, observer: nodeId('n1') },
+    history: new HeartbeatHistory(lab.trace, n3).seek(lab.trace.length),
+    scale: 1,
+  };
+  const markupAt = (side: number) =>
+    renderToStaticMarkup(createElement(HeartbeatChart, { ...props, size: { width: side, height: side } }));
+  expect(markupAt(400)).toContain('<rect');
+  expect(markupAt(0)).not.toContain('height="-');
   await lab.close();
 });

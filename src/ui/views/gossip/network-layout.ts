@@ -8,7 +8,7 @@ export const TABLE_ROW = 18;
 const TABLE_PADDING = 4;
 const TABLE_GAP = 8;
 /** The width at which the tables, the nodes and the links between them have their full size. */
-const FULL_WIDTH = 700;
+const FULL_WIDTH = 640;
 const MAX_SCALE = 1.7;
 
 export interface Point {

@@ -109,7 +109,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
             return <ArrowLine key={key} {...{ placed, spacing, isEmphasised }} arrow={item} />;
           })}
           {parts.map(({ placed, key }) => (
-            <ItemLabel key={key} placed={placed} width={layout.width} onSelect={onSelect} />
+            <ItemLabel key={key} placed={placed} onSelect={onSelect} />
           ))}
         </svg>
       </div>
@@ -172,7 +172,8 @@ function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: Sequ
   );
 }
 
-function TimeAxis({ layout: { ticks, folds, width } }: { readonly layout: SequenceLayout }) {
+/** The times, and the lines across all lanes. */
+function TimeAxis({ layout: { ticks, folds, width, placed } }: { readonly layout: SequenceLayout }) {
   return (
     <g fill="var(--ink-2)" fontWeight="400">
       {ticks.map(({ y, text }) => (
@@ -180,6 +181,17 @@ function TimeAxis({ layout: { ticks, folds, width } }: { readonly layout: Sequen
           {text}
         </text>
       ))}
+      {placed.map(
+        ({ item: { kind, tone, start }, y1 }) =>
+          (kind === 'banner' || kind === 'quorum') && (
+            <path
+              key={start.index}
+              d={`M${kind === 'quorum' ? AXIS_WIDTH : 0} ${y1}H${width}`}
+              stroke={COLOURS[tone]}
+              strokeDasharray="2 4"
+            />
+          ),
+      )}
       {folds.map(({ y, text }) => (
         <g key={y} data-fold="">
           <rect y={y - LABEL_HEIGHT / 2} width={width} height={LABEL_HEIGHT} fill={BACKGROUND} />
@@ -216,12 +228,13 @@ function ArrowLine({ arrow, placed: { x1, y1, x2, y2, label }, spacing, isEmphas
   const bend = direction * Math.max(14, Math.min(110, Math.abs(x2 - x1) - (label?.width ?? 0) - 14));
   const isStraight = spacing === 'time' || y1 === y2;
   const degrees = (Math.atan2(isStraight ? y2 - y1 : 0, x2 - x1) * 180) / Math.PI;
+  const d = `M${x1} ${y1}${isStraight ? '' : `Q${x1 + bend * 0.4} ${y2} ${x1 + bend} ${y2}`}L${x2} ${y2}`;
   const isLost = arrow.state === 'lost';
   const colour = COLOURS[isLost ? 'plain' : arrow.tone];
   return (
     <g data-arrow={arrow.state} data-part={`node:${arrow.from} node:${arrow.to}`} strokeLinecap="round" fill={colour}>
       <path
-        d={`M${x1} ${y1}${isStraight ? '' : `Q${x1 + bend * 0.4} ${y2} ${x1 + bend} ${y2}`}L${x2} ${y2}`}
+        d={d}
         fill="none"
         stroke={colour}
         strokeWidth={isEmphasised ? 3 : 1.5}
@@ -233,17 +246,17 @@ function ArrowLine({ arrow, placed: { x1, y1, x2, y2, label }, spacing, isEmphas
         <path d="M1 0L-9 -4.5V4.5Z" transform={`translate(${x2} ${y2}) rotate(${degrees})`} />
       )}
       <circle />
+      {arrow.state === 'in-flight' && <path d={d} fill="none" stroke={colour} strokeOpacity="0.25" />}
     </g>
   );
 }
 
 interface ItemLabelProps {
   readonly placed: Placed;
-  readonly width: number;
   readonly onSelect: SequenceDiagramProps['onSelect'];
 }
 
-function ItemLabel({ placed: { item, label, y1 }, width, onSelect }: ItemLabelProps) {
+function ItemLabel({ placed: { item, label }, onSelect }: ItemLabelProps) {
   const isArrow = item.kind === 'arrow';
   const colour = COLOURS[isArrow && item.state === 'lost' ? 'bad' : item.tone];
   const id = isArrow ? item.id : undefined;
@@ -254,9 +267,6 @@ function ItemLabel({ placed: { item, label, y1 }, width, onSelect }: ItemLabelPr
       data-tone={item.tone}
       {...(id && onSelect && { onClick: () => onSelect(id), className: 'cursor-pointer' })}
     >
-      {(item.kind === 'banner' || item.kind === 'quorum') && (
-        <path d={`M${item.kind === 'quorum' ? AXIS_WIDTH : 0} ${y1}H${width}`} stroke={colour} strokeDasharray="2 4" />
-      )}
       {item.kind === 'note' && box && <rect {...box} fill={FILLS[item.tone]} stroke={colour} />}
       {label && (
         <text

@@ -276,8 +276,12 @@ class ItemBuilder {
         const transfer = this.transfers.get(`${node} ${event.cause}`);
         if (transfer !== undefined) this.hidden.delete(transfer);
         const isStale = this.values.isStale(event.key, event);
-        const text = `${event.cause === 'recovered' ? 'recovers ' : ''}${shortValues(event.siblings)}`;
-        this.note(node, text, isStale ? 'warn' : 'ok', this.storing.get(`${node} ${event.cause}`));
+        const request = this.storing.get(`${node} ${event.cause}`);
+        const isLocalRepair =
+          event.cause === 'read-repair' && request && this.requests.get(request)?.coordinator === node;
+        const how = event.cause === 'recovered' ? 'recovers ' : isLocalRepair ? 'read repair: ' : '';
+        const text = `${how}${isStale ? 'stale ' : ''}${shortValues(event.siblings)}`;
+        this.note(node, text, isStale ? 'warn' : 'ok', request);
         break;
       }
       case 'HintStored':

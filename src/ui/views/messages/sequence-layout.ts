@@ -51,6 +51,7 @@ const MIN_LANE_WIDTH = 44;
 const MAX_LANE_WIDTH = 230;
 export const AXIS_WIDTH = 42;
 const NOTE_MARGIN = 70;
+const NOTE_PADDING = 14;
 /** A longer period without events is folded, unless a message is in flight. */
 const QUIET_US = 150_000;
 /** Spaced by order, what a node does this soon after its last event stays in that event's row. */
@@ -81,7 +82,9 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
   const xOf = (lane: string) => xs.get(lane) ?? 0;
   const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
   const stops = stopsOf(items, sequence.from);
-  const folds = spacing === 'order' ? spaceByOrder(stops, options) : spaceByTime(stops, options);
+  const fitsBeside = ({ text }: Item, lane = '') =>
+    options.measure(text) + NOTE_PADDING + 8 <= Math.min(xOf(lane), width - xOf(lane));
+  const folds = spacing === 'order' ? spaceByOrder(stops, options, fitsBeside) : spaceByTime(stops, options);
   const bottom = Math.max(HEAD_HEIGHT, ...stops.map(({ y }) => y));
   const height = Math.max(options.height, bottom + FOOT);
   const [starts, ends] = [false, true].map(
@@ -132,7 +135,12 @@ function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
 
 type Folds = SequenceLayout['folds'];
 
-function spaceByOrder(stops: readonly Stop[], { height, showsDisk }: LayoutOptions): Folds {
+/** A note shares its lane's last row only if it `fitsBeside` the lane. */
+function spaceByOrder(
+  stops: readonly Stop[],
+  { height }: LayoutOptions,
+  fitsBeside: (note: Item, lane?: string) => boolean,
+): Folds {
   const arrange = (row: number) => {
     const folds: Folds[number][] = [];
     const latest = new Map<string | undefined, { y: number; at: number; hasNote: boolean }>();
@@ -147,9 +155,10 @@ function spaceByOrder(stops: readonly Stop[], { height, showsDisk }: LayoutOptio
       const last = latest.get(lane);
       const isDiskEnd = item.kind === 'disk' && stop.isEnd;
       const isRecent = last !== undefined && (moment.at - last.at <= SAME_ROW_US || isDiskEnd);
-      const sharesRow = isRecent && (needs === 'attached' || (needs === 'note' && !last.hasNote));
+      const sharesRow =
+        isRecent && (needs === 'attached' || (needs === 'note' && !last.hasNote && fitsBeside(item, lane)));
       stop.y = sharesRow ? last.y + (isDiskEnd ? LABEL_HEIGHT : 0) : bottom + (needs === 'attached' ? row / 2 : row);
-      bottom = Math.max(bottom, stop.y - (showsDisk && sharesRow ? LABEL_HEIGHT / 2 : 0));
+      bottom = Math.max(bottom, stop.y + (needs === 'note' ? 3 : 0)); // the next arrow's label clears a note
       const hasNote = needs === 'note' || (sharesRow && last.hasNote && !isDiskEnd);
       latest.set(lane, { y: stop.y, at: moment.at, hasNote });
     }
@@ -202,7 +211,7 @@ function placeLabels(placed: readonly Placed[], folds: Folds, options: LayoutOpt
     const { item } = each;
     if (item.kind === 'disk' && options.spacing === 'time') continue; // its length shows its duration
     const width =
-      options.measure(item.kind === 'arrow' ? arrowLabel(item) : item.text) + (item.kind === 'note' ? 14 : 4);
+      options.measure(item.kind === 'arrow' ? arrowLabel(item) : item.text) + (item.kind === 'note' ? NOTE_PADDING : 4);
     const positions =
       item.kind === 'arrow'
         ? arrowLabelPositions(each, width, options.spacing)
@@ -210,7 +219,9 @@ function placeLabels(placed: readonly Placed[], folds: Folds, options: LayoutOpt
           ? [[(options.width - width) / 2, each.y1] as const]
           : laneLabelPositions(each, item, width, placed, options.width);
     const boxes = positions.map(([x, y]) => ({ x: Math.max(left, Math.min(options.width - width - 1, x)), y, width }));
-    each.label = boxes.find(isFree) ?? (item.kind === 'banner' ? boxes[0] : undefined);
+    each.label =
+      boxes.find(isFree) ??
+      (item.kind === 'banner' || (options.spacing === 'order' && !isSpan(item)) ? boxes[0] : undefined);
     if (each.label !== undefined) taken.push(each.label);
   }
 }
@@ -221,7 +232,7 @@ function arrowLabelPositions({ x1, y1, x2, y2 }: Placed, width: number, spacing:
   const direction = Math.sign(x2 - x1);
   const nearHead = x2 - direction * (width / 2 + 11);
   const above = LABEL_HEIGHT / 2 + 1;
-  if (spacing === 'order') return [[nearHead - width / 2, y2 - above]];
+  if (spacing === 'order') return [-above, 0, above].map((offset) => [nearHead - width / 2, y2 + offset]);
   const along = [Math.max(0.5, (nearHead - x1) / (x2 - x1)), 0.5, 0.75, 0.3, 0.9, 0.15];
   return [-above, 0, above, 3 * above, -3 * above].flatMap((offset) =>
     along.map((share): Position => [x1 + share * (x2 - x1) - width / 2, y1 + share * (y2 - y1) + offset]),

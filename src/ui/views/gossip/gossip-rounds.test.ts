@@ -1,0 +1,76 @@
+// Checks the messages that the gossip view draws against real clusters.
+import { describe, expect, it } from 'vitest';
+import { nodeId } from '../../../base/ids';
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import { create } from '../../../lab/node-lab';
+import { countersOf, recentRounds, roundToShow, suspectsOf } from './gossip-rounds';
+import { layOutNetwork, MAX_DRAWN_NODES, minNetworkHeight } from './network-layout';
+
+function stateOf(lab: ObservableLab) {
+  const view = lab.trace.latest();
+  return { view, at: lab.now(), nodes: [...view.nodes.keys()], settings: lab.config };
+}
+
+describe('rounds of gossip', () => {
+  it('carry the sender’s table as it was when they were sent', async () => {
+    const lab = await create({ antiEntropy: false, link: { latency: { minMs: 5, maxMs: 45 } } }, { seed: 2 });
+    let changes = 0;
+    for (let step = 0; step < 60; step++) {
+      if (step === 8) await lab.kill('n3');
+      if (step === 48) await lab.start('n3');
+      await lab.runFor(250);
+      for (const round of recentRounds(lab.trace, lab.trace.length).slice(-4)) {
+        if (round.kind !== 'gossip') continue;
+        const counters = countersOf(lab.trace, stateOf(lab), round);
+        const table = [...(lab.trace.atIndex(round.index).membership.get(round.sender) ?? [])];
+        expect(counters).toEqual(
+          new Map(table.map(([node, row]) => [node, row.status === 'down' ? 'down' : row.heartbeat])),
+        );
+        for (const [node, counter] of round.flights.flatMap(({ changed }) => [...changed])) {
+          expect(counters.get(node)).toBe(counter);
+          changes++;
+        }
+      }
+    }
+    expect(changes).toBeGreaterThan(100);
+    await lab.close();
+  });
+
+  it('give way to confirmation requests, which stay until the decision has spread', async () => {
+    const lab = await create({ antiEntropy: false }, { seed: 1 });
+    await lab.runFor(3000);
+    await lab.kill('n3');
+    await lab.runFor(20_000);
+    const [decision] = lab.events({ kind: 'NodeDeclaredDown' });
+    const [learned] = lab.events({ kind: 'VerdictLearned' });
+    if (decision?.kind !== 'NodeDeclaredDown' || learned === undefined) throw new Error('the crash was not detected');
+    const roundsAt = (at: number) => recentRounds(lab.trace, lab.trace.indexAfter(at));
+    const asking = roundToShow(roundsAt(decision.at), []);
+    expect(asking).toMatchObject({ kind: 'confirmation', sender: decision.node });
+    expect(asking && suspectsOf(stateOf(lab), asking)).toEqual(['n3']);
+    const confirmers = asking?.flights.filter(({ confirms }) => confirms).map(({ from }) => from);
+    expect(confirmers?.sort()).toEqual(decision.confirmers.toSorted());
+    const later = roundsAt(learned.at + 20_000);
+    expect(roundToShow(later, [])?.kind).toBe('gossip');
+    expect(roundToShow(later, asking?.flights.map(({ id }) => id) ?? [])?.kind).toBe('confirmation');
+    await lab.close();
+  });
+});
+
+it.each([326, 700, 1600])('the tables of up to six nodes fit %i px without overlapping', (width) => {
+  for (let count = 1; count <= MAX_DRAWN_NODES; count++) {
+    const nodes = Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
+    const layout = layOutNetwork(nodes, { width, height: minNetworkHeight(count) }, 1);
+    const { table } = layout;
+    const corners = [...layout.places.values()].map((place) => place.table);
+    expect(corners).toHaveLength(count);
+    for (const { x, y } of corners) {
+      expect(Math.min(x, y, layout.width - x - table.width, layout.height - y - table.height)).toBeGreaterThanOrEqual(
+        0,
+      );
+      expect(
+        corners.filter((to) => Math.abs(to.x - x) < table.width && Math.abs(to.y - y) < table.height),
+      ).toHaveLength(1);
+    }
+  }
+});

@@ -1,0 +1,267 @@
+// Checks the content and layout of sequence diagrams against real clusters.
+import { describe, expect, it } from 'vitest';
+import type { ObservableLab, OperationResult } from '../../../lab/api/lab-api';
+import { create } from '../../../lab/node-lab';
+import { describeItem, type Sequence } from './sequence';
+import { type LayoutOptions, layOutSequence } from './sequence-layout';
+import { MAX_REQUESTS, requestSequence, storySequence } from './sequence-scope';
+import { MAX_EVENTS_READ, MAX_STORY_EVENTS, StoryEvents } from './story-events';
+
+/** In the default cluster, its replicas are n1, n3 and n4, and its first fallback is n2. */
+const KEY = 'cart:alice';
+const VIA_N1 = { via: 'n1' };
+
+const eventsOf = ({ trace }: ObservableLab, index = trace.length) => new StoryEvents(trace, [KEY]).before(index);
+const storyOf = (lab: ObservableLab) => storySequence(eventsOf(lab), lab.trace.latest());
+
+function diagramOf(lab: ObservableLab, { request }: OperationResult, omitsLate = false): Sequence {
+  const view = lab.view('requests').recent.get(request);
+  if (view === undefined) throw new Error('the request is not in the trace');
+  return requestSequence(eventsOf(lab), lab.trace.latest(), view, omitsLate);
+}
+
+/** The arrows, notes and banners, without the response times. */
+const linesOf = ({ items }: Sequence) =>
+  items
+    .filter(({ kind }) => kind === 'arrow' || kind === 'note' || kind === 'banner')
+    .map((item) => describeItem(item).replace(/ · [\d.]+ m?s$/, ''));
+
+const layOut = (sequence: Sequence, options: Partial<LayoutOptions> = {}) =>
+  layOutSequence(sequence, {
+    ...{ spacing: 'order', showsDisk: false, width: 900, height: 400, measure: (text) => 6.5 * text.length },
+    ...options,
+  });
+
+async function handoff(): Promise<ObservableLab> {
+  const lab = await create({ w: 3, antiEntropy: false }, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', VIA_N1);
+  await lab.kill('n3');
+  await lab.client('phone').put(KEY, ['pen', 'cup'], VIA_N1);
+  await lab.put('another key', 1);
+  await lab.runFor(3000);
+  await lab.start('n3');
+  await lab.runFor(3000);
+  return lab;
+}
+
+describe('the sequence diagram of a story', () => {
+  it('shows a hinted handoff from the crash to the deleted hint, and no other key', async () => {
+    const lab = await handoff();
+    const story = storyOf(lab);
+    expect(story.lanes.map(({ name }) => name)).toEqual(['phone', 'n1', 'n3', 'n4', 'n2']);
+    const lines = linesOf(story);
+    const lost = lab.events({ kind: 'MessageLost' }).filter((event) => 'type' in event && event.type === 'DeliverHint');
+    expect(lost.length).toBeGreaterThan(1);
+    expect(lines.slice(lines.indexOf('n3: crashes'))).toEqual([
+      'n3: crashes',
+      'phone → n1: put cart:alice = “pen, cup”',
+      'n1: “pen, cup” · 1 of 3',
+      'n1 → n3: store “pen, cup” (lost)',
+      'n1 → n4: store “pen, cup”',
+      'n4: “pen, cup”',
+      'n4 → n1: ack · 2 of 3',
+      'n1: n3 timed out: 100 ms',
+      'n1 → n2: hint for n3',
+      'n2: ◆ “pen, cup” for n3',
+      'n2 → n1: ack · 3 of 3',
+      'n1 → phone: ok',
+      expect.stringMatching(/^n2 → n3: deliver the hint \(lost \d times\)$/),
+      'n3: restarts',
+      'n3: recovers stale “pen”',
+      'n2 → n3: deliver the hint',
+      'n3: “pen, cup”',
+      'n3 → n2: ack',
+      'n2: deletes the hint',
+    ]);
+    await lab.close();
+  });
+
+  it('folds a quiet period, and counts the gossip that it leaves out', async () => {
+    const lab = await create({ antiEntropy: false, w: 3 });
+    await lab.put(KEY, 1);
+    await lab.whenIdle();
+    const from = lab.trace.length;
+    await lab.runFor(6000);
+    const gossip = lab.events().filter((event, i) => i >= from && event.kind === 'MessageSent').length;
+    await lab.get(KEY);
+    for (const spacing of ['order', 'time'] as const)
+      expect(layOut(storyOf(lab), { spacing }).folds).toMatchObject([
+        { text: `6 s later; ${gossip} gossip messages not shown` },
+      ]);
+    await lab.close();
+  });
+
+  it('shows a partition, the siblings that it causes, and the second client on the right', async () => {
+    const lab = await create({ nodes: 3, w: 1, r: 3, antiEntropy: false });
+    await lab.partition([['n1'], ['n2', 'n3']]);
+    await lab.client('phone').put(KEY, 'pen', VIA_N1);
+    await lab.client('n2').put(KEY, 'ink', { via: 'n2' });
+    await lab.heal();
+    await lab.client('phone').get(KEY, VIA_N1);
+    const story = storyOf(lab);
+    expect(story.lanes.map(({ isClient }) => isClient)).toEqual([true, false, false, false, true]);
+    expect(linesOf(story)).toEqual(
+      expect.arrayContaining([
+        'links cut: n1–n2, n1–n3',
+        'n1 → n2: store “pen” (lost: link cut)',
+        'links healed: n1–n2, n1–n3',
+        expect.stringMatching(/^n1 → phone: siblings “(pen” and “ink|ink” and “pen)”$/),
+      ]),
+    );
+    await lab.close();
+  });
+
+  it('shows the anti-entropy message that repairs the key, but no routine one', async () => {
+    const lab = await create({ hintedHandoff: false }, { seed: 1 });
+    await lab.cut('n1', 'n3');
+    await lab.put(KEY, 'pen', VIA_N1);
+    await lab.runFor(30_000);
+    const lines = linesOf(storyOf(lab));
+    expect(lines.slice(-3)).toEqual(['n1: n3 timed out: 100 ms', 'n4 → n3: anti-entropy', 'n3: “pen”']);
+    await lab.close();
+  });
+
+  it('starts a few requests back, and keeps a crash that is older', async () => {
+    const lab = await create({ antiEntropy: false });
+    await lab.kill('n3');
+    for (let i = 0; i < MAX_REQUESTS + 2; i++) await lab.get(KEY, VIA_N1);
+    const story = storyOf(lab);
+    expect(linesOf(story).filter((line) => line.endsWith(`get ${KEY}`))).toHaveLength(MAX_REQUESTS);
+    expect(story.items.filter(({ kind }) => kind === 'down')).toMatchObject([{ lane: 'n3', end: undefined }]);
+    await lab.close();
+  });
+
+  it.each([390, 1000])(
+    'labels every message and note at %i px without overlap, and no arrow points up',
+    async (width) => {
+      for (const consistency of ['ap', 'cp'] as const) {
+        const lab = await create({ consistency, link: { loss: 0.15, duplicate: 0.1 } }, { seed: width });
+        for (const [i, via] of ['n1', 'n2', 'n5', 'n3', 'n4', 'n1'].entries()) {
+          await (i % 2 === 0 ? lab.client('phone').put(KEY, `a long value ${i}`, { via }) : lab.get(KEY, { via }));
+          for (const showsDisk of [false, true]) {
+            const layout = layOut(storyOf(lab), { width, showsDisk });
+            const drawn = layout.placed.filter(({ item }) => item.kind === 'arrow' || item.kind === 'note');
+            expect(drawn.filter(({ label }) => label === undefined).map(({ item }) => describeItem(item))).toEqual([]);
+            const boxes = drawn.flatMap(({ item, label }) =>
+              label === undefined ? [] : { ...label, text: item.text },
+            );
+            const covered = boxes.filter((a) =>
+              boxes.some((b) => a !== b && Math.abs(a.y - b.y) < 14 && a.x < b.x + b.width && b.x < a.x + a.width),
+            );
+            expect(covered).toEqual([]);
+            expect(layout.placed.filter(({ y1, y2 }) => y2 < y1)).toEqual([]);
+            expect(drawn.filter(({ label }) => (label?.x ?? 0) + (label?.width ?? 0) > layout.width)).toEqual([]);
+          }
+        }
+        await lab.close();
+      }
+    },
+  );
+});
+
+describe('the events of a story', () => {
+  it('are the same after rewinding as when they were first read', async () => {
+    const lab = await handoff();
+    const events = new StoryEvents(lab.trace, [KEY]);
+    const { length } = lab.trace;
+    for (const index of [40, length, 60, length - 1]) expect(events.before(index)).toEqual(eventsOf(lab, index));
+    await lab.close();
+  });
+
+  it('are bounded, and are read once in a trace of any length', async () => {
+    const lab = await handoff();
+    const [stored] = lab.events({ kind: 'VersionStored' });
+    let reads = 0;
+    const eventAt = () => {
+      reads++;
+      return stored;
+    };
+    const events = new StoryEvents({ length: 1e6, firstIndex: 0, beginsAt: 0, eventAt }, [KEY]);
+    expect(events.before(900_000).length).toBeLessThanOrEqual(MAX_STORY_EVENTS);
+    expect(events.before(900_010).at(-1)?.index).toBe(900_009);
+    expect(reads).toBe(MAX_EVENTS_READ + 10);
+    await lab.close();
+  });
+});
+
+describe('the sequence diagram of one request', () => {
+  it('shows the fan-out, the quorum, a late response and each disk access', async () => {
+    const lab = await create();
+    const put = await lab.put(KEY, 1, VIA_N1);
+    await lab.whenIdle();
+    const { items, lanes } = diagramOf(lab, put);
+    expect(lanes.map(({ role }) => role)).toEqual(['', 'coordinator', 'replica', 'replica']);
+    const texts = items.map(({ text }) => text);
+    expect(texts.filter((text) => text.startsWith('ack')).sort()).toEqual(['ack · 2 of 2', 'ack · late']);
+    expect(items.filter(({ kind }) => kind === 'quorum')).toMatchObject([
+      { text: 'W = 2 reached', start: { at: lab.view('requests').recent.get(put.request)?.answeredAt } },
+    ]);
+    expect(texts.filter((text) => /^disk write [\d.]+ ms$/.test(text))).toHaveLength(3);
+    await lab.close();
+  });
+
+  it('starts with the node that received the write and forwarded it to the primary', async () => {
+    const lab = await create({ replication: 'primary-secondary' });
+    const diagram = diagramOf(lab, await lab.put(KEY, 1, { via: 'n4' }));
+    expect(diagram.lanes.slice(1, 3)).toMatchObject([
+      { id: 'n4', role: 'secondary' },
+      { id: 'n1', role: 'primary' },
+    ]);
+    expect(linesOf(diagram)[1]).toBe('n4 → n1: forward');
+    await lab.close();
+  });
+
+  it('groups the nodes by datacenter, starting with the local one', async () => {
+    const nodes = ['east', 'west', 'east', 'west'].map((dc, i) => ({ id: `n${i + 1}`, dc }));
+    const lab = await create({ nodes, replicasPerDc: { east: 2, west: 2 } });
+    const { lanes } = diagramOf(lab, await lab.put(KEY, 1, { via: 'n2', w: 'all' }));
+    expect(lanes.slice(1).map(({ role }) => role.split(' ')[0])).toEqual(['west', 'west', 'east', 'east']);
+    await lab.close();
+  });
+
+  it('spaced by time, extends to the arrival of a slow message that is still in flight', async () => {
+    const lab = await create({ link: { latency: { minMs: 10, maxMs: 10 } } });
+    await lab.setLink('n1', 'n3', { latency: 80 });
+    await lab.put(KEY, 1, VIA_N1);
+    const early = storySequence(eventsOf(lab, lab.trace.indexAfter(50_000)), lab.trace.at(50_000));
+    const { placed } = layOut(early, { spacing: 'time' });
+    const [slow, fast] = ['n3', 'n4'].map((to) => placed.find(({ item }) => item.kind === 'arrow' && item.to === to));
+    expect(slow?.item).toMatchObject({ state: 'in-flight' });
+    expect(((slow?.y2 ?? 0) - (slow?.y1 ?? 0)) / ((fast?.y2 ?? 0) - (fast?.y1 ?? 0))).toBeCloseTo(8);
+    await lab.close();
+  });
+
+  it('shows a timeout with its fallback, unless late messages are left out', async () => {
+    const lab = await create({ antiEntropy: false });
+    await lab.cut('n1', 'n3');
+    const put = await lab.put(KEY, 1, VIA_N1);
+    await lab.runFor(300);
+    const diagram = diagramOf(lab, put);
+    expect(diagram.lanes.at(-1)).toMatchObject({ id: 'n2', role: 'fallback for n3' });
+    expect(diagram.items.filter(({ kind }) => kind === 'wait')).toHaveLength(1);
+    expect(linesOf(diagram)).toContain('n1 → n2: hint for n3');
+    expect(linesOf(diagramOf(lab, put, true)).join()).not.toContain('n2');
+    await lab.close();
+  });
+
+  it('shows a stale read and its repair', async () => {
+    const lab = await create({ hintedHandoff: false, antiEntropy: false });
+    const phone = lab.client('phone');
+    await phone.put(KEY, 'pen', { ...VIA_N1, w: 3 });
+    await lab.cut('n1', 'n3');
+    await phone.put(KEY, 'ink', VIA_N1);
+    await lab.runFor(2000);
+    await lab.heal();
+    const get = await lab.client('laptop').get(KEY, { via: 'n3', r: 1 });
+    await lab.runFor(100);
+    expect(linesOf(diagramOf(lab, get))).toEqual(
+      expect.arrayContaining([
+        'n3: stale “pen” · 1 of 1',
+        'n3 → laptop: stale: “pen”',
+        'n1 → n3: “ink” · late',
+        'n3: read repair: “ink”',
+      ]),
+    );
+    await lab.close();
+  });
+});
