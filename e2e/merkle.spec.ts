@@ -9,7 +9,7 @@ const view = (page: Page) => page.locator('[data-view=merkle]');
 const headline = (page: Page) => view(page).locator('[data-headline]');
 const root = (page: Page) => page.getByRole('treeitem', { name: /^root/ });
 
-test('the Merkle view compares partitioned replicas, then replays the round that repairs them (rule 30)', async ({
+test('the Merkle view compares partitioned replicas, then plays the round that repairs them (rule 30)', async ({
   page,
 }) => {
   await openQuiet(page, {}, { executor: 'workers' });
@@ -18,7 +18,7 @@ test('the Merkle view compares partitioned replicas, then replays the round that
   await page.getByRole('button', { name: 'Make two replicas differ' }).click();
   await expect(headline(page)).toHaveText('n1 and n2 differ in 1 of 12 keys');
   await expect(view(page)).toContainText(/The link between n\d and n\d is cut/);
-  await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*"stock":10.*"stock":9/);
+  await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*10 in stock.*9 in stock/);
   await expect(page.getByRole('treeitem')).toHaveCount(13);
   const [, staleRoot = ''] = /n1 has (\w{16})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];
 
@@ -28,13 +28,21 @@ test('the Merkle view compares partitioned replicas, then replays the round that
   await page.getByLabel('Pair').selectOption('n1,n3');
   await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}, n3 has`));
 
+  await inPage(page, (lab) => lab.speed(1));
   await page.getByRole('button', { name: 'Reconnect and watch the repair' }).click();
-  await expect(headline(page)).toHaveText(/^Past round at .* exchanged 1 key$/);
-  await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}`));
-  await expect(view(page).locator('[data-key="item:1"]')).toContainText('n1 is stale');
-  await expect(page.getByRole('region', { name: 'Cost' })).toContainText(/13 hashes, 1 key: .*Full copy/);
-  await page.getByRole('button', { name: 'Show replicas now' }).click();
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect(headline(page)).toHaveText(/^The roots match/);
+  await expect(page.getByText('You are viewing the past')).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
+  await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is repaired.*had 10 in stock.*9 in stock/);
+  await expect(page.getByRole('treeitem', { name: /^bucket \d+: both have .*repaired$/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Cost' })).toContainText(/13 hashes, 1 key: .*Full copy/);
+
+  // A replay shows the old hashes and the moving value, and returns to the present by itself.
+  await page.getByRole('button', { name: 'Replay the round' }).click();
+  await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}`));
+  await expect(view(page).locator('[data-moving]')).toHaveText('9 in stock');
+  await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
 });
 
 test('after a reload, the Merkle view steps through an earlier anti-entropy round level by level', async ({ page }) => {

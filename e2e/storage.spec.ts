@@ -22,8 +22,8 @@ test('the Storage tab shows memtable flushes, and a kill loses the memtable but 
   await page.getByLabel('Key to follow').fill('zzz');
   await expect(view.locator('[data-headline]')).toContainText('n1 would not find “zzz”');
 
-  await inPage(page, (lab) => lab.kill('n1'));
-  await expect(engine).toContainText('lost: node is down');
+  await page.getByRole('button', { name: 'Crash n1' }).click();
+  await expect(engine.locator('[data-place=memtable]')).toContainText('Empty: erased by the crash');
   await expect(view).toContainText('replayed on startup');
   await expect(engine.locator('[data-place=log] [data-entry]').first()).toBeVisible();
   await inPage(page, (lab) => lab.wipe('n1'));
@@ -67,6 +67,7 @@ test('the Storage view shows a read’s path without scrolling, and can show the
   });
   const view = page.locator('[data-view=storage]');
   await expect(view.locator('[data-step]')).toHaveText([/^1Not here/, /^2Skipped/, /^3Skipped/, /^4False positive/]);
+  await expect(view.locator('[data-part=bloom]').last()).toHaveText(/^Bloom filter of block \d+$/);
   await expect(view.locator('[data-step=false-positive]')).toBeInViewport({ ratio: 1 });
   expect(await overlappingTexts(page)).toEqual([]);
 
@@ -74,6 +75,38 @@ test('the Storage view shows a read’s path without scrolling, and can show the
   await view.getByText('last flush').getByRole('button').first().click();
   await expect(view.locator('[data-table]')).toHaveCount(2);
   await expect(view.locator('[data-place=immutable] [data-entry]').first()).toBeVisible();
+});
+
+test('the Storage view stays on one node through a crash, the log’s replay and a compaction', async ({ page }) => {
+  await openQuiet(page, { memtableBytes: 512 });
+  await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
+  const view = page.locator('[data-view=storage]');
+  await client(page).getByLabel('Key').fill('item:6');
+  await client(page).getByRole('button', { name: 'Put' }).click();
+  await expect(view).toContainText('n1 is not a replica of “item:6”');
+  await expect(view.getByLabel('Node', { exact: true })).toHaveValue('n1');
+
+  await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
+  await page.getByRole('button', { name: 'Crash n1' }).click();
+  await expect(view.locator('[data-place=log]')).toContainText(/survived the crash.*cart:alice/);
+  await page.getByRole('button', { name: 'Restart n1' }).click();
+  await inPage(page, (lab) => lab.runFor(100));
+  await expect(view.locator('[data-place=memtable]')).toContainText(/refilled from the log.*cart:alice/);
+
+  const { inputs, outputs } = await inPage(page, async (lab) => {
+    for (let i = 0; ; i++) {
+      await lab.client('phone').put('cart:alice', `${i} pens`.repeat(20));
+      const [event] = lab.events({ kind: 'CompactionEnded', node: 'n1' });
+      if (event?.kind === 'CompactionEnded') return event;
+    }
+  });
+  const tables = (list: readonly { readonly table: number }[]) =>
+    list.map(({ table }) => `SSTable ${table}.*`).join('');
+  await expect(view.locator('[data-part=compaction]')).toHaveText(
+    new RegExp(
+      `Before compaction: ${inputs.length} SSTables, \\d+ entries${tables(inputs)}After: .*${tables(outputs)}dropping`,
+    ),
+  );
 });
 
 test('the first undo restores a wiped disk, and the second reverts the kill before it', async ({ page }) => {

@@ -3,7 +3,6 @@ import type { NodeId } from '../../../base/ids';
 import type { ComparedKey, MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
-import { useViewSelector } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
@@ -132,26 +131,20 @@ function DifferingKey({
           {versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}
         </span>
       </div>
-      {versions && pair.map((node, side) => <HeldVersions key={node} node={node} name={key} held={versions[side]} />)}
+      {versions && pair.map((node, side) => <HeldVersions key={node} node={node} held={versions[side]} />)}
     </div>
   );
 }
 
 interface HeldVersionsProps {
   readonly node: NodeId;
-  readonly name: string;
   readonly held: ReplicaSummary | undefined;
 }
 
-function HeldVersions({ node, name, held }: HeldVersionsProps) {
+function HeldVersions({ node, held }: HeldVersionsProps) {
   const { siblings = [], clock = [] } = held ?? {};
-  const text = useViewSelector(({ view }) => {
-    const known = view.versions.get(name)?.versions;
-    const versions = siblings.map(({ dot, value }) =>
-      `${known?.get(`${dot.actor}:${dot.counter}`)?.label ?? ''} ${valuePreviewText(value)}`.trim(),
-    );
-    return versions.length > 1 ? `${versions.length} siblings: ${versions.join(', ')}` : (versions[0] ?? 'nothing');
-  });
+  const values = siblings.map(({ value }) => valuePreviewText(value));
+  const text = values.length > 1 ? `${values.length} siblings: ${values.join(', ')}` : (values[0] ?? 'nothing');
   const clockText = `clock ${vectorClockText(clock)}`;
   return (
     <p className="flex gap-2">

@@ -1,4 +1,4 @@
-// What the Merkle view's buttons do: create a difference, run until it is repaired, and replay a round slowly.
+// What the Merkle view's buttons do: create a difference, skip ahead to its repair, and replay a round slowly.
 import type { NodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { ReplicaPair } from '../../../lab/inspection/queries';
@@ -7,10 +7,13 @@ import type { MerkleRoundView } from '../../../trace/views/views';
 import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useUiStore } from '../../state/ui-store';
+import { whyRoundCannotRun } from './merkle-text';
+import { skipToRepair } from './skip-to-repair';
 
 const SAMPLE_KEYS = 12;
 const MAX_TRIED_KEYS = 2000;
-const sampleValue = (key: string, stock: number) => ({ stock, about: `Description of ${key}. `.repeat(20).trim() });
+/** The keys that stay equal are long, so that a full copy costs more than the search. */
+const longValue = (key: string) => `Description of ${key}. `.repeat(20).trim();
 
 /**
  * Makes two replicas differ: writes sample keys to one range, cuts off the range's last replica, and then updates one
@@ -28,48 +31,46 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
     return context === undefined ? {} : { context };
   };
   const writeSampleValue = async (name: string) =>
-    lab.put(name, sampleValue(name, 10), lab.view('versions').has(name) ? await contextOf(name) : {});
+    lab.put(
+      name,
+      name === key ? '10 in stock' : longValue(name),
+      lab.view('versions').has(name) ? await contextOf(name) : {},
+    );
   if (lab.status().transport === 'paused') await lab.play();
   await Promise.all(keys.map(writeSampleValue));
   const options = await contextOf(key);
   // Partition off only these replicas. With no fallback node, no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
+  toast.dismiss('partition'); // its advice is for the client form
   useUiStore.getState().select({ selectedKey: key });
-  await lab.put(key, sampleValue(key, 9), { ...options, via: writers[0] ?? '' });
+  await lab.put(key, '9 in stock', { ...options, via: writers[0] ?? '' });
 }
 
-const STEP_MS = 500;
-const MAX_WAIT_MS = 300_000;
-
-/** Advances lab time until the two replicas agree. Returns the round that repaired their range, if one did. */
-export async function runUntilRepaired(
-  lab: ObservableLab,
-  { range, pair }: ReplicaPair,
-): Promise<MerkleRoundView | undefined> {
-  const from = lab.now();
-  const lastRound = () =>
-    [...lab.view('merkle').differed.values()].findLast((round) => round.range === range && round.startedAt >= from);
-  for (let waitedMs = 0; waitedMs < MAX_WAIT_MS; waitedMs += STEP_MS) {
-    await lab.runFor(STEP_MS);
-    const round = lastRound();
-    if (round?.outcome === 'exchanged') return round;
-    const { result } = await lab.inspect({ kind: 'Merkle', changes: lab.view('ring').changes, nodes: pair });
-    if (round === undefined && !result.ranges.some((one) => one.range === range && one.differs)) {
-      toast('A hint or a request updated the replica before anti-entropy reached it.');
-      return undefined;
-    }
+/** Reconnects the two replicas, skips ahead to the round that repairs their range, and plays that round live. */
+export async function watchRepair(lab: ObservableLab, actions: Actions, replicas: ReplicaPair): Promise<void> {
+  for (const node of replicas.pair) {
+    const { state, paused } = lab.view('nodes').get(node) ?? {};
+    if (state !== 'live') await actions.startNode(node);
+    else if (paused) await actions.togglePause(node);
   }
-  toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');
-  return undefined;
+  if (whyRoundCannotRun(lab.trace.latest(), replicas.pair) !== undefined) await actions.healAll();
+  const wasPlaying = lab.status().transport === 'playing';
+  await lab.pause(); // otherwise playback could pass the round's start between two steps
+  const outcome = await skipToRepair(lab, replicas.range);
+  if (outcome === 'equal') toast('A hint or a request updated the replica before anti-entropy reached it.');
+  else if (outcome === 'none')
+    toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');
+  if (outcome === 'started' || wasPlaying) await lab.play();
 }
 
 const SECONDS_PER_LEVEL = 0.9;
 const EXCHANGE_SECONDS = 2.5;
 
-/** Replays a finished round from start to end, at a steady pace for each tree level. */
+/** Replays a finished round from start to end, at a steady pace for each tree level, and then returns to the present. */
 export function replayRound(
   lab: ObservableLab,
+  actions: Actions,
   { round, node, levels, startedAt: from, endedAt: to = from }: MerkleRoundView,
 ): void {
   const compared = lab.events({ from, to, node, kind: 'MerkleLevelCompared' });
@@ -78,5 +79,11 @@ export function replayRound(
     us < descended
       ? Math.min(descended, us + (seconds * (descended - from)) / (levels.length * SECONDS_PER_LEVEL))
       : Math.min(to, us + (seconds * (to - descended)) / EXCHANGE_SECONDS);
-  useUiStore.getState().goTo({ at: from, playing: true, stretch: { from, to, tempo: { after } } });
+  const stretch = { from, to, tempo: { after } };
+  useUiStore.getState().goTo({ at: from, playing: true, stretch });
+  const stop = useUiStore.subscribe(({ viewPosition: position }) => {
+    if (position !== 'live' && position.stretch === stretch) return;
+    stop();
+    if (position !== 'live' && position.at === to) actions.backToNow();
+  });
 }

@@ -71,7 +71,7 @@ function CostBars({ title, own, full, children }: BarsProps) {
   return (
     <section data-part="cost" aria-label="Cost" className="space-y-[max(0.25rem,2em-1.5rem)]">
       <h3 className="font-semibold">{title}</h3>
-      {renderBar('With the tree', own, 'bg-warn')}
+      {renderBar('With the tree', own, 'bg-accent')}
       {renderBar('Full copy', full, 'bg-line-strong')}
       {children && <p className="text-ink-2">{children}</p>}
     </section>

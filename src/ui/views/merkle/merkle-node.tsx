@@ -1,7 +1,4 @@
 // Draws one Merkle tree node: both replicas' hashes and, if it is collapsed, a summary of its subtree.
-import { useLab } from '../../context/lab-context';
-import { colourIndexOf } from '../../context/nodes';
-import { nodeTextColour } from '../../format/node-colours';
 import { truncateMiddle } from '../../format/truncate';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
 import { isEmptyAt, levelOf, type NodeState, type TreeScene } from './merkle-scene';
@@ -85,11 +82,9 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
 const textColourOf = (state: NodeState): string => (state === 'unvisited' ? 'var(--ink-2)' : STATE_COLOURS[state]);
 
 function Hashes({ scene, layout, node }: ShapeProps) {
-  const lab = useLab();
   const { id, width, state, caption } = node;
   const known = scene.hashes.get(id);
   const hashes = known === undefined ? ['····', '····'] : shortHashes(known);
-  const colours = scene.pair.map((name) => nodeTextColour(colourIndexOf(lab, name)));
   const left = -width / 2;
   const renderSign = (x: number) => (
     <path
@@ -106,7 +101,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
       <>
         {scene.pair.map((name, side) => (
           <g key={name} className="font-mono" transform={`translate(0 ${side * 16 - 8})`}>
-            <text x={left + 27} textAnchor="end" fontWeight={600} fill={colours[side]}>
+            <text x={left + 27} textAnchor="end" fontWeight={600} fill="var(--ink)">
               {truncateMiddle(name, 3)}
             </text>
             <text x={left + 33} fill={state === 'unvisited' ? 'var(--ink-2)' : 'var(--ink)'}>
@@ -129,7 +124,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
   return (
     <>
       {scene.pair.map((name, side) => (
-        <text key={name} x={centre + side * 50 - 25} textAnchor="middle" className="font-mono" fill={colours[side]}>
+        <text key={name} x={centre + side * 50 - 25} textAnchor="middle" className="font-mono" fill="var(--ink)">
           {hashes[side]}
         </text>
       ))}

@@ -1,5 +1,5 @@
 // Builds the tree to draw, either from the current state of two replicas or from the hashes exchanged in a real round.
-import type { LabTime, NodeId } from '../../../base/ids';
+import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 
@@ -15,6 +15,8 @@ export interface TreeScene {
   readonly counts: MerkleComparison['counts'];
   /** If set, captions give the number of keys but not how many of them differ. */
   readonly onlyTotals?: boolean;
+  /** The buckets that have just been repaired. The nodes that the round compared on the way are drawn as matching. */
+  readonly repaired?: readonly number[] | undefined;
 }
 
 export const levelOf = (id: number): number => 31 - Math.clz32(id);
@@ -43,8 +45,11 @@ export type NodeState = 'differs' | 'matches' | 'unvisited' | 'pending';
 export function treeNodeState(scene: TreeScene, id: number): NodeState {
   if (scene.pending.has(id) || !scene.hashes.has(id)) return 'pending';
   if (differsAt(scene, id)) return 'differs';
-  return id === 1 || differsAt(scene, id >> 1) ? 'matches' : 'unvisited';
+  return id === 1 || differsAt(scene, id >> 1) || isAboveRepair(scene, id >> 1) ? 'matches' : 'unvisited';
 }
+
+export const isAboveRepair = ({ repaired, depth }: TreeScene, id: number): boolean =>
+  repaired?.some((bucket) => (2 ** depth + bucket) >> (depth - levelOf(id)) === id) ?? false;
 
 export function sceneOfComparison({ pair, hashes: [mine, theirs], counts }: MerkleComparison): TreeScene {
   const hashes = new Map(mine.slice(1).map((hash, i) => [i + 1, [hash, theirs[i + 1] ?? ''] as const]));
@@ -80,23 +85,22 @@ export function bucketToSelect(scene: TreeScene, id: number): number {
   return bucketToSelect(scene, child ?? 2 * id);
 }
 
-/** A finished round stays on screen for at most this much lab time. */
-const LINGER_US = 2_000_000;
+/** Under load, nearly every round finds differences, so the view follows none. */
+const followedRounds = ({ loads, merkle }: ClusterView): readonly MerkleRoundView[] =>
+  [...loads.all.values()].some(({ endedAt }) => endedAt === undefined) ? [] : [...merkle.differed.values()];
 
-/**
- * Returns the round to show by default: a running round that found a difference, or one that has just ended. Returns
- * undefined while a load generator runs, because nearly every round then finds differences.
- */
-export function roundInFocus(view: ClusterView, at: LabTime): MerkleRoundView | undefined {
-  if ([...view.loads.all.values()].some(({ endedAt }) => endedAt === undefined)) return undefined;
-  const rounds = [...view.merkle.differed.values()];
-  const running = rounds.find(({ outcome, node }) => outcome === 'running' && view.nodes.get(node)?.paused !== true);
-  if (running !== undefined) return running;
-  const last = rounds.toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0)).at(-1);
+/** Returns a running round that has found a difference. */
+export const runningRound = (view: ClusterView): MerkleRoundView | undefined =>
+  followedRounds(view).find(({ outcome, node }) => outcome === 'running' && view.nodes.get(node)?.paused !== true);
+
+/** Returns the round that last exchanged keys, unless a request or a fault has followed it. */
+export function latestRepair(view: ClusterView): MerkleRoundView | undefined {
+  const last = followedRounds(view)
+    .toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
+    .at(-1);
   const endedAt = last?.outcome === 'exchanged' ? last.endedAt : undefined;
-  if (endedAt === undefined || at - endedAt > LINGER_US) return undefined;
+  if (endedAt === undefined) return undefined;
   const laterTimes = [
-    ...[...view.merkle.latest.values()].map((round) => (round.endedAt === undefined ? 0 : round.startedAt)),
     ...[...view.requests.recent.values()].map(({ startedAt }) => startedAt),
     ...[...view.nodes.values(), ...view.links.cut.values()].map(({ since }) => since),
   ];

@@ -3,7 +3,15 @@ import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
-import { bucketsUnder, isEmptyAt, levelOf, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
+import {
+  bucketsUnder,
+  isAboveRepair,
+  isEmptyAt,
+  levelOf,
+  sumBucketsUnder,
+  type TreeScene,
+  treeNodeState,
+} from './merkle-scene';
 
 const numberText = (count: number): string => count.toLocaleString('en');
 
@@ -101,6 +109,7 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   const countsDiffering = state === 'differs' && scene.onlyTotals !== true;
   const keys = counts && sumBucketsUnder(countsDiffering ? counts.differing : counts.keys, id, depth);
   const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
+  if (isAboveRepair(scene, id)) return ['repaired', ''];
   if (!countsDiffering) return [what, state === 'matches' ? 'skipped' : ''];
   if (!keys) return [what, end - first === 1 ? 'differs' : 'to search'];
   return [what, keys === 1 ? 'differs' : 'differ'];

@@ -1,7 +1,7 @@
 // The Merkle view: compares two replicas of a range at the playhead, or shows a real anti-entropy round.
 import { type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
-import type { MerkleComparison } from '../../../lab/inspection/queries';
+import type { MerkleComparison, ReplicaPair } from '../../../lab/inspection/queries';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { toast } from '../../browser/toast';
 import { useSize } from '../../browser/use-size';
@@ -13,7 +13,8 @@ import { clockText, countText } from '../../format/numbers';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { BucketKeys } from './bucket-keys';
-import { makeReplicasDiffer, replayRound, runUntilRepaired } from './merkle-actions';
+import { KeyTransfer } from './key-transfer';
+import { makeReplicasDiffer, replayRound, watchRepair } from './merkle-actions';
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { PredictedCost, RoundCost } from './merkle-cost';
 import { differsAt, type TreeScene } from './merkle-scene';
@@ -37,8 +38,9 @@ export function MerkleView() {
     if (live) setChosen((old) => ((old.choice.round ?? NOW) === NOW ? old : { ...old, choice: {} }));
   }, [live]);
   const shown = useMerkle(choice);
-  const { round, survey, comparison, pending, problem } = shown;
-  const hidden = useContext(HiddenParts) ?? [];
+  const { round, survey, comparison, transfer, pending, problem } = shown;
+  const hiddenParts = useContext(HiddenParts);
+  const [hidden, isLesson] = [hiddenParts ?? [], hiddenParts !== undefined];
   const onlyTotals = hidden.includes('difference-count');
   const scene = useMemo(() => shown.scene && { ...shown.scene, onlyTotals }, [shown.scene, onlyTotals]);
   const detail = useDetailText(shown);
@@ -75,29 +77,44 @@ export function MerkleView() {
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
     );
+  const runAction = (task: () => Promise<void>): void => {
+    choose({});
+    run(task);
+  };
   const summary = round ? (
     <RoundSummary round={round} keys={comparison?.keys} onChoose={choose} />
   ) : (
-    comparison && <RepairPanel scene={scene} comparison={comparison} onChoose={choose} isBusy={isBusy} run={run} />
+    comparison && <RepairCost scene={scene} comparison={comparison} onChoose={choose} />
   );
   return (
     <ViewFrame
       name="merkle"
       headline={round ? roundHeadline(round) : comparison && comparisonHeadline(comparison)}
       detail={detail}
+      controls={
+        round === undefined && comparison !== undefined && !isLesson ? (
+          <MainAction
+            differing={differsAt(scene, 1) ? comparison : survey?.differing[0]}
+            isBusy={isBusy}
+            run={runAction}
+          />
+        ) : undefined
+      }
     >
       <div aria-busy={pending} className="flex grow flex-col gap-x-6 gap-y-3 @2xl:flex-row">
         <div data-part="tree" className="flex min-w-0 flex-col gap-2 only:grow @2xl:flex-1">
           <MerkleTree
             scene={scene}
-            focus={choice.bucket ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined)}
-            isOpened={choice.bucket !== undefined}
+            focus={
+              choice.bucket ?? scene.repaired?.[0] ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined)
+            }
+            isOpened={(choice.bucket ?? scene.repaired?.[0]) !== undefined}
             onOpen={openBucket}
           />
           <Legend scene={scene} />
         </div>
         {!hidden.includes('keys') ? (
-          <Sidebar comparison={comparison} round={round} controls={controls}>
+          <Sidebar comparison={comparison} round={round} transfer={transfer} controls={controls}>
             {summary}
           </Sidebar>
         ) : (
@@ -131,7 +148,7 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
   const others = survey.differingCount - Number(differsAt(scene, 1));
   return [
     `The range stored on ${rangeReplicasText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
-    !differsAt(scene, 1) && 'The root hashes match, so no other hash needs to be sent.',
+    !differsAt(scene, 1) && scene.repaired === undefined && 'The root hashes match, so no other hash needs to be sent.',
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
     others > 0 && !isLesson && `${countText(others, 'other pair')} of replicas ${others === 1 ? 'differs' : 'differ'}.`,
@@ -159,13 +176,13 @@ function Legend({ scene }: { readonly scene: TreeScene }) {
   );
 }
 
-interface SidebarProps extends Pick<ShownMerkle, 'comparison' | 'round'> {
+interface SidebarProps extends Pick<ShownMerkle, 'comparison' | 'round' | 'transfer'> {
   readonly controls: ReactNode;
   readonly children: ReactNode;
 }
 
 /** Beside the tree, the key list fills the available height. Below the tree, it has a fixed number of lines. */
-function Sidebar({ comparison, round, controls, children }: SidebarProps) {
+function Sidebar({ comparison, round, transfer, controls, children }: SidebarProps) {
   const [ref, size] = useSize<HTMLDivElement>();
   const lineHeight = ref.current === null ? 1 : Number.parseFloat(getComputedStyle(ref.current).lineHeight);
   return (
@@ -176,7 +193,15 @@ function Sidebar({ comparison, round, controls, children }: SidebarProps) {
       <div className="relative grow">
         <div ref={ref} className="absolute hidden size-full @2xl:block" />
         <div className="relative @2xl:h-0">
-          <BucketKeys comparison={comparison} round={round} lines={size?.height ? size.height / lineHeight - 1 : 21} />
+          {transfer !== undefined ? (
+            <KeyTransfer {...transfer} />
+          ) : (
+            <BucketKeys
+              comparison={comparison}
+              round={round}
+              lines={size?.height ? size.height / lineHeight - 1 : 21}
+            />
+          )}
         </div>
         <div className="@2xl:h-36" />
       </div>
@@ -206,10 +231,10 @@ function RoundSummary({ round, keys, onChoose }: RoundSummaryProps) {
 }
 
 function ReplayButton({ round, onChoose }: Omit<RoundSummaryProps, 'keys'>) {
-  const lab = useLab();
+  const [lab, actions] = [useLab(), useActions()];
   const replay = (): void => {
     onChoose({ round: round.round });
-    replayRound(lab, round);
+    replayRound(lab, actions, round);
   };
   return (
     <Button disabled={round.startedAt < lab.trace.beginsAt} onClick={replay}>
@@ -224,65 +249,50 @@ const ButtonRow = ({ children }: { readonly children: ReactNode }) => (
   </div>
 );
 
-interface RepairPanelProps extends Pick<RoundSummaryProps, 'onChoose'> {
-  readonly scene: TreeScene;
-  readonly comparison: MerkleComparison;
+interface MainActionProps {
+  /** Two replicas that differ, if any do. */
+  readonly differing: ReplicaPair | undefined;
   readonly isBusy: boolean;
   readonly run: (task: () => Promise<void>) => void;
 }
 
-/** If the replicas differ, shows the predicted cost of a repair. Otherwise shows the cost of the last repair. */
-function RepairPanel({ scene, comparison, onChoose, isBusy, run }: RepairPanelProps) {
+function MainAction({ differing, isBusy, run }: MainActionProps) {
   const [lab, actions] = [useLab(), useActions()];
   const isDisabled = !useCanAct() || isBusy;
+  const isBlocked = useViewSelector(({ view }) => differing && whyRoundCannotRun(view, differing.pair)) !== undefined;
+  if (differing === undefined) {
+    return (
+      <Button disabled={isDisabled} onClick={() => run(() => makeReplicasDiffer(lab, actions))}>
+        {MAKE_DIFFERENCE}
+      </Button>
+    );
+  }
+  if (!lab.config.antiEntropy) return null;
+  return (
+    <Button look="primary" disabled={isDisabled} onClick={() => run(() => watchRepair(lab, actions, differing))}>
+      {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
+    </Button>
+  );
+}
+
+interface RepairCostProps extends Pick<RoundSummaryProps, 'onChoose'> {
+  readonly scene: TreeScene;
+  readonly comparison: MerkleComparison;
+}
+
+/** If the replicas differ, shows the predicted cost of a repair. Otherwise shows the cost of the last repair. */
+function RepairCost({ scene, comparison, onChoose }: RepairCostProps) {
   const last = useViewSelector(({ view }) =>
     [...view.merkle.differed.values()].findLast(
       ({ range, repairedHere, repairedThere }) => range === comparison.range && repairedHere + repairedThere > 0,
     ),
   );
-  const isBlocked = useViewSelector(({ view }) => whyRoundCannotRun(view, scene.pair) !== undefined);
-  const repair = async (): Promise<void> => {
-    for (const node of scene.pair) {
-      const { state, paused } = lab.view('nodes').get(node) ?? {};
-      if (state !== 'live') await actions.startNode(node);
-      else if (paused) await actions.togglePause(node);
-    }
-    if (whyRoundCannotRun(lab.trace.latest(), scene.pair) !== undefined) await actions.healAll();
-    const round = await runUntilRepaired(lab, comparison);
-    if (round === undefined) return;
-    onChoose({ round: round.round });
-    replayRound(lab, round);
-  };
-  const createDifference = (): Promise<void> => {
-    onChoose({});
-    return makeReplicasDiffer(lab, actions);
-  };
-  if (differsAt(scene, 1)) {
-    return (
-      <>
-        <PredictedCost scene={scene} />
-        {lab.config.antiEntropy && (
-          <ButtonRow>
-            <Button disabled={isDisabled} onClick={() => run(repair)}>
-              {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
-            </Button>
-          </ButtonRow>
-        )}
-      </>
-    );
-  }
+  if (differsAt(scene, 1) || last === undefined) return <PredictedCost scene={scene} />;
   return (
     <>
-      {last ? (
-        <RoundCost round={last} title={`Cost of the repair at ${clockText(last.startedAt)}`} />
-      ) : (
-        <PredictedCost scene={scene} />
-      )}
+      <RoundCost round={last} title={`Cost of the repair at ${clockText(last.startedAt)}`} />
       <ButtonRow>
-        <Button disabled={isDisabled} onClick={() => run(createDifference)}>
-          {MAKE_DIFFERENCE}
-        </Button>
-        {last && <ReplayButton round={last} onChoose={onChoose} />}
+        <ReplayButton round={last} onChoose={onChoose} />
       </ButtonRow>
     </>
   );

@@ -8,8 +8,9 @@ import { useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
+import { findKeyRepair, type KeyRepair } from './key-repair';
 import { type MerkleChoice, NOW } from './merkle-controls';
-import { roundInFocus, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
+import { differsAt, latestRepair, runningRound, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
 
 export interface ShownMerkle {
   /** Undefined when the view shows the replicas' current state instead of a round. */
@@ -18,6 +19,8 @@ export interface ShownMerkle {
   readonly survey: MerkleSurvey | undefined;
   readonly comparison: MerkleComparison | undefined;
   readonly scene: TreeScene | undefined;
+  /** The value that `round` moves or, if the replicas have just been repaired, that the last round moved. */
+  readonly transfer: { readonly round: MerkleRoundView; readonly repair: KeyRepair } | undefined;
   readonly pending: boolean;
   readonly problem: string | undefined;
 }
@@ -26,11 +29,12 @@ const findRound = ({ merkle }: ClusterView, id: string): MerkleRoundView | undef
   merkle.differed.get(id) ?? [...merkle.latest.values()].find(({ round }) => round === id);
 
 export function useMerkle(choice: MerkleChoice): ShownMerkle {
-  const { config } = useLab();
-  const round = useViewSelector(({ view, at }) => {
-    if (choice.round === undefined) return roundInFocus(view, at);
+  const { config, trace } = useLab();
+  const round = useViewSelector(({ view }) => {
+    if (choice.round === undefined) return runningRound(view);
     return choice.round === NOW ? undefined : findRound(view, choice.round);
   });
+  const repaired = useViewSelector(({ view }) => (choice.round !== undefined ? undefined : latestRepair(view)));
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const nodes = useNodes();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
@@ -39,10 +43,11 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
   );
   const node = useUiStore((ui) => ui.selectedNode);
   // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
-  const first: readonly NodeId[] = [...(choice.pair ?? []), ...(key ? preferenceListOf(config, key, changes) : [])];
+  const { range, pair } = repaired ? { range: repaired.range, pair: [repaired.node, repaired.peer] as const } : choice;
+  const first: readonly NodeId[] = [...(pair ?? []), ...(key ? preferenceListOf(config, key, changes) : [])];
   const subject =
     round === undefined
-      ? { nodes: [...new Set([...first, ...nodes])], range: choice.range, pair: choice.pair, node }
+      ? { nodes: [...new Set([...first, ...nodes])], range, pair, node }
       : { nodes: [round.node, round.peer], range: round.range, pair: [round.node, round.peer] as const };
   const { result, pending, problem } = useInspection(
     { kind: 'Merkle', changes, key, bucket: choice.bucket, ...subject },
@@ -53,9 +58,26 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
   if (result !== undefined && result !== last?.survey) setLast({ round: round?.round, survey: result });
   const survey = result ?? (pending && last?.round === round?.round ? last?.survey : undefined);
   const comparison = round === undefined || survey?.comparison?.range === round.range ? survey?.comparison : undefined;
-  const scene = useMemo(
-    () => (round ? sceneOfRound(round, comparison?.counts) : comparison && sceneOfComparison(comparison)),
-    [round, comparison],
+  const moving = round ?? repaired;
+  const movedKey = (moving?.differing.find((each) => each.key === selectedKey) ?? moving?.differing[0])?.key;
+  const { node: initiator, peer, startedAt } = moving ?? {};
+  const repair = useMemo(
+    () =>
+      initiator && peer && startedAt && movedKey !== undefined && startedAt >= trace.beginsAt
+        ? findKeyRepair(trace.at(startedAt), { node: initiator, peer }, movedKey)
+        : undefined,
+    [trace, initiator, peer, startedAt, movedKey],
   );
-  return { round, survey, comparison, scene, pending, problem };
+  const scene = useMemo(() => {
+    if (round !== undefined) return sceneOfRound(round, comparison?.counts);
+    const now = comparison && sceneOfComparison(comparison);
+    return now && !differsAt(now, 1) ? { ...now, repaired: repaired?.bucketsListed } : now;
+  }, [round, comparison, repaired]);
+  const hasMoved = round !== undefined || scene?.repaired !== undefined;
+  const transfer = hasMoved && moving && repair ? { round: moving, repair } : undefined;
+  const shown = { round, survey, comparison, scene, transfer, pending, problem };
+  // When a round ends, its tree stays until the replicas have been read again.
+  const [kept, keep] = useState(shown);
+  if (scene !== undefined && scene !== kept.scene) keep(shown);
+  return scene === undefined && pending ? { ...kept, pending } : shown;
 }

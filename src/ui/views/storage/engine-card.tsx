@@ -92,6 +92,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
         {step?.bloom && (
           <BloomBits
             bloom={step.bloom}
+            block={step.block}
             size={isFeatured ? 'featured' : list.lines >= ROOMY_LINES ? 'large' : 'small'}
           />
         )}
@@ -128,8 +129,14 @@ type Bloom = NonNullable<TableSearch['bloom']>;
 const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
 const WIDTHS = { featured: 'mx-auto max-w-[28em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
 
-/** Draws a Bloom filter's bits and highlights those that the read tested. */
-function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; readonly size: keyof typeof ASPECT }) {
+interface BloomBitsProps {
+  readonly bloom: Bloom;
+  readonly block: number | undefined;
+  readonly size: keyof typeof ASPECT;
+}
+
+/** Draws one block's Bloom filter bits and highlights those that the read tested. */
+function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
   const columns = 8 * Math.ceil(Math.sqrt(ASPECT[size] * bits.length) / 8);
   const rows = Math.ceil(bits.length / columns);
   const bitPosition = (bit: number) => [bit % columns, Math.floor(bit / columns)] as const;
@@ -140,9 +147,11 @@ function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; r
   const tested = [...new Set(probes)];
   return (
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
-      {size === 'featured' && (
+      {size !== 'featured' ? (
+        <p className="text-ink-2">Bloom filter of block {block}</p>
+      ) : (
         <p className="mb-1 font-semibold">
-          Bloom filter <span className="font-normal text-ink-2">· in memory</span>
+          Bloom filter of block {block} <span className="font-normal text-ink-2">· in memory</span>
           <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
         </p>
       )}
@@ -166,7 +175,7 @@ function BloomBits({ bloom: { bits, probes }, size }: { readonly bloom: Bloom; r
               height={mark}
               rx={mark / 4}
               fill={isSet ? 'var(--accent)' : 'var(--panel)'}
-              stroke={isSet ? 'var(--panel)' : 'var(--bad)'}
+              stroke={isSet ? 'var(--panel)' : 'var(--accent)'}
               strokeWidth={mark / (isSet ? 8 : 4)}
             />
           );

@@ -4,12 +4,13 @@ import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
 import { HiddenParts } from '../common/view-frame';
+import { CompactionSummary, compactionLines } from './compaction-summary';
 import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
 import { type Entry, isClientTombstone } from './read-steps';
 import { allListedEntries, type Card, type Level, type StoragePicture, type TableCard } from './storage-picture';
-import { entriesText, isCompactionLatestChange } from './storage-text';
-import { useTableAnimation } from './use-table-motion';
+import { isCompactionLatestChange } from './storage-text';
+import { useEngineAnimation } from './use-engine-motion';
 
 interface EngineDiagramProps {
   readonly node: NodeId;
@@ -45,14 +46,14 @@ const LINE = 1.4;
 /** The height of the headline, captions, legend and buttons. */
 const FRAME = 14.5;
 const CARD = 5;
-const BLOOM_STEP = 5.5;
+const BLOOM_STEP = 7;
 const LARGE_BLOOM = 4.5;
 const NOTE = 2;
 
 function chooseCardLayout(
   { levels, read }: StoragePicture,
   room: EngineDiagramProps['room'],
-  hasTrail: boolean,
+  trailLines: number,
 ): Layout {
   const isWide = room.width >= 36;
   const isLarge = room.width >= 58 && room.height >= 40;
@@ -61,7 +62,7 @@ function chooseCardLayout(
   const widest = Math.max(3, ...levels.map(({ tables }) => tables.length));
   const cardsPerRow = (cardWidth: number) => Math.min(widest, Math.floor((room.width / em - 11) / cardWidth));
   const columns = cardsPerRow(MIN_CARD_WIDTH);
-  let [rows, used] = [1, FRAME + CARD + (hasTrail ? 3 : 0) + (read ? NOTE : 0)];
+  let [rows, used] = [1, FRAME + CARD + trailLines * LINE + (read ? NOTE : 0)];
   const searches = levels.map(
     ({ tables }) => tables.filter(({ table }) => read?.steps.some(({ place }) => place === table)).length,
   );
@@ -84,7 +85,7 @@ function chooseCardLayout(
 function chooseLessonCardLayout(
   picture: StoragePicture,
   room: EngineDiagramProps['room'],
-  hasTrail: boolean,
+  trailLines: number,
   hidden: readonly string[],
 ): Layout {
   const { log, memtable, levels, read } = picture;
@@ -100,7 +101,7 @@ function chooseLessonCardLayout(
   const listsTables = !hidden.includes('table-entries') && (isWide || levels.every(({ tables }) => tables.length < 3));
   const topRows = levels.length > 0 && listsTables && isWide ? Math.min(1, top.length) : top.length;
   let height =
-    (topRows === 0 ? 0 : topRows * (CARD + LINE * entryLinesFor(top) + (read ? NOTE : 0))) + (hasTrail ? 3 : 0) + 4;
+    (topRows === 0 ? 0 : topRows * (CARD + LINE * entryLinesFor(top) + (read ? NOTE : 0))) + trailLines * LINE + 4;
   for (const { tables } of levels) {
     const isSearched = tables.some(({ table }) => read?.steps.some(({ place }) => place === table));
     const card =
@@ -122,13 +123,13 @@ function chooseLessonCardLayout(
 }
 
 export function EngineDiagram({ node, at, storage, picture, room, onFollow }: EngineDiagramProps) {
-  const ref = useTableAnimation(node, at, picture);
+  const ref = useEngineAnimation(node, at, picture);
   const merge = isCompactionLatestChange(storage) && picture.read === undefined ? storage.lastMerge : undefined;
   const hidden = useContext(HiddenParts);
-  const hasTrail = merge !== undefined;
+  const trailLines = merge === undefined ? 0 : compactionLines(merge);
   const layout = hidden
-    ? chooseLessonCardLayout(picture, room, hasTrail, hidden)
-    : chooseCardLayout(picture, room, hasTrail);
+    ? chooseLessonCardLayout(picture, room, trailLines, hidden)
+    : chooseCardLayout(picture, room, trailLines);
   const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
   const topColumns = layout.lesson?.topColumns ?? (layout.isWide ? 3 : 1);
   const parts = { storage, picture, layout, onFollow };
@@ -146,7 +147,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
         {hasLog && !isLogLast && <LogCard {...parts} />}
         {hasMemory && <Memtables {...parts} />}
       </div>
-      <div className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
+      <div data-part="disk" className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
         <p className={`text-ink-2 ${hidden ? '' : '-mb-1'}`}>
           <strong className="font-semibold text-ink">Disk</strong>
           {levels.length === 0 ? (
@@ -157,7 +158,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">
-            {merge && level === trailBefore && <CompactionSummary merge={merge} />}
+            {merge && level === trailBefore && <CompactionSummary node={node} merge={merge} />}
             <LevelRow level={level} {...parts} />
           </div>
         ))}
@@ -189,6 +190,7 @@ function LogCard(props: PartProps) {
       <EngineCard
         card={log}
         place="log"
+        tag={props.picture.memtable === undefined ? 'survived the crash' : undefined}
         read={undefined}
         list={{ ...list, lines: list.lines + (read ? 2 : 0), isLog: true }}
       />
@@ -207,15 +209,21 @@ function Memtables(props: PartProps) {
       <p className="text-ink-2">
         <strong className="font-semibold text-ink">Memory</strong> · sorted, lost in a crash
       </p>
-      <div className={`grid grow gap-2 ${isWide && memtable ? 'grid-cols-2' : 'grid-cols-1'}`}>
+      <div className={`grid grow gap-2 ${isWide ? 'grid-cols-2' : 'grid-cols-1'}`}>
         {memtable === undefined ? (
-          <Placeholder text="Memtable lost: node is down" />
+          <div
+            data-place="memtable"
+            className="relative flex min-h-[5em] flex-col rounded-lg border border-dashed border-bad px-2 py-1"
+          >
+            <h3 className="text-[1.08em] font-semibold">Memtable</h3>
+            <p className="m-auto font-medium text-bad">Empty: erased by the crash</p>
+          </div>
         ) : (
           <EngineCard
             card={memtable}
             place="memtable"
             read={read}
-            tag={props.storage.isReplayed && !read ? 'rebuilt from log' : undefined}
+            tag={props.storage.isReplayed && !read ? 'refilled from the log' : undefined}
             list={entryListProps(props, memtable, 'memtable')}
           >
             <RangeBar span={[0, memtable.share]} />
@@ -233,7 +241,7 @@ function Memtables(props: PartProps) {
             <RangeBar span={[0, 1]} />
           </EngineCard>
         ) : (
-          isWide && memtable && <Placeholder text="↓ A full memtable waits here to be flushed" />
+          isWide && <Placeholder text="↓ A full memtable waits here to be flushed" />
         )}
       </div>
     </div>
@@ -344,33 +352,6 @@ function RangeBar({
   );
 }
 
-function CompactionSummary({ merge }: { readonly merge: NonNullable<StorageView['lastMerge']> }) {
-  const { inputs, outputLevel, droppedVersions, droppedTombstones } = merge;
-  const shadowed = droppedVersions - droppedTombstones;
-  const dropped = [
-    ...(shadowed > 0 ? [entriesText(shadowed, 'shadowed ')] : []),
-    ...(droppedTombstones > 0 ? [countText(droppedTombstones, 'engine tombstone')] : []),
-  ];
-  const LISTED = 8;
-  return (
-    <p data-part="compaction" className="flex flex-wrap items-center gap-1.5">
-      {inputs.slice(0, LISTED).map(({ table }) => (
-        <span
-          key={table}
-          className="rounded-md border border-dashed border-line-strong px-2 py-1 text-ink-2 line-through"
-        >
-          SSTable {table}
-        </span>
-      ))}
-      {inputs.length > LISTED && <span className="text-ink-2">and {inputs.length - LISTED} more</span>}
-      <span className="font-medium text-accent">
-        ↓ merged into level {outputLevel}
-        {dropped.length > 0 && `, dropping ${dropped.join(' and ')}`}
-      </span>
-    </p>
-  );
-}
-
 const TERMS: readonly (readonly [term: string, meaning: string, applies: (entry: Entry) => boolean])[] = [
   [
     'Shadowed',
@@ -394,7 +375,10 @@ function Legend({ picture, isCompact }: { readonly picture: StoragePicture; read
   return (
     <p data-part="legend" className="flex flex-wrap gap-x-4 text-ink-2 empty:hidden">
       {read && levels.length > 0 && (
-        <span>Bar: the table’s key range. Dot: the key. Grid: its Bloom filter, with the tested bits marked.</span>
+        <span>
+          Bar: the table’s key range. Dot: the key. Grid: the Bloom filter of the one block that can hold the key, with
+          the tested bits marked.
+        </span>
       )}
       {terms.map(([term, meaning]) => (
         <span key={term}>

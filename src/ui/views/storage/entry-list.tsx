@@ -95,7 +95,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
   const value = valueText(entry);
   const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';
-  const tone = entry.value === undefined ? 'text-bad' : isTombstone ? 'text-warn' : 'text-ink-2';
+  const tone = isTombstone ? 'italic' : 'text-ink-2';
   return (
     <li data-entry={entry.key} data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}>
       <button

@@ -99,7 +99,7 @@ export function buildStoragePicture(
 type Bounds = Pick<TableView, 'smallest' | 'largest'>;
 
 /** Places the tables' smallest and largest keys and the read's key evenly from 0 to 1, in key order. */
-function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
+export function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
   const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
   const ranks = new Map(keys.map((key, rank) => [key, rank / Math.max(1, keys.length - 1)]));

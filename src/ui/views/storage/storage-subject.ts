@@ -17,7 +17,7 @@ export function currentClientRead({ storage, requests }: ClusterView, node: Node
 }
 
 /**
- * Picks the node to show: the replica that searched the most tables for the latest get, else a node that holds `key`,
+ * Picks the node that a lesson shows: the replica that searched the most tables for the latest get, else a node that holds `key`,
  * else one with any data. Under load, requests are ignored, because the choice would change constantly.
  */
 export function pickNodeToShow(

@@ -31,7 +31,7 @@ export function summarizeStorage(
     return isEmpty
       ? { headline: `${node} is down`, detail: 'This disk is empty.' }
       : {
-          headline: `${node} is down: its memtable is lost, but its disk remains`,
+          headline: `${node} is down: only its disk remains`,
           detail: 'The write-ahead log is replayed on startup to rebuild the memtable.',
         };
   }

@@ -1,8 +1,10 @@
 // The Storage view: one node's log, memtables and SSTables with their keys, and one read followed through them.
-import { useId, useState } from 'react';
+import { useContext, useId, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import type { StorageView as EngineView } from '../../../trace/views/views';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
+import { ignoreDoubleClick } from '../../browser/single-click';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { Input, PlainSelect } from '../../components/fields';
@@ -11,9 +13,11 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { bytesText, countText } from '../../format/numbers';
+import { truncateMiddle } from '../../format/truncate';
+import { useIsExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
-import { ViewFrame } from '../common/view-frame';
+import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
@@ -30,7 +34,11 @@ export function StorageView() {
   const nodes = useNodes();
   const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // the node may have left the cluster
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  const node = useViewSelector(({ view }) => selected ?? pickNodeToShow(view, nodes, selectedKey));
+  // Only the user changes the node. A lesson has no node picker, so there the view follows the requests.
+  const isLesson = useContext(HiddenParts) !== undefined;
+  const node = useViewSelector(
+    ({ view }) => selected ?? (isLesson ? pickNodeToShow(view, nodes, selectedKey) : nodes[0]),
+  );
   const [ref, size] = useSize<HTMLDivElement>();
   const rem = 16 * useTheme().scale;
   return (
@@ -62,7 +70,6 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
   const { fillMemtables, loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
-  const hasTables = (engine?.picture.levels.length ?? 0) > 0;
   const hasKeys = useViewSelector(({ view }) => view.versions.size > 0);
   const fill = { label: FILL_LABEL, run: () => void fillMemtables() };
   const samples = hasKeys ? undefined : { label: 'Write sample keys', run: () => void loadSamples() };
@@ -72,10 +79,11 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
       headline={headline}
       detail={detail === '' ? undefined : <GlossaryText text={detail} />}
       controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={followKey} />}
-      action={hasTables || !isLive || snapshot === undefined ? undefined : canFill ? fill : samples}
+      action={!isLive || snapshot === undefined ? undefined : canFill ? (engine ? undefined : fill) : samples}
     >
       <div aria-busy={isBusy} className="in-[.lesson-stage]:my-auto">
         <DiskNotices node={node} />
+        <OtherReplicas node={node} />
         {snapshot?.problem !== undefined && (
           <p className="mb-2 text-xs text-warn">Keys and Bloom bits are unavailable. {snapshot.problem}</p>
         )}
@@ -105,6 +113,26 @@ function storageHeading(wanted: NodeId, isLive: boolean, snapshot: EngineSnapsho
   };
 }
 
+/** Points to the nodes that store the selected key, if `node` does not. */
+function OtherReplicas({ node }: { readonly node: NodeId }) {
+  const key = useUiStore((ui) => ui.selectedKey);
+  const { config } = useLab();
+  const changes = useViewSelector(({ view }) => view.ring.changes);
+  if (key === undefined) return null;
+  const replicas = preferenceListOf(config, key, changes);
+  if (replicas.includes(node)) return null;
+  return (
+    <p data-optional="" className="mb-2 flex flex-wrap gap-x-2 text-xs text-ink-2">
+      {node} is not a replica of “{truncateMiddle(key, 32)}”.
+      {replicas.map((selectedNode) => (
+        <Button key={selectedNode} look="link" onClick={() => useUiStore.getState().select({ selectedNode })}>
+          Show {selectedNode}
+        </Button>
+      ))}
+    </p>
+  );
+}
+
 interface ControlsProps extends Omit<NodeStorageProps, 'room'> {
   readonly chosen: string;
   readonly picture: StoragePicture | undefined;
@@ -113,10 +141,13 @@ interface ControlsProps extends Omit<NodeStorageProps, 'room'> {
 
 function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
   const select = useUiStore((ui) => ui.select);
+  const { toggleNode } = useActions();
+  const canAct = useCanAct();
+  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
   const list = useId();
   const keys = new Set((picture ? allListedEntries(picture) : []).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
   return (
-    <div data-optional="" className="flex items-center gap-2">
+    <div data-optional="" className="flex flex-wrap items-center gap-2">
       <PlainSelect
         aria-label="Node"
         value={node}
@@ -140,6 +171,9 @@ function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
         ))}
       </datalist>
       <DiskMenu node={node} />
+      <Button size="small" disabled={!canAct} onClick={ignoreDoubleClick(() => void toggleNode(node))}>
+        {isLive ? 'Crash' : 'Restart'} {node}
+      </Button>
     </div>
   );
 }
@@ -155,6 +189,7 @@ interface FooterProps {
 function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
   const { get, fillMemtables } = useActions();
   const canAct = useCanAct();
+  const isExercise = useIsExercise();
   const [showsDetails, setShowsDetails] = useState(false);
   const stored = storage.isOpen ? pickKeyFromOldestTable(picture) : undefined;
   const sendGet = (key: string) => {
@@ -170,8 +205,13 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
             Read a key from an SSTable
           </Button>
         )}
-        {canFill && storage.isOpen && picture.levels.length > 0 && (
-          <Button size="small" disabled={!canAct} onClick={() => void fillMemtables()}>
+        {canFill && storage.isOpen && (!isExercise || picture.levels.length > 0) && (
+          <Button
+            size="small"
+            look={picture.levels.length > 0 ? 'plain' : 'primary'}
+            disabled={!canAct}
+            onClick={() => void fillMemtables()}
+          >
             {FILL_LABEL}
           </Button>
         )}

@@ -1,5 +1,5 @@
-// Animates a flush or compaction once: the new table slides out of the memtable or the input tables. The animation does
-// not affect the final layout.
+// Animates an engine's changes once. A new table slides out of the memtable or the input tables, a crash wipes the
+// memtable's entries, and a restart copies them back from the log. The animations do not affect the final layout.
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StoragePicture } from './storage-picture';
@@ -16,12 +16,14 @@ interface Drawn {
   readonly at: LabTime;
   readonly levels: ReadonlyMap<number, number>;
   readonly boxes: ReadonlyMap<string, Box>;
+  /** The memtable's list of entries; undefined while the node is down. */
+  readonly entries: Element | null | undefined;
 }
 
 const TIMING = { duration: 700, easing: 'ease-in-out' } as const;
 
 /** Returns a ref for the positioned element that contains the cards. */
-export function useTableAnimation(
+export function useEngineAnimation(
   node: NodeId,
   at: LabTime,
   picture: StoragePicture,
@@ -40,10 +42,13 @@ export function useTableAnimation(
       at,
       levels: new Map(picture.levels.flatMap(({ level, tables }) => tables.map(({ table }) => [table, level]))),
       boxes: new Map(Array.from(cards, ([place, card]) => [place, boxOf(card)])),
+      entries: picture.memtable && root.querySelector('[data-place=memtable] ul'),
     };
     drawn.current = now;
-    if (before?.node !== node || at <= before.at || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    animateTableChanges(root, cards, before, now);
+    if (before?.node !== node || at < before.at || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    if (at > before.at) animateTableChanges(root, cards, before, now);
+    if (before.entries && now.entries === undefined) animateCrash(cards.get('memtable'), before.entries);
+    else if (before.entries === undefined && now.entries) animateReplay(cards.get('log'), now.entries);
   });
   return ref;
 }
@@ -97,6 +102,47 @@ function animateTableChanges(
     );
     motion.onfinish = () => outline.remove();
   });
+}
+
+const CRASH_MS = 1500;
+
+function animateCrash(memtable: HTMLElement | undefined, entries: Element): void {
+  if (memtable === undefined) return;
+  const copy = memtable.appendChild(document.createElement('div'));
+  copy.className = 'absolute inset-x-0 top-[2em] bottom-1 overflow-hidden bg-panel px-1 line-through decoration-bad';
+  copy.inert = true;
+  copy.append(entries.cloneNode(true));
+  const fading = copy.animate({ opacity: [1, 1, 0] }, CRASH_MS);
+  fading.onfinish = () => copy.remove();
+}
+
+const REPLAY_MS = { move: 900, stagger: 2000 };
+
+/** Moves each entry from its row in the log, in the log's order. */
+function animateReplay(log: HTMLElement | undefined, entries: Element): void {
+  if (log === undefined) return;
+  const logged = [...log.querySelectorAll<HTMLElement>('[data-entry]')];
+  const rows = Array.from(entries.querySelectorAll<HTMLElement>('[data-entry]'), (row) => ({
+    row,
+    place: logged.findLastIndex(({ dataset }) => dataset.entry === row.dataset.entry),
+  }));
+  for (const [i, { row, place }] of rows.toSorted((a, b) => a.place - b.place).entries()) {
+    const [from, to] = [(logged[place] ?? log).getBoundingClientRect(), row.getBoundingClientRect()];
+    const background = 'var(--accent-soft)';
+    row.animate(
+      [
+        { translate: `${from.left - to.left}px ${from.top - to.top}px`, opacity: 0, background },
+        { opacity: 1, offset: 0.1 },
+        { translate: '0 0', opacity: 1, background },
+      ],
+      {
+        duration: REPLAY_MS.move,
+        delay: (REPLAY_MS.stagger * i) / Math.max(3, rows.length),
+        easing: 'ease-in-out',
+        fill: 'backwards',
+      },
+    );
+  }
 }
 
 const toPixelKeyframe = (box: Box): Keyframe =>

@@ -1,0 +1,45 @@
+// Finds the value that an anti-entropy round moves, from what the two replicas held when the round started.
+import type { NodeId } from '../../../base/ids';
+import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
+import { shortValueText } from '../../format/values';
+
+export interface KeyRepair {
+  readonly key: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The values that `to` lacks. */
+  readonly sent: string;
+  /** What `to` held before. */
+  readonly before: string;
+}
+
+export function heldBy({ versions }: ClusterView, key: string, replica: NodeId) {
+  const history = versions.get(key);
+  return (history?.holders.get(replica)?.holds ?? []).flatMap((id) => history?.versions.get(id) ?? []);
+}
+
+export const valuesText = (versions: ReturnType<typeof heldBy>): string =>
+  versions.map(({ value }) => shortValueText(value)).join(' | ') || 'no value';
+
+/** `start` is the cluster at the round's start. Returns undefined if the trace does not show who lacks what. */
+export function findKeyRepair(
+  start: ClusterView,
+  { node, peer }: Pick<MerkleRoundView, 'node' | 'peer'>,
+  key: string,
+): KeyRepair | undefined {
+  for (const [from, to] of [
+    [node, peer],
+    [peer, node],
+  ] as const) {
+    const held = heldBy(start, key, to);
+    const lacking = heldBy(start, key, from).filter(
+      ({ id, dot }) =>
+        !held.some(
+          (own) =>
+            own.id === id || own.context.some(({ actor, counter }) => actor === dot.actor && counter >= dot.counter),
+        ),
+    );
+    if (lacking.length > 0) return { key, from, to, sent: valuesText(lacking), before: valuesText(held) };
+  }
+  return undefined;
+}
