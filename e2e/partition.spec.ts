@@ -22,7 +22,7 @@ test('on a phone, the ring shows which side of a partition can write and what ea
 }) => {
   await page.setViewportSize({ width: 380, height: 740 });
   await writeOnBothSides(page, 'cp');
-  await expect(page.locator('[data-side="Side A"] text')).toContainText(['n1 n3', 'can read', 'can write', '"ink"']);
+  await expect(page.locator('[data-side="Side A"] text')).toContainText(['n1 n3', 'can read', 'can write', 'ink']);
   await expect(page.locator('[data-side="Side B"] text')).toContainText(['n2 n4 n5', 'cannot write', 'no value']);
   await expect(page.locator('[data-ring-client=phone]')).toContainText(/via n1.*put cart:alice.*ok/);
   await expect(page.locator('[data-ring-client=laptop]')).toContainText(/via n4.*unavailable/);
@@ -33,12 +33,16 @@ test('on a phone, the ring shows which side of a partition can write and what ea
 test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await writeOnBothSides(page, 'ap');
-  await expect(page.locator('[data-hints=n2]')).toHaveText('hint for n1');
+  await expect(page.locator('[data-hints=n2]')).toContainText('hint for n1');
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('select cart:alice');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['D1 sibling', 'D1 sibling', 'D2 sibling']);
-  await expect(page.getByText('The network is split into 2 sides; cart:alice has 2 siblings')).toBeVisible();
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText([
+    'ink · sibling',
+    'ink · sibling',
+    'cup · sibling',
+  ]);
+  await expect(page.getByText('The network is split into 2 sides; cart:alice has 2 siblings')).toBeAttached();
   await inPage(page, async (lab) => {
     await lab.heal();
     const isSent = () =>
@@ -52,7 +56,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save ring .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['hint for n1', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
+  for (const text of ['hint for n1: cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
 
   await inPage(page, (lab) => lab.runFor(10_000));
   await expect(page.locator('[data-hints]')).toHaveCount(0);

@@ -251,20 +251,18 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await dialog.getByLabel('Capacity').fill('2');
   await dialog.getByRole('button', { name: 'Add the node' }).click();
   await expect(toast(page)).toContainText('n6 is about to join the ring');
-  const card = page.getByRole('complementary', { name: 'Ring membership change' });
+  await toast(page).hover(); // a toast under the pointer does not expire by itself
   await inPage(page, async (lab) => {
     while (lab.events({ kind: 'RangeStreamStarted' }).length === 0) await lab.runFor(10);
   });
-  await expect(card).toContainText('n6 joins the ring.');
-  await expect(card).toContainText(/n\d → n6 \d+ keys/);
+  await expect(toast(page)).toBeHidden();
   await expect(ringNode(page, 'n6')).toContainText('joining');
   await expect(page.locator('[data-moves$=">n6"]')).not.toHaveCount(0);
   const midway = await inPage(page, (lab) => lab.now());
 
   await inPage(page, (lab) => lab.whenIdle());
-  await expect(card).toBeHidden();
   await expect(nodeRow(page, 'n6')).toContainText(/^n6cap 2× · \d+ keys/);
-  await expect(page.getByText(/Last change: n6 joined the ring\. [23]\d\s% of the keys/)).toBeVisible();
+  await expect(page.getByText('Last change: n6 joined the ring.', { exact: true })).toBeVisible();
   await expect(page.locator('[data-band="n6"]')).toHaveCount(1);
 
   await page.getByRole('button', { name: 'More actions for n2' }).click();
@@ -320,7 +318,8 @@ test('the page’s advice lets a ring of N nodes recover after a majority of the
     await advance();
   }
   await expect(nodeRow(page, 'n2')).toContainText('down · removed');
-  await expect(ringNode(page, 'n3')).toContainText('removed');
+  await expect(ringNode(page, 'n3')).toHaveCount(0);
+  await expect(page.getByTitle('All settings of this cluster')).toContainText('3 nodes');
   await expect(page.getByText('n2 and n3 are down')).toBeHidden();
   await expectRejection('n2', 'n2 has already left the ring');
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);

@@ -145,6 +145,7 @@ const initialRequest = (request: RequestId, op: RequestView['op'], key: string, 
   skipped: [],
   refusal: undefined,
   answered: 0,
+  counted: [],
   needed: 0,
   outcome: 'running',
   reason: undefined,
@@ -211,7 +212,9 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
         ms: msSinceRequestStart(view, event.at),
         found: view.op === 'get' ? event.found : undefined,
       });
-      return { ...view, replicas, answered: event.answered, needed: event.needed };
+      const counts = view.outcome === 'running' && event.answered > view.counted.length;
+      const counted = counts ? [...view.counted, event.replica] : view.counted;
+      return { ...view, replicas, counted, answered: event.answered, needed: event.needed };
     }
     case 'ReplicaTimedOut':
       return withFailedReplica(view, event.replica, { state: 'timed-out' }, event.replacement);
@@ -259,6 +262,7 @@ function applyCoordinationStarted(
     needed,
     replicas,
     answered: takenOver ? 0 : view.answered,
+    counted: takenOver ? [] : view.counted,
     skipped: takenOver ? [] : view.skipped,
   };
 }
@@ -279,6 +283,7 @@ function applyRejection(view: RequestView, event: EventOf<'RequestRefused'>, by:
     targets: [],
     replicas,
     answered: 0,
+    counted: [],
     skipped,
     refusal: { by, reached },
   };
@@ -293,7 +298,7 @@ function applyStorePhase(view: RequestView, { held }: EventOf<'StorePhaseStarted
       ? { ...replica, state: 'acknowledged' }
       : { ...replica, state: 'waiting', ms: undefined, refusedFor: undefined };
   });
-  return { ...view, replicas, answered: held.length };
+  return { ...view, replicas, answered: held.length, counted: held };
 }
 
 const waitingReplica = (target: Target, preference: readonly NodeId[]): Partial<ReplicaView> => ({

@@ -164,6 +164,8 @@ export interface RequestView {
   /** Set if the coordinator rejected the request for lack of a quorum. `reached` lists the healthy nodes. */
   readonly refusal: { readonly by: NodeId; readonly reached: readonly NodeId[] } | undefined;
   readonly answered: number;
+  /** The nodes whose responses counted towards the quorum before the client's response, in order. */
+  readonly counted: readonly NodeId[];
   readonly needed: number;
   readonly outcome: Outcome | 'running';
   readonly reason: string | undefined;

@@ -101,16 +101,25 @@ function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
 
 /** Actions that add, remove or replace a node. They have no undo, because membership changes are not faults. */
 function ringActions(lab: ObservableLab, run: ActionRunner) {
-  const showRingToast = (text: string) => void toast(text, { id: 'ring' });
+  /** Announces the change until it begins or is refused. From then on, the ring shows it. */
+  const announce = (request: () => Promise<string>) =>
+    run(async () => {
+      let isPending = true;
+      const stop = lab.on('events', (events) => {
+        if (!events.some(({ kind }) => kind === 'RingChangeBegun' || kind === 'RingChangeRefused')) return;
+        isPending = false;
+        stop();
+        toast.dismiss('ring');
+      });
+      const text = await request();
+      if (isPending) toast(text, { id: 'ring' });
+    });
   return {
     addNode: (options: AddNodeOptions) =>
-      run(async () => showRingToast(`${await lab.addNode(options)} is about to join the ring.`)),
+      announce(async () => `${await lab.addNode(options)} is about to join the ring.`),
     removeNode: (node: NodeId) =>
-      run(async () => {
-        await lab.removeNode(node);
-        showRingToast(`${node} is about to leave the ring.`);
-      }),
+      announce(() => lab.removeNode(node).then(() => `${node} is about to leave the ring.`)),
     replaceNode: (node: NodeId, options: AddNodeOptions) =>
-      run(async () => showRingToast(`${await lab.replaceNode(node, options)} is about to replace ${node}.`)),
+      announce(async () => `${await lab.replaceNode(node, options)} is about to replace ${node}.`),
   };
 }

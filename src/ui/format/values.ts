@@ -2,7 +2,8 @@
 import { type JsonText, parseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
 import type { Clock, ValueSummary } from '../../trace/events/event';
-import { truncateMiddle } from './truncate';
+
+export { shortValueText } from '../../trace/text/short-value';
 
 export type ValueType = 'auto' | 'string' | 'json' | 'bytes';
 
@@ -85,16 +86,6 @@ const hexText = (bytes: Uint8Array): string =>
 export function valuePreviewText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'deleted';
   return value.type === 'string' && !/^".*"$/s.test(value.preview) ? `"${value.preview}"` : value.preview;
-}
-
-/** Formats a value for a label in a diagram: without quotes, and a flat list as `pen, cup`. */
-export function shortValueText(value: ValueSummary | undefined, characters = 16): string {
-  if (value === undefined) return 'deleted';
-  const isFlatList = value.type === 'json' && /^\[[^[{]+\]$/.test(value.preview);
-  const list = isFlatList ? tryParseJson(value.preview) : undefined;
-  const items = list instanceof Error ? undefined : list?.value;
-  const text = (Array.isArray(items) ? items.map(String).join(', ') : value.preview).replace(/\s+/g, ' ');
-  return text.trim() === '' ? valuePreviewText(value) : truncateMiddle(text, characters);
 }
 
 /** Formats a vector clock as `n2:2 n4:1`, or `none` if it is empty. */

@@ -31,6 +31,6 @@ describe('node condition text', () => {
     expect(ringRole(ring({ change: { kind: 'remove', node: nodeId('n1') } }), nodeId('n1'))).toBe('leaving');
     const replace = { kind: 'replace', node: nodeId('n2'), member: member('n5') } as const;
     expect(ringRole(ring({ queue: [replace] }), nodeId('n2'))).toBe('leaving');
-    expect(ringRole(ring(), nodeId('n9'))).toBe('leaving');
+    expect(ringRole(ring(), nodeId('n9'))).toBe('handing off');
   });
 });

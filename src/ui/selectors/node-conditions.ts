@@ -51,19 +51,30 @@ export const rebuildingText = ({ because, since }: Rebuilding): string =>
 export const diskFullText = ({ reason, since }: NonNullable<NodeView['full']>): string =>
   `full since ${clockText(since)}: serves reads but rejects writes until space is freed. ${reason}`;
 
-export type RingRole = 'member' | 'joining' | 'leaving';
+export type RingRole = 'member' | 'joining' | 'leaving' | 'handing off';
 
-/** A node that is no longer a ring member counts as 'leaving', because it hands off its data before it stops. */
+/** A node that has left the ring is 'handing off' its data until it stops. */
 export function ringRole({ ring }: Pick<ClusterView, 'ring'>, node: NodeId): RingRole {
   if (ring.joining.includes(node)) return 'joining';
   const pendingChanges = [...(ring.change === undefined ? [] : [ring.change]), ...ring.queue];
   if (pendingChanges.some((change) => change.kind !== 'add' && change.node === node)) return 'leaving';
-  return isRemoved({ ring }, node) ? 'leaving' : 'member';
+  return isRemoved({ ring }, node) ? 'handing off' : 'member';
 }
 
 /** Whether the node's removal is complete. The node stays listed until it has handed off its data. */
 export const isRemoved = ({ ring: { members, joining } }: Pick<ClusterView, 'ring'>, node: NodeId): boolean =>
   members.length > 0 && !joining.includes(node) && !members.some(({ id }) => id === node);
+
+/** Whether the node has restarted, and all peers that suspect it or marked it down know only of an earlier incarnation. */
+export function isRestartUnnoticed({ nodes, membership, links }: ClusterView, node: NodeId): boolean {
+  const { incarnation = 0, since = 0 } = nodes.get(node) ?? {};
+  const doubts = [...membership].flatMap(([observer, row]) => {
+    const entry = row.get(node);
+    const isDoubt = entry !== undefined && entry.status !== 'up' && nodes.get(observer)?.state === 'live';
+    return isDoubt ? { ...entry, isCut: links.cut.has(`${node}>${observer}`) } : [];
+  });
+  return since > 0 && doubts.length > 0 && doubts.every((doubt) => !doubt.isCut && doubt.incarnation < incarnation);
+}
 
 /** Whether the node hears from none of its peers. The only member of a ring has no peers to hear from. */
 export const isIsolated = ({ nodes, ring }: ClusterView, node: NodeId): boolean =>

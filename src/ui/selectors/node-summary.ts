@@ -3,7 +3,14 @@ import type { NodeId } from '../../base/ids';
 import type { ClusterView } from '../../trace/views/views';
 import { countText } from '../format/numbers';
 import { hintsWaitingFor } from './held-hints';
-import { clockAndDiskLabels, isIsolated, isRemoved, keyCountText, ringRole } from './node-conditions';
+import {
+  clockAndDiskLabels,
+  isIsolated,
+  isRemoved,
+  isRestartUnnoticed,
+  keyCountText,
+  ringRole,
+} from './node-conditions';
 import type { Tone } from './request-summary';
 
 export interface NodeSummary {
@@ -53,6 +60,7 @@ function suspicionSummary(view: ClusterView, node: NodeId): NodeSummary | undefi
   if (all.length === 0) return undefined;
   if (all.every((observer) => view.links.cut.has(`${node}>${observer}`)))
     return { text: `up, cut off from ${countText(countCutLinksFrom(view, node), 'node')}`, tone: 'warn' };
+  if (isRestartUnnoticed(view, node)) return { text: `restarted, not yet seen by ${all.length}`, tone: 'warn' };
   const { length } = doubters.down;
   const text = length > 0 ? `marked down by ${length}` : `suspected by ${all.length}`;
   return { text: `up, but ${text}`, tone: 'warn' };

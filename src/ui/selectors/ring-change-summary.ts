@@ -5,7 +5,6 @@ import type { NodeId } from '../../base/ids';
 import { type Ring, ringOf } from '../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../trace/events/event';
 import type { ClusterView } from '../../trace/views/views';
-import { bytesText, countText } from '../format/numbers';
 
 const SAMPLES = 2000;
 const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);
@@ -43,23 +42,6 @@ export function describeRingChange(change: RingChange, done = false): string {
     case 'replace':
       return `${change.member.id} ${done ? 'replaced' : 'replaces'} ${change.node}`;
   }
-}
-
-const MAX_LISTED_STREAMS = 6;
-
-/** Describes each data transfer, e.g. `n1 → n6 12 keys, 3.1 KiB ✓`, or gives totals if there are many. */
-export function describeTransfers({ transfers }: Pick<ClusterView, 'transfers'>): readonly string[] {
-  const streams = [...transfers.values()];
-  if (streams.length <= MAX_LISTED_STREAMS)
-    return streams.map(
-      ({ source, gainer, keys, bytes, state }) =>
-        `${source} → ${gainer} ${countText(keys, 'key')}, ${bytesText(bytes)}${state === 'complete' ? ' ✓' : ' …'}`,
-    );
-  const complete = streams.filter(({ state }) => state === 'complete').length;
-  const sumOverStreams = (part: 'keys' | 'bytes'): number => streams.reduce((sum, stream) => sum + stream[part], 0);
-  return [
-    `${streams.length} streams between nodes, ${complete} complete: ${countText(sumOverStreams('keys'), 'key')}, ${bytesText(sumOverStreams('bytes'))} so far`,
-  ];
 }
 
 /** Returns the default name for a new node. */

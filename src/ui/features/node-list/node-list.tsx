@@ -22,7 +22,7 @@ const COMPACT_THRESHOLD = 8;
 export function NodeList() {
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
-  const nodes = useNodes();
+  const nodes = useNodes({ withRemoved: true });
   const listed = nodes.slice(0, MAX_NODES);
   const datacenters = datacenterNames(lab.config);
   const canAct = useCanAct();

@@ -66,13 +66,15 @@ export const MESSAGE_STYLES: Readonly<Record<MessageKind, MessageStyle>> = {
 };
 
 /** Background traffic is grey, an acknowledgement is green, a rejection is red, and any other message is blue. */
-export function messageColour(type: MessageKind, theme: ResolvedTheme): string {
+export function messageTone(type: MessageKind): 'ink2' | 'ok' | 'bad' | 'accent' {
   const { muted, shape } = MESSAGE_STYLES[type];
-  if (muted) return theme.ink2;
-  if (type.startsWith('Refuse')) return theme.bad;
+  if (muted) return 'ink2';
+  if (type.startsWith('Refuse')) return 'bad';
   // The result of a forwarded write can be a failure.
-  return shape === 'check' && type !== 'ReportWrite' ? theme.ok : theme.accent;
+  return shape === 'check' && type !== 'ReportWrite' ? 'ok' : 'accent';
 }
+
+export const messageColour = (type: MessageKind, theme: ResolvedTheme): string => theme[messageTone(type)];
 
 /** Draws a shape centred on (x, y). `halo` is an outline colour that separates it from the background. */
 export function drawShape(

@@ -5,6 +5,7 @@ import {
   type Box,
   boxAround,
   boxesOverlap,
+  centreOf,
   countCollisions,
   distanceToBox,
   isBoxInside,
@@ -51,6 +52,8 @@ export class AnnotationPlacer {
     private readonly points: ReadonlyMap<NodeId, Point>,
     private readonly regions: readonly Region[],
     occupied: readonly Box[],
+    /** Labels keep clear of these round buttons, but a callout's line may pass beneath one. */
+    buttons: readonly Box[] = [],
   ) {
     const nodes = [...points.values()];
     const { centre, nodeRadius, orbit, size } = layout;
@@ -58,7 +61,10 @@ export class AnnotationPlacer {
     const names = size === 'dot' ? nodes.map((at) => interpolatePoint(centre, at, 1 + (nodeRadius + 14) / orbit)) : [];
     this.obstacles = {
       boxes: [...occupied, ...names.map((at) => boxAround(at, 26, 14))],
-      discs: nodes.map((at) => ({ centre: at, radius: nodeRadius })),
+      discs: [
+        ...nodes.map((at) => ({ centre: at, radius: nodeRadius })),
+        ...buttons.map((box) => ({ centre: centreOf(box), radius: box.width / 2 })),
+      ],
       band: undefined,
     };
   }

@@ -2,11 +2,12 @@
 import type { NodeId } from '../../../base/ids';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import type { Settings } from '../../../trace/events/event';
-import type { ClusterView, HintsView, RequestView } from '../../../trace/views/views';
+import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
-import { valuePreviewText } from '../../format/values';
-import { countReturnedValues, type Tone, verdictOf } from '../../selectors/request-summary';
+import { shortValueText } from '../../format/values';
+import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
+import { siblingValuesText } from './replica-labels';
 import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-scene';
 
@@ -19,6 +20,8 @@ export interface ClientAnnotation {
   readonly written: string;
   readonly response: string;
   readonly tone: Tone | 'outdated';
+  /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
+  readonly quorum: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
 }
 
 export interface HintAnnotation {
@@ -27,6 +30,8 @@ export interface HintAnnotation {
   readonly count: number;
   /** Whether all of these hints have outlived the hint window but are still stored. */
   readonly areKept: boolean;
+  /** The value of the only hint, if it is for the selected key. */
+  readonly value?: string | undefined;
 }
 
 export interface Annotations {
@@ -36,20 +41,27 @@ export interface Annotations {
   readonly hints: readonly HintAnnotation[];
 }
 
+interface AnnotationOptions {
+  readonly hidesAvailability?: boolean;
+  /** Requests that started before this time get no label. */
+  readonly since?: number | undefined;
+  /** The parts that the lesson step hides. */
+  readonly hidden?: readonly string[];
+}
+
 const MAX_CLIENTS = 4;
 const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 
 /**
  * Builds the content of the ring's labels. Each side of a partition gets a summary of the selected key, or else of the
- * latest request's key. Requests that started before `since` get no label.
+ * latest request's key.
  */
 export function annotationsOf(
   view: ClusterView,
   settings: Settings,
   { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
   selectedKey: string | undefined,
-  hidesAvailability = false,
-  since = 0,
+  { hidesAvailability = false, since = 0, hidden = [] }: AnnotationOptions = {},
 ): Annotations {
   const requests = lastRequestPerClient(view);
   const key = selectedKey ?? requests.at(-1)?.key;
@@ -67,10 +79,10 @@ export function annotationsOf(
             ...(hidesAvailability && HIDDEN),
           })),
     clients: requests
-      .filter(({ startedAt }) => startedAt >= since)
-      .flatMap((request) => clientAnnotationOf(request, partitionedAt) ?? [])
+      .filter(({ startedAt }) => startedAt >= since && !hidden.includes('request'))
+      .flatMap((request) => clientAnnotationOf(request, entryNodeOf(request, view), partitionedAt, hidden) ?? [])
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
-    hints: hintsByHolder(view.hints),
+    hints: hidden.includes('hint') ? [] : hintsByHolder(view, selectedKey),
   };
 }
 
@@ -78,7 +90,7 @@ export function annotationsOf(
 export const withoutUserText = ({ summaries, hints }: Annotations): Annotations => ({
   summaries: summaries.map((summary) => ({ ...summary, values: summary.values?.map(() => '(hidden)') })),
   clients: [],
-  hints,
+  hints: hints.map((hint) => ({ ...hint, value: undefined })),
 });
 
 const clientName = ({ client }: RequestView): string => client ?? 'client';
@@ -97,35 +109,75 @@ function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[]
   return [...last.values()].reverse();
 }
 
-function clientAnnotationOf(request: RequestView, partitionedAt: number): ClientAnnotation | undefined {
-  const { via, op, key, outcome, startedAt, answeredAt, siblings, merged } = request;
-  if (via === 'lab') return undefined;
-  const written = op === 'put' ? ` = ${valuePreviewText(request.value)}` : '';
-  const client = { name: clientName(request), node: via, request: `${op} ${key}`, written };
+/** A request that no node accepted is drawn at the node that is down, if there is no doubt which one that is. */
+function entryNodeOf({ via }: RequestView, { nodes }: ClusterView): NodeId | undefined {
+  if (via !== 'lab') return via;
+  const down = [...nodes.values()].filter(({ state }) => state !== 'live');
+  return down.length === 1 || down.length === nodes.size ? down[0]?.node : undefined;
+}
+
+function clientAnnotationOf(
+  request: RequestView,
+  node: NodeId | undefined,
+  partitionedAt: number,
+  hidden: readonly string[],
+): ClientAnnotation | undefined {
+  const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
+  if (node === undefined) return undefined;
+  const isPlain = hidden.includes('quorum');
+  const client = {
+    name: clientName(request),
+    node,
+    request: `${op} ${key}`,
+    written: op === 'put' ? ` = ${shortValueText(request.value)}` : '',
+    quorum:
+      needed === 0 || isPlain ? undefined : { name: quorumName(request), needed, nodes: counted.slice(0, needed) },
+  };
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
-  const { text, tone } = verdictOf(request);
-  const hasValue = op === 'get' && tone === 'ok' && countReturnedValues(request) > 0;
-  const response = hasValue ? `returns ${valuePreviewText((merged ?? siblings?.[0])?.value)}` : text;
-  const isStale = outcome === 'ok' && request.missed !== undefined;
-  return isStale ? { ...client, response: `stale: ${response}`, tone: 'warn' } : { ...client, response, tone };
+  const response = responseText(request, isPlain);
+  const isStale = outcome === 'ok' && request.missed !== undefined && !hidden.includes('status');
+  if (isStale) return { ...client, response: `stale: ${response}`, tone: 'warn' };
+  return { ...client, response, tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone };
 }
 
-function hintsByHolder(hints: HintsView): readonly HintAnnotation[] {
-  const holders = new Map<NodeId, { node: NodeId; owners: NodeId[]; count: number; areKept: boolean }>();
-  for (const { holder, owner, kept } of hints.held.values()) {
-    const entry = holders.get(holder) ?? { node: holder, owners: [], count: 0, areKept: true };
-    entry.areKept &&= kept !== undefined;
-    if (!entry.owners.includes(owner)) entry.owners.push(owner);
-    entry.count++;
-    holders.set(holder, entry);
+function responseText(request: RequestView, isPlain: boolean): string {
+  const { op, outcome, siblings = [], merged, needed, answered } = request;
+  if (outcome === 'running') return 'waiting…';
+  if (outcome !== 'ok' && isPlain) return 'failed';
+  if (outcome === 'unknown') return needed === 0 ? outcome : `unknown · ${Math.min(answered, needed)} of ${needed}`;
+  if (outcome === 'failed') return verdictOf(request).text;
+  if (op !== 'get') return 'ok';
+  if (countReturnedValues(request) === 0) return 'not found';
+  const values = siblingValuesText(merged === undefined ? siblings : [merged]);
+  return merged === undefined && siblings.length === 2 && !isPlain ? `2 siblings: ${values}` : `returns ${values}`;
+}
+
+function hintsByHolder({ hints, versions }: ClusterView, selectedKey: string | undefined): readonly HintAnnotation[] {
+  const holders = new Map<NodeId, HintAnnotation>();
+  for (const { holder, owner, kept, key, holds } of hints.held.values()) {
+    const { owners = [], count = 0, areKept = true } = holders.get(holder) ?? {};
+    const held =
+      count === 0 && key === selectedKey ? holds.flatMap((id) => versions.get(key)?.versions.get(id) ?? []) : [];
+    holders.set(holder, {
+      node: holder,
+      owners: owners.includes(owner) ? owners : [...owners, owner],
+      count: count + 1,
+      areKept: areKept && kept !== undefined,
+      value: held.length === 0 ? undefined : siblingValuesText(held),
+    });
   }
   return [...holders.values()];
 }
 
 const describeHints = ({ node, owners, count }: HintAnnotation): string =>
   `${node} holds ${countText(count, 'hint')} for ${owners.join(', ')}.`;
+
+function describeClient({ name, node, request, response, quorum }: ClientAnnotation): string {
+  const slots = quorum && ` (${quorum.name}=${quorum.needed}, responses: ${quorum.nodes.join(', ') || 'none'})`;
+  return `${name} sent ${request} to ${node}: ${response}${slots ?? ''}.`;
+}
 
 export function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {
   const members = `${name}: ${nodes.join(', ')}`;
@@ -145,5 +197,5 @@ export const describeAnnotations = (
       : [`Network partition with ${sides.length} sides.`]),
     ...sides.map((side, i) => describeSide(side, summaries[i])),
     ...hints.map(describeHints),
-    ...clients.map(({ name, node, request, response }) => `${name} sent ${request} to ${node}: ${response}.`),
+    ...clients.map(describeClient),
   ].join(' ');

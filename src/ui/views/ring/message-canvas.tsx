@@ -1,20 +1,24 @@
-// Draws in-flight messages on a canvas each frame, bypassing React. Positions are a function of the displayed time.
+// Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 import { useEffect, useMemo, useRef } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
 import { frameClock, useFrame } from '../../browser/frame-clock';
-import { useStatus } from '../../context/lab-context';
-import { truncateMiddle } from '../../format/truncate';
+import { useLab, useStatus } from '../../context/lab-context';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
-import { type MessagePaths, pointOnPath } from './message-paths';
-import { type MessageSprite, nextInFlightTime, spritesAt } from './message-sprites';
-import { interpolatePoint, type RingLayout } from './ring-geometry';
+import { drawFlows } from './draw-flows';
+import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
+import type { Box } from './label-placement';
+import { pointOnPath } from './message-paths';
+import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
+import { movingKeys } from './moving-keys';
+import { replicaWaits } from './replica-waits';
+import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
 
 interface MessageCanvasProps {
   readonly view: ClusterView;
-  readonly layout: RingLayout;
-  readonly paths: MessagePaths;
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
   readonly theme: ResolvedTheme;
   readonly lingerUs: number;
   readonly selected: string | undefined;
@@ -23,54 +27,75 @@ interface MessageCanvasProps {
   readonly stepStart: number | undefined;
 }
 
+/** The messages that a lesson step leaves out if it hides `gossip`. */
+const BACKGROUND = /Gossip|Suspicion|Merkle|Bucket/;
 const TRAIL = 0.3;
 /** A flight shorter than two frames of wall time is too fast to animate, so it appears as a fading trail. */
 const MIN_ANIMATED_FLIGHT_US = 33_000;
 
 export function MessageCanvas(props: MessageCanvasProps) {
+  const { view, frame, scene, theme, lingerUs, selected, stepStart } = props;
+  const { layout } = frame;
+  const { beat, hidesUserText } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
   const { pace } = useStatus();
+  const { config } = useLab();
+  const hidden = useLessonStepScene()?.hide ?? [];
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
+  const area = useMemo(() => messageArea(frame, theme.scale), [frame, theme]);
 
-  const area = useMemo(
-    () => messageArea(props.paths, props.layout, props.theme.scale),
-    [props.paths, props.layout, props.theme],
-  );
+  const hasLabels = layout.size !== 'heat' && !frame.isCompact && !hidden.includes('message');
+  const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText };
+  const waits = hasLabels && scene.request && !hidden.includes('timer') ? replicaWaits(view, scene.request) : [];
+  const keys =
+    hasLabels && scene.transfers === 'keys' && !hidesUserText
+      ? movingKeys(view, config, beat?.key ?? followed.key)
+      : [];
 
   const draw = (at: number) => {
     if (canvas.current === null) return;
     drawnAt.current = at;
-    const { view, layout, lingerUs } = props;
-    const sprites = spritesAt(view.messages, {
-      at,
-      lingerUs,
-      selected: props.selected,
-      stepStart: props.stepStart,
-      steps: reducedMotion.matches,
-      cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
-    });
-    if (sprites.length === 0 && blank.current) return;
+    const steps = reducedMotion.matches;
+    const cutSince = (from: string, to: string) => view.links.cut.get(`${from}>${to}`)?.since;
+    const sprites = (
+      steps && beat !== undefined && beat.messages.length > 0 && !hidden.includes('message')
+        ? stillSprites(view.messages, beat.messages)
+        : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
+    ).filter(({ flight }) => !hidden.includes('gossip') || !BACKGROUND.test(flight.type));
+    const labelled = hasLabels ? messageFlows(sprites, view, followed) : [];
+    const isLabelled = (id: string) => labelled.some(({ message }) => message?.id === id);
+    const running = waits.filter(({ message, hasTimedOut }) => hasTimedOut || !steps || !isLabelled(message.id));
+    const flows = [
+      ...timerFlows(running, at, config.replicaTimeoutMs, steps),
+      ...keyFlows(keys, sprites, view),
+      ...labelled,
+    ];
+    const isBlank = sprites.length + flows.length === 0;
+    if (isBlank && blank.current) return;
     const context = beginDrawing(canvas.current, area.width, area.height);
-    blank.current = sprites.length === 0;
+    blank.current = isBlank;
     if (context === undefined) return;
+    const pills = flows.length === 0 ? [] : pillBoxes(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
       for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
         for (const sprite of sprites) {
-          if (MESSAGE_STYLES[sprite.flight.type].muted === muted) drawSprite(on, sprite, props);
+          const { id, type } = sprite.flight;
+          const isMuted = MESSAGE_STYLES[type].muted || (hasLabels && isTransfer(type));
+          if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
         }
       }
-      if (layout.size !== 'heat') drawHintDeliveries(on, sprites, props.paths, props.theme);
-      on.globalAlpha = 1;
+      drawFlows(on, flows, frame, theme, props.hovered ?? selected, pills);
     });
   };
 
   useFrame((at) => {
     if (at !== drawnAt.current) draw(at);
-    return nextInFlightTime(props.view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
+    const isCounting = waits.some(({ message }) => at < message.sentAt + 1000 * config.replicaTimeoutMs);
+    return isCounting ? at : nextInFlightTime(view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
   });
   // Also redraw on render: selection, hover, size and theme can change while paused.
   useEffect(() => draw(frameClock.now()));
@@ -78,26 +103,42 @@ export function MessageCanvas(props: MessageCanvasProps) {
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
 }
 
+/** Returns where the label layer, which is beneath the canvas, has put the nodes' values and hints. */
+const pillBoxes = ({ parentElement }: HTMLCanvasElement): readonly Box[] =>
+  [...(parentElement?.querySelectorAll<SVGRectElement>('[data-pill]') ?? [])].map(({ x, y, width, height }) => ({
+    x: x.baseVal.value,
+    y: y.baseVal.value,
+    width: width.baseVal.value,
+    height: height.baseVal.value,
+  }));
+
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
-function messageArea({ points }: MessagePaths, { width, height }: RingLayout, scale: number) {
+function messageArea({ points, layout: { width, height } }: RingFrame, scale: number) {
   const margin = 24 * scale;
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
-  const [left, top] = [Math.floor(Math.min(width, ...xs) - 2 * margin), Math.floor(Math.min(height, ...ys) - margin)];
+  const [left, top] = [Math.floor(Math.min(width, ...xs) - 3 * margin), Math.floor(Math.min(height, ...ys) - margin)];
   return {
     left,
     top,
-    width: Math.ceil(Math.max(left, ...xs) + 2 * margin) - left,
-    height: Math.ceil(Math.max(top, ...ys) + margin) - top,
+    width: Math.ceil(Math.max(left, ...xs) + 3 * margin) - left,
+    height: Math.ceil(Math.max(top, ...ys) + 1.5 * margin) - top,
   };
 }
 
-function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, props: MessageCanvasProps): void {
+function drawSprite(
+  context: CanvasRenderingContext2D,
+  sprite: MessageSprite,
+  isMuted: boolean,
+  props: MessageCanvasProps,
+): void {
   const { flight, phase, strength } = sprite;
-  const { theme, paths, layout } = props;
+  const { theme } = props;
+  const { paths, layout } = props.frame;
   const head = pointOnPath(paths, flight.from, flight.to, sprite.along);
   if (head === undefined) return;
-  const messageStyle = MESSAGE_STYLES[flight.type];
-  const colour = messageColour(flight.type, theme);
+  const type = isMuted ? 'Gossip' : flight.type;
+  const messageStyle = MESSAGE_STYLES[type];
+  const colour = messageColour(type, theme);
   const radius = (layout.size === 'full' ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
   const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
   const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
@@ -119,44 +160,5 @@ function drawSprite(context: CanvasRenderingContext2D, sprite: MessageSprite, pr
     context.beginPath();
     context.arc(head.x, head.y, radius + 5, 0, 2 * Math.PI);
     context.stroke();
-  }
-}
-
-/** If hints are being delivered on more links than this, none is labelled, because the labels would hide the ring. */
-const MAX_HINT_LABELS = 8;
-
-/** Draws one hint delivery per link, as a labelled diamond that travels from the hint's holder to the recipient. */
-function drawHintDeliveries(
-  context: CanvasRenderingContext2D,
-  sprites: readonly MessageSprite[],
-  paths: MessagePaths,
-  { ink, stage, sans, scale }: ResolvedTheme,
-): void {
-  const hints = sprites.filter(({ flight, phase }) => flight.type === 'DeliverHint' && phase !== 'lost');
-  const byLink = new Map(hints.reverse().map((sprite) => [`${sprite.flight.from}>${sprite.flight.to}`, sprite]));
-  if (byLink.size > MAX_HINT_LABELS) return;
-  for (const { flight, along, strength } of byLink.values()) {
-    const [start, head] = [0, along].map((fraction) => pointOnPath(paths, flight.from, flight.to, fraction));
-    if (start === undefined || head === undefined) continue;
-    context.globalAlpha = Math.min(1, 3 * strength);
-    context.strokeStyle = ink;
-    context.lineWidth = 2;
-    context.beginPath();
-    context.moveTo(start.x, start.y);
-    context.lineTo(head.x, head.y);
-    context.stroke();
-    drawShape(context, 'diamond', head.x, head.y, 6 * scale, ink, stage);
-    // The label says "to", not "for", because an expired hint goes to all home replicas, not only to its owner.
-    const text = `hint to ${truncateMiddle(flight.to, 10)}`;
-    context.font = `500 ${12 * scale}px ${sans}`;
-    const width = context.measureText(text).width + 12 * scale;
-    const { x, y } = interpolatePoint(start, head, 0.45);
-    context.beginPath();
-    context.roundRect(x - width / 2, y - 9 * scale, width, 18 * scale, 5);
-    context.fill();
-    context.fillStyle = stage;
-    context.textAlign = 'center';
-    context.textBaseline = 'middle';
-    context.fillText(text, x, y + 0.5);
   }
 }

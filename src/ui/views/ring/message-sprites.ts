@@ -1,4 +1,5 @@
 // Computes each message's position on its link from its send time, due time and outcome.
+import type { MessageId } from '../../../base/ids';
 import type { MessagesView, MessageView } from '../../../trace/views/views';
 import { CUT_MARK, lossPosition } from '../common/loss-position';
 import { MESSAGE_STYLES } from '../common/message-styles';
@@ -68,6 +69,18 @@ function stillSpritesForLessonStep(
     return sprite === undefined || sprite.phase === 'arrived' ? [] : [sprite];
   });
   return removeOverlaps(sprites, options.selected);
+}
+
+/** Returns the given messages at the middle of their links, or where they were lost: a beat with reduced motion. */
+export function stillSprites({ inFlight, ended }: MessagesView, ids: readonly MessageId[]): MessageSprite[] {
+  const wanted = new Set(ids);
+  return [...inFlight.values(), ...ended].flatMap((flight): MessageSprite[] => {
+    if (!wanted.has(flight.id)) return [];
+    const { end } = flight;
+    const still = { flight, along: CUT_MARK, phase: 'flying', strength: 1 } as const;
+    if (end === undefined || end.how === 'delivered') return [still];
+    return [still, { ...still, along: lossPosition(flight, end.how, end.at), phase: 'lost' }];
+  });
 }
 
 /**
@@ -144,6 +157,9 @@ function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
 
 const snapToThirds = (along: number): number =>
   along < 1 / 3 ? 0.1 : along < 2 / 3 ? Math.min(along, 0.5) : Math.min(along, 0.9);
+
+/** Maps a message's progress to its label's position, which stays clear of the nodes at both ends. */
+export const labelPosition = (along: number): number => 0.25 + along / 2;
 
 /** Fade-out time in µs of lab time: about half a second of wall time, and 8 ms when paused. */
 export const fadeOutDurationUs = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));

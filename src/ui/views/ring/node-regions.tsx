@@ -27,7 +27,7 @@ export const NodeRegions = memo(function NodeRegions({ frame }: { readonly frame
   );
 });
 
-export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--warn)' };
+export const QUORUM_COLOURS = { write: 'var(--accent)', read: 'var(--ink-2)' };
 
 /** Highlights each quorum with a wide translucent line. The read line is narrower, so both show where they overlap. */
 export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; readonly quorums: readonly Quorum[] }) {

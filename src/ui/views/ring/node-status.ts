@@ -6,7 +6,7 @@ import {
   clockAndDiskLabels,
   diskFullText,
   isIsolated,
-  isRemoved,
+  isRestartUnnoticed,
   keyCountText,
   type RingRole,
   rebuildingText,
@@ -37,12 +37,18 @@ export interface NodeStatus {
 
 /**
  * If only nodes on another side of a partition have marked the node down, the short label omits that, because the ring
- * already shows the partition.
+ * already shows the partition. With `hidesBeliefs`, the status leaves out failure detection altogether.
  */
-export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly NodeGroup[] = []): NodeStatus {
+export function nodeStatus(
+  node: NodeId,
+  view: ClusterView,
+  sides: readonly NodeGroup[] = [],
+  hidesBeliefs = false,
+): NodeStatus {
   const shown = view.nodes.get(node);
   const state = shown?.state ?? 'dead';
-  const peerView = summarizePeerSuspicions(node, view, sides);
+  const peerView = summarizePeerSuspicions(node, hidesBeliefs ? { ...view, membership: new Map() } : view, sides);
+  const feelsIsolated = !hidesBeliefs && isIsolated(view, node);
   const conditions = shown === undefined ? [] : clockAndDiskLabels(shown);
   const waiting = describePendingHints(view.hints, node);
   const parts = [
@@ -53,13 +59,13 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
     ...(shown?.rebuilding === undefined ? [] : [rebuildingText(shown.rebuilding)]),
     ...conditions,
     ...(peerView.description === '' ? [] : [peerView.description]),
-    ...(isIsolated(view, node) ? ['receives no messages and considers itself isolated'] : []),
+    ...(feelsIsolated ? ['receives no messages and considers itself isolated'] : []),
     ...((shown?.hintsHeld ?? 0) > 0 ? [`holds ${shown?.hintsHeld} ${shown?.hintsHeld === 1 ? 'hint' : 'hints'}`] : []),
     ...(waiting === undefined ? [] : [waiting]),
   ];
   const { suspicion, confirmed, needed } = peerView;
   const role = ringRole(view, node);
-  const label = statusLabel(view, node, peerView);
+  const label = statusLabel(view, node, peerView, feelsIsolated);
   return {
     state,
     suspicion,
@@ -74,16 +80,17 @@ export function nodeStatus(node: NodeId, view: ClusterView, sides: readonly Node
   };
 }
 
-function statusLabel(view: ClusterView, node: NodeId, peerView: PeerView): string {
+function statusLabel(view: ClusterView, node: NodeId, peerView: PeerView, feelsIsolated: boolean): string {
   const shown = view.nodes.get(node);
   const role = ringRole(view, node);
-  if (shown === undefined || shown.state === 'dead') return isRemoved(view, node) ? 'removed' : 'down';
+  if (shown === undefined || shown.state === 'dead') return 'down';
   if (shown.state === 'crashed') return 'crashed';
   if (shown.paused) return 'paused';
   if (role !== 'member') return role;
-  if (isIsolated(view, node)) return 'isolated';
+  if (feelsIsolated) return 'isolated';
+  if (peerView.suspicion !== 'none' && isRestartUnnoticed(view, node)) return 'restarted';
   if (peerView.suspicion === 'suspected') return 'suspected';
-  if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'down?'; // short enough for a small node
+  if (peerView.suspicion === 'down') return peerView.isCutOff ? 'cut off' : 'marked down';
   if (shown.full !== undefined) return 'disk full';
   return shown.rebuilding === undefined ? keyCountText(shown) : 'rebuilding';
 }

@@ -12,7 +12,8 @@ export interface Region {
   readonly labelAt: Point;
 }
 
-const COLOURS = [0, 1, 3, 4, 8, 10].map((index) => `var(--node-${index})`);
+/** Neutral tints, because node colours identify ranges. Names and borders tell further sides apart. */
+const COLOURS = ['var(--accent)', 'var(--field-line)', 'var(--ink)'];
 const ARC_STEPS = 48;
 /**
  * The regions meet at a hub, which shifts towards the small groups by this fraction of the nodes' orbit. The shift

@@ -16,7 +16,7 @@ function shown(lab: ObservableLab, key?: string) {
   return [ringHeadline(view, frame, replicas), ...(replicas?.labels ?? []).map(({ node, text }) => `${node} ${text}`)];
 }
 
-it('replica labels say which version each replica holds and whether it is current, stale or a sibling', async () => {
+it('replica labels say which value each replica holds and whether it is current, stale or a sibling', async () => {
   const lab = await create({ hintedHandoff: false, antiEntropy: false, w: 1 }, { seed: 1 });
   const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
   expect(shown(lab)).toEqual(['5 nodes: each colour marks the ranges of keys that one node owns']);
@@ -26,29 +26,29 @@ it('replica labels say which version each replica holds and whether it is curren
   await phone.put(KEY, 'pen', { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab, KEY)).toEqual([
-    'n4 is down; n4 lacks version D1 of cart:alice',
-    'n1 D1 current',
-    'n3 D1 current',
-    'n4 empty, stale',
+    'n4 is down; n4 lacks the latest value of cart:alice',
+    'n1 ✓ pen',
+    'n3 ✓ pen',
+    'n4 no value',
   ]);
 
   const plain = summarizeKeyReplicas(lab.trace.latest(), KEY, preferenceListOf(lab.config, KEY), 'value only');
   expect(plain.labels.map(({ text, status }) => `${text} ${status}`)).toEqual([
-    '"pen" stored',
-    '"pen" stored',
+    'cart:alice = pen stored',
+    'cart:alice = pen stored',
     'no value stored',
   ]);
 
   await lab.start('n4');
   await lab.partition([['n1'], ['n3']]);
   await phone.put(KEY, 'ink', { via: 'n1' });
-  expect(shown(lab, KEY).slice(1, 3)).toEqual(['n1 D2 current', 'n3 D1 stale']);
+  expect(shown(lab, KEY).slice(1, 3)).toEqual(['n1 ✓ ink', 'n3 pen · stale']);
   await laptop.put(KEY, 'cup', { via: 'n4' });
   expect(shown(lab, KEY)).toEqual([
     'The network is split into 3 sides; cart:alice has 2 siblings, and n3 is stale',
-    'n1 D2 sibling',
-    'n3 D1 stale',
-    'n4 D3 sibling',
+    'n1 ink · sibling',
+    'n3 pen · stale',
+    'n4 cup · sibling',
   ]);
   await lab.close();
 });

@@ -1,11 +1,11 @@
 // Builds the label of each replica of the selected key, and the headline above the ring.
 import type { NodeId } from '../../../base/ids';
-import type { ClusterView } from '../../../trace/views/views';
+import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
-import { valuePreviewText } from '../../format/values';
+import { shortValueText } from '../../format/values';
 import { replicaStatus, summarizeKey, versionLabelsText } from '../../selectors/key-summary';
-import { isRemoved, ringRole } from '../../selectors/node-conditions';
+import { ringRole } from '../../selectors/node-conditions';
 import { nodeListText } from '../../selectors/node-summary';
 import type { NodeGroup } from './node-groups';
 import type { RingLayout } from './ring-geometry';
@@ -21,7 +21,7 @@ export interface ReplicaLabel {
   readonly node: NodeId;
   /** `stored` is neutral: it does not say whether the version is current. */
   readonly status: 'current' | 'sibling' | 'stale' | 'stored';
-  /** The versions held and the status, such as `D2 stale`. */
+  /** The versions held and the status, such as `pen · stale`. */
   readonly text: string;
   /** Replaces the text where space is short. */
   readonly shortText: string;
@@ -35,60 +35,51 @@ export interface KeyReplicas {
   /** One per home replica and per other node that stores the key. Empty if no version is known. */
   readonly labels: readonly ReplicaLabel[];
   readonly siblingCount: number;
-  /** The label of the current version, if there is only one. */
+  /** Names the current version, if there is only one. */
   readonly current: string | undefined;
 }
 
 const MAX_LISTED_VERSIONS = 2;
-const SYMBOLS = { current: '✓', stale: '✕' };
-
-const MAX_VALUE_CHARACTERS = 20;
 const MAX_PAIR_CHARACTERS = 16;
 
-/**
- * How to label a replica that holds one short value: by version (`D2`), or by the value itself, as lesson texts do.
- * 'value only' also omits the status, such as "stale".
- */
+/** Formats the values of one or more siblings for a label: `pen`, `pen | cup` or `3 siblings`. */
+export const siblingValuesText = (siblings: readonly Pick<VersionNode, 'value'>[]): string =>
+  siblings.length > MAX_LISTED_VERSIONS
+    ? `${siblings.length} siblings`
+    : siblings.map(({ value }) => shortValueText(value, siblings.length > 1 ? 10 : 16)).join(' | ');
+
+/** How to label a replica: by its values, or by version (`D2`). 'value only' omits the status, such as "stale". */
 type Naming = 'version' | 'value' | 'value only';
 
 export function summarizeKeyReplicas(
   view: ClusterView,
   name: string,
   home: readonly NodeId[],
-  naming: Naming = 'version',
+  naming: Naming = 'value',
 ): KeyReplicas {
-  const byValue = naming !== 'version';
   const summary = summarizeKey(view, name);
   const { key, siblings } = summary;
   const labels = [...new Set([...home, ...(key?.holders.keys() ?? [])])].flatMap((node): ReplicaLabel[] => {
     const { status, holds } = replicaStatus(summary, node);
     if (key === undefined || status === 'empty' || (holds.length === 0 && !home.includes(node))) return [];
-    const isListed = holds.length <= (byValue ? 1 : MAX_LISTED_VERSIONS);
-    const version = byValue && holds.length === 1 ? key.versions.get(holds[0] ?? '') : undefined;
-    const value = version && (version.value === undefined ? 'tombstone,' : valuePreviewText(version.value));
-    const names = value !== undefined && value.length <= MAX_VALUE_CHARACTERS ? value : versionLabelsText(key, holds);
-    const held = holds.length === 0 ? 'empty,' : isListed ? names : String(holds.length);
+    const versions = holds.flatMap((id) => key.versions.get(id) ?? []);
+    const isByVersion = naming === 'version' && holds.length <= MAX_LISTED_VERSIONS;
+    const held =
+      holds.length === 0 ? 'no value' : isByVersion ? versionLabelsText(key, holds) : siblingValuesText(versions);
     if (naming === 'value only') {
-      const stored = holds.length === 0 ? 'no value' : isListed ? names.replace(/,$/, '') : `${held} versions`;
-      const pair = `${name} = ${stored}`;
-      const isPair = version?.value !== undefined && pair.length <= MAX_PAIR_CHARACTERS;
-      return [{ node, status: 'stored', text: isPair ? pair : stored, shortText: stored }];
+      const pair = `${name} = ${held}`;
+      const isPair = holds.length === 1 && versions[0]?.value !== undefined && pair.length <= MAX_PAIR_CHARACTERS;
+      return [{ node, status: 'stored', text: isPair ? pair : held, shortText: held }];
     }
-    const plural = status === 'sibling' ? 'siblings' : isListed ? status : `${status} versions`;
-    const word = holds.length > 1 ? plural : status;
-    const brief = holds.length === 0 ? 'empty' : held;
-    const shortText =
-      holds.length > 1
-        ? isListed
-          ? held
-          : `${held} ${word}`
-        : status === 'sibling'
-          ? `${brief} sibling`
-          : `${SYMBOLS[status]} ${brief}`;
-    return [{ node, status, text: `${held} ${word}`, shortText }];
+    if (status === 'current') return [{ node, status, text: `✓ ${held}`, shortText: truncateMiddle(held, 10) }];
+    const word = status === 'sibling' && holds.length > 1 ? 'siblings' : status;
+    const text = holds.length === 0 || held.endsWith(` ${word}`) ? held : `${held} · ${word}`;
+    return [
+      { node, status, text, shortText: holds.length > 1 ? `${holds.length} siblings` : truncateMiddle(held, 10) },
+    ];
   });
   const [only] = siblings.length === 1 ? siblings : [];
-  const current = only && (only.value === undefined ? `the tombstone ${only.label}` : `version ${only.label}`);
+  const current = only && (only.value === undefined ? 'the tombstone' : 'the latest value');
   const fallbacks = summary.hints.map(({ holder }) => holder);
   return { name, home, fallbacks, labels, siblingCount: siblings.length, current };
 }
@@ -112,7 +103,7 @@ export function ringHeadline(view: ClusterView, frame: DrawnCluster, replicas: K
 function faultClause(view: ClusterView, { nodes, sides }: DrawnCluster): string | undefined {
   if (sides.length > 0) return `The network is split into ${sides.length} sides`;
   const conditions: Readonly<Record<string, (node: NodeId) => boolean>> = {
-    down: (node) => (view.nodes.get(node)?.state ?? 'live') !== 'live' && !isRemoved(view, node),
+    down: (node) => (view.nodes.get(node)?.state ?? 'live') !== 'live',
     paused: (node) => view.nodes.get(node)?.paused === true,
     joining: (node) => view.ring.joining.includes(node),
     leaving: (node) => view.ring.change !== undefined && ringRole(view, node) === 'leaving',

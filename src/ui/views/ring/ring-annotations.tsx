@@ -5,29 +5,24 @@ import { memo } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
-import { nodeColour, nodeTextColour } from '../../format/node-colours';
-import { countText } from '../../format/numbers';
+import { nodeTextColour } from '../../format/node-colours';
 import { useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
-import { useTeaching } from '../../state/teaching';
-import { AnnotationPlacer, type Callout, type CalloutStyle } from './annotation-placer';
-import {
-  type Annotations,
-  annotationsOf,
-  describeAnnotations,
-  type HintAnnotation,
-  withoutUserText,
-} from './annotations';
-import { ClientLabel, clientLabelSize } from './client-label';
+import { useRequestSettings } from '../../state/request-quorum';
+import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
+import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
+import { ClientLabel, clientLabelSizes } from './client-label';
 import { BADGE_RADIUS } from './key-label';
 import { type Box, boxAround, centreOf } from './label-placement';
 import { linkLabelBox } from './link-lines';
+import { nodeButtonBoxes } from './node-buttons';
+import { drawPills } from './node-pills';
 import { QUORUM_COLOURS } from './node-regions';
 import type { Quorum } from './node-status';
 import { type Region, regionsOf } from './region-geometry';
 import type { ReplicaLabel } from './replica-labels';
 import { angleOf, interpolatePoint, pointAtAngle, type Token, TURN } from './ring-geometry';
 import { SideCard } from './side-card';
-import { LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
+import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
 import { tokensToLabel } from './token-marks';
 import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
 import { useStableValue } from './use-stable-value';
@@ -39,47 +34,25 @@ interface RingAnnotationsProps {
   readonly scale: number;
 }
 
-const HINT_STYLE: CalloutStyle = { gaps: [8, 16, 28, 42], overBandCost: 16, insideRingCost: 0, otherSideCost: 200 };
 const CLIENT_STYLE: CalloutStyle = {
   gaps: [18, 32, 48, 64, 80, 100, 125, 150, 180],
   overBandCost: 110,
   insideRingCost: 130,
   otherSideCost: 200,
 };
-/** If more nodes than this hold hints, the hints get no text labels, because those would hide the ring. */
-const MAX_HINT_LABELS = 12;
-const MAX_REPLICA_LABELS = 16;
-const REPLICA_STYLE: CalloutStyle = {
-  gaps: [6, 14, 26, 42, 60],
-  overBandCost: 60,
-  insideRingCost: 0,
-  otherSideCost: 20,
-};
 const MAX_SLOT_LABELS = 12;
 const NAME_FONT_PX = 14;
-const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
 
 export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsProps) {
-  const { config } = useLab();
+  const config = useRequestSettings(useLab().config);
   const hidesAvailability = useIsQuestionPending();
   const lesson = useShownLesson();
-  const hidesText = useTeaching(({ hidesStudentText }) => hidesStudentText) && lesson === undefined;
-  const all = annotationsOf(
-    view,
-    config,
-    frame,
-    scene.selectedKey?.name,
-    hidesAvailability,
-    lesson?.story.steps[lesson.step]?.from,
-  );
-  // Drop the labels that the lesson step hides first, so that the remaining labels can use their space.
-  const hidden = useLessonStepScene()?.hide ?? [];
-  const shown = {
-    ...all,
-    ...(hidden.includes('hint') && { hints: [] }),
-    ...(hidden.includes('request') && { clients: [] }),
-  };
-  const annotations = useStableValue(hidesText ? withoutUserText(shown) : shown);
+  // The clients' last requests would distract from the keys that a ring change moves.
+  const isMovingKeys = scene.transfers === 'keys' && scene.request === undefined;
+  const hidden = [...(useLessonStepScene()?.hide ?? []), ...(isMovingKeys ? ['request'] : [])];
+  const since = lesson?.story.steps[lesson.step]?.from;
+  const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, { hidesAvailability, since, hidden });
+  const annotations = useStableValue(scene.hidesUserText ? withoutUserText(shown) : shown);
   const occupied = useStableValue(occupiedBoxes(scene));
   const replicas = useStableValue(hidden.includes('replica') ? [] : (scene.selectedKey?.replicas.labels ?? []));
   const quorums = useStableValue(scene.quorums);
@@ -89,7 +62,8 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   return (
     <LabelLayer
       {...{ frame, annotations, replicas, quorums, caption, occupied, scale }}
-      isLesson={lesson !== undefined}
+      hasButtons={scene.hasNodeButtons}
+      isPlain={hidden.includes('quorum')}
     />
   );
 }
@@ -127,11 +101,12 @@ interface LabelLayerProps extends Pick<RingAnnotationsProps, 'frame' | 'scale'> 
   readonly quorums: readonly Quorum[];
   readonly occupied: readonly Box[];
   readonly caption: string | undefined;
-  readonly isLesson: boolean;
+  readonly hasButtons: boolean;
+  readonly isPlain: boolean;
 }
 
 const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
-  const { frame, annotations, replicas, quorums, caption, occupied, isLesson, scale } = props;
+  const { frame, annotations, replicas, quorums, caption, occupied, hasButtons, isPlain, scale } = props;
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
   const tokens = isCompact ? [] : tokensToLabel(frame);
@@ -139,7 +114,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const slots =
     isCramped || frame.ring.slotOf === undefined || frame.ring.tokens.length > MAX_SLOT_LABELS ? [] : frame.ring.tokens;
   const description = [
-    caption === undefined ? '' : `Replicas of ${caption}.`,
+    caption === undefined ? '' : `${isPlain ? 'Key' : 'Replicas of'} ${caption}.`,
     describeAnnotations(frame, annotations),
     ...replicas.map(({ node, text }) => `Replica ${node}: ${text}.`),
     ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
@@ -150,12 +125,16 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     .join(' ');
   if (description === '') return null;
   const regions = regionsOf(layout, frame.angles, groups, frame.isAtTokens);
-  const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()]);
+  const buttons = hasButtons ? frame.nodes.flatMap((node) => nodeButtonBoxes(frame, node, scale)) : [];
+  const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()], buttons);
   const scaledSize = (width: number, height: number) => ({ width: width * scale, height: height * scale });
   const draw = (label: TextLabel) => drawLabel(placer, label, scale);
   const clientStyle = frame.hasBand
     ? CLIENT_STYLE
     : { ...CLIENT_STYLE, gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale), overBandCost: 0, insideRingCost: 20 };
+  const title = caption !== undefined && draw(captionLabel(caption, isPlain, scale));
+  // The pills are placed first, to get the best positions, and drawn last, above the clients' arrows.
+  const pills = drawPills(placer, frame, replicas, hints, scale);
   return (
     <svg
       role="img"
@@ -165,16 +144,12 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       fontSize={LABEL_FONT_PX}
       fontWeight="500"
       fill="var(--ink)"
-      className={`pointer-events-none absolute inset-0 ${isLesson ? 'z-1' : ''}`}
+      className="pointer-events-none absolute inset-0"
     >
-      {caption !== undefined && draw(captionLabel(caption, scale))}
-      {replicas.slice(0, MAX_REPLICA_LABELS).map((replica) => {
-        const placed = placeReplicaLabel(placer, frame, replica, scale);
-        return placed && <ReplicaPill key={replica.node} replica={replica} {...placed} scale={scale} />;
-      })}
+      {title}
       {tokenLabels(frame, tokens, scale).map(draw)}
       {moduloSlotLabels(frame, slots, scale).map(draw)}
-      {quorums.map((quorum) => draw(quorumLabel(frame, quorum)))}
+      {quorums.map((quorum) => draw(quorumLabel(frame, quorum, isPlain)))}
       {regions.map((region, i) => {
         const { group, border } = region;
         const name = placeRegionName(placer, region, frame, scale);
@@ -200,17 +175,14 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
           </g>
         );
       })}
-      {hints.map((hint) => {
-        const size = scaledSize(textWidth(hintText(hint)) + 12, 18);
-        const callout =
-          isCompact || hints.length > MAX_HINT_LABELS ? undefined : placer.placeBesideNode(hint.node, size, HINT_STYLE);
-        return <HintLabel key={hint.node} frame={frame} hint={hint} callout={callout} scale={scale} />;
-      })}
       {(isCramped ? [] : clients).map((client) => {
-        const { width, height } = clientLabelSize(client, isLesson);
-        const callout = placer.placeBesideNode(client.node, scaledSize(width, height), clientStyle);
-        return callout && <ClientLabel key={client.name} client={client} callout={callout} scale={scale} />;
+        for (const { width, height } of clientLabelSizes(client, isPlain)) {
+          const callout = placer.placeBesideNode(client.node, scaledSize(width, height), clientStyle);
+          if (callout !== undefined) return <ClientLabel key={client.name} {...{ client, callout, isPlain, scale }} />;
+        }
+        return null;
       })}
+      {pills}
     </svg>
   );
 });
@@ -238,9 +210,9 @@ function drawLabel(placer: AnnotationPlacer, { part, id = part, texts, fill, pla
   return null;
 }
 
-const captionLabel = (key: string, scale: number): TextLabel => ({
+const captionLabel = (key: string, isPlain: boolean, scale: number): TextLabel => ({
   part: 'key',
-  texts: [`Replicas of “${key}”`, `“${truncateToWidth(key, 90)}”`],
+  texts: [`${isPlain ? 'Key' : 'Replicas of'} “${key}”`, `“${truncateToWidth(key, 90)}”`],
   fill: 'var(--ink)',
   place: (placer, size) => placer.reserveIfFree({ x: 14 * scale, y: 9 * scale, ...size }),
 });
@@ -284,13 +256,13 @@ const moduloSlotLabels = ({ hasBand, indexOf, layout, points }: RingFrame, slots
   );
 
 /** Places a quorum's label between its nodes, or to the left of its only node. */
-function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum): TextLabel {
+function quorumLabel({ layout, points }: RingFrame, { op, nodes }: Quorum, isPlain: boolean): TextLabel {
   const spots = nodes.flatMap((node) => points.get(node) ?? []);
   const [x = 0, y = 0] = [mean(spots, (at) => at.x), mean(spots, (at) => at.y)];
   return {
     part: 'quorum-name',
     id: op,
-    texts: [`${op} quorum`],
+    texts: [isPlain ? { read: 'read', write: 'written' }[op] : `${op} quorum`],
     fill: QUORUM_COLOURS[op],
     place: (placer, size) =>
       placer.placeNear({ x: spots.length > 1 ? x : x - 1.6 * layout.nodeRadius - size.width / 2, y }, size),
@@ -314,93 +286,4 @@ function placeRegionName(
     if (box !== undefined) return { text, box };
   }
   return undefined;
-}
-
-/** Places a replica's label on the node's rim if possible, or else beside the node, shortened if necessary. */
-function placeReplicaLabel(placer: AnnotationPlacer, frame: RingFrame, replica: ReplicaLabel, scale: number) {
-  const { node, shortText } = replica;
-  const preferred = frame.isCompact ? shortText : replica.text;
-  const sizeOf = (text: string) => ({ width: (textWidth(text, 600) + 10) * scale, height: 17 * scale });
-  const box = placer.placeOnRim(node, sizeOf(preferred));
-  if (box !== undefined) return { text: preferred, box, callout: undefined };
-  const prefix = frame.layout.size === 'dot' && !frame.isCompact ? `${truncateToWidth(node, 60)}: ` : '';
-  for (const text of [prefix + preferred, shortText]) {
-    const callout = placer.placeBesideNode(node, sizeOf(text), REPLICA_STYLE);
-    if (callout !== undefined) return { text, box: callout.box, callout };
-  }
-  return undefined;
-}
-
-interface ReplicaPillProps {
-  readonly replica: ReplicaLabel;
-  readonly text: string;
-  readonly box: Box;
-  /** Set if the label is beside the node instead of on its rim. */
-  readonly callout: Callout | undefined;
-  readonly scale: number;
-}
-
-const REPLICA_COLOURS = { current: 'var(--ok)', sibling: 'var(--warn)', stale: 'var(--bad)', stored: 'var(--ink-2)' };
-
-function ReplicaPill({ replica: { node, status }, text, box, callout, scale }: ReplicaPillProps) {
-  const colour = REPLICA_COLOURS[status];
-  return (
-    <g data-replica={node} data-status={status} data-part={`replica ${status}`}>
-      {callout !== undefined && (
-        <path
-          d={`M${callout.onNode.x} ${callout.onNode.y}L${callout.onBox.x} ${callout.onBox.y}`}
-          stroke={colour}
-          strokeWidth="2"
-        />
-      )}
-      <rect {...box} rx={box.height / 2} fill={colour} />
-      <text {...centreOf(box)} {...CENTRED} fontSize={LABEL_FONT_PX * scale} fontWeight="600" fill="var(--panel)">
-        {text}
-      </text>
-    </g>
-  );
-}
-
-interface HintLabelProps {
-  readonly frame: RingFrame;
-  readonly hint: HintAnnotation;
-  /** The position of the text label. Undefined if there is room only for the hint's diamond symbol. */
-  readonly callout: Callout | undefined;
-  readonly scale: number;
-}
-
-function hintText({ owners, count, areKept }: HintAnnotation): string {
-  const names =
-    owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => truncateToWidth(owner, 60)).join(', ');
-  return `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
-}
-
-/** The hints that one node holds: a diamond on the node and a label that names their intended owners. */
-function HintLabel({ frame: { layout, points, indexOf }, hint, callout, scale }: HintLabelProps) {
-  const [owner, ...others] = hint.owners;
-  const colour = owner === undefined || others.length > 0 ? 'var(--ink-2)' : nodeColour(indexOf(owner));
-  const { x, y } =
-    callout?.onNode ??
-    interpolatePoint(points.get(hint.node) ?? layout.centre, layout.centre, (layout.nodeRadius + 2) / layout.orbit);
-  const reach = layout.size === 'full' ? 7.5 * scale : 5;
-  return (
-    <g data-hints={hint.node} data-part="hint">
-      {callout !== undefined && (
-        <>
-          <path d={`M${x} ${y}L${callout.onBox.x} ${callout.onBox.y}`} stroke="var(--ink)" strokeWidth="2" />
-          <rect {...callout.box} rx="5" fill="var(--ink)" />
-          <text {...centreOf(callout.box)} {...CENTRED} fontSize={LABEL_FONT_PX * scale} fill="var(--stage)">
-            {hintText(hint)}
-          </text>
-        </>
-      )}
-      <path
-        d={`M${x} ${y - reach}L${x + reach} ${y}L${x} ${y + reach}L${x - reach} ${y}Z`}
-        fill={colour}
-        stroke="var(--ink)"
-        strokeWidth="1.5"
-        strokeLinejoin="round"
-      />
-    </g>
-  );
 }

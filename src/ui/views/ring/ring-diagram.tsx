@@ -12,11 +12,11 @@ import { countText } from '../../format/numbers';
 import { truncateEnd, truncateMiddle } from '../../format/truncate';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
+import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
-import { fadeOutDurationUs, type MessageSprite, spritesAt } from './message-sprites';
-import { NodeContextMenu } from './node-context-menu';
+import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './message-sprites';
 import { nodeStatus } from './node-status';
 import { ringHeadline } from './replica-labels';
 import { RingDrawing } from './ring-drawing';
@@ -27,6 +27,8 @@ import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRi
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./message-canvas')).MessageCanvas);
 const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
+const NodeButtons = prefetchedComponent(async () => (await import('./node-buttons')).NodeButtons);
+const NodeContextMenu = prefetchedComponent(async () => (await import('./node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
 /** A diagram shorter than this has no headline. In px at the default font size. */
@@ -42,13 +44,18 @@ export function RingDiagram() {
   const { scale } = useTheme();
   const frame = useRingFrame(size, view, scale);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode, scale);
+  const hasCaption = useStoryStore(({ captions }) => captions > 0); // the ring then needs the headline's space
   const hasHeadline = !isLesson && (wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale);
   return (
     <div ref={whole} data-diagram="ring" className="@container flex h-full min-h-0 w-full flex-col">
       {hasHeadline && (
         <p
           data-headline=""
-          className="box-content min-h-[2lh] px-3.5 pt-2 text-sm font-semibold wrap-anywhere @xl:min-h-[1lh] @4xl:px-6 @4xl:text-lg"
+          className={
+            hasCaption
+              ? 'sr-only'
+              : 'box-content min-h-[2lh] px-3.5 pt-2 text-sm font-semibold wrap-anywhere @xl:min-h-[1lh] @4xl:px-6 @4xl:text-lg'
+          }
         >
           {frame !== undefined && ringHeadline(view, frame, scene?.selectedKey?.replicas)}
         </p>
@@ -77,8 +84,9 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const lesson = useGuidedLesson();
-  const hidesMessages = useLessonStepScene()?.hide?.includes('message');
-  const stepStart = hidesMessages ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
+  const hidden = useLessonStepScene()?.hide ?? [];
+  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
+  const hasNodeButtons = scene.hasNodeButtons && live;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
 
@@ -109,7 +117,9 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const meaning = gestures.stroke === undefined ? undefined : interpretStroke(gestures.stroke, scene.links, points);
   const tooltip =
     meaning?.tooltip ??
-    (target === undefined || menuNode !== undefined ? undefined : ringTooltipText(target, view, live));
+    (target === undefined || menuNode !== undefined || (target.kind === 'link' && lesson !== undefined && !live)
+      ? undefined
+      : ringTooltipText(target, view, live, hidden.includes('gossip')));
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
   return (
     <>
@@ -132,14 +142,15 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
       {scene.heat === undefined && <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />}
       <MessageCanvas
         view={view}
-        layout={layout}
-        paths={paths}
+        frame={frame}
+        scene={scene}
         theme={theme}
         lingerUs={fadeOutDurationUs(pace)}
         selected={selectedMessage}
         stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
+      {hasNodeButtons && <NodeButtons frame={frame} view={view} scale={theme.scale} />}
       {tooltip !== undefined && tooltipAt !== undefined && (
         <RingTooltip text={tooltip} at={tooltipAt} layout={layout} points={points} scale={theme.scale} />
       )}
@@ -204,13 +215,17 @@ function clickableMessages(view: ClusterView, pace: number): readonly MessageSpr
     lingerUs: fadeOutDurationUs(pace),
     steps: false,
     cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
-  }).filter((sprite) => sprite.phase !== 'arrived');
+  })
+    .filter((sprite) => sprite.phase !== 'arrived')
+    .flatMap((sprite) =>
+      sprite.flight.request === undefined ? sprite : [sprite, { ...sprite, along: labelPosition(sprite.along) }],
+    );
 }
 
-function ringTooltipText(target: Target, view: ClusterView, live: boolean): string {
+function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
   switch (target.kind) {
     case 'node':
-      return nodeStatus(target.node, view).description;
+      return nodeStatus(target.node, view, [], hidesBeliefs).description;
     case 'key':
       return truncateEnd(target.key, 40);
     case 'badge':

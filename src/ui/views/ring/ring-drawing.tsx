@@ -50,6 +50,13 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;
   const marked = hoveredNode ?? selectedNode;
   const step = useLessonStepScene();
+  // The band recedes while the story is about something else.
+  const isBandFaded =
+    scene.active.size > 0 &&
+    scene.beat?.topic !== 'ring' &&
+    step === undefined &&
+    target?.kind !== 'range' &&
+    !hoveredNode;
   const threatened = new Set((meaning?.links ?? []).map((link) => link.id));
   return (
     <svg
@@ -65,15 +72,17 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
       {frame.groups.length > 0 && <NodeRegions frame={frame} />}
       {scene.quorums.length > 0 && <QuorumOutlines frame={frame} quorums={scene.quorums} />}
       {!frame.hasBand ? null : heat === undefined ? (
-        <RingBand
-          layout={layout}
-          arcs={frame.arcs}
-          nodes={nodes}
-          indexOf={frame.indexOf}
-          faded={nodes.filter((node) => !isLive(node)).join(' ')}
-          highlighted={hoveredNode}
-          isGrey={step?.hide?.includes('owners') === true}
-        />
+        <g opacity={isBandFaded ? 0.45 : undefined}>
+          <RingBand
+            layout={layout}
+            arcs={frame.arcs}
+            nodes={nodes}
+            indexOf={frame.indexOf}
+            faded={nodes.filter((node) => !isLive(node)).join(' ')}
+            highlighted={hoveredNode}
+            isGrey={step?.hide?.includes('owners') === true}
+          />
+        </g>
       ) : (
         <HeatBand
           layout={layout}
@@ -94,12 +103,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
         tinted={frame.sides.length > 0}
         scale={scale}
       />
-      <TransferLines
-        view={view}
-        frame={frame}
-        scale={scale}
-        showsFinished={step?.panels.includes('transfers') === true}
-      />
+      {scene.transfers === 'arrows' && <TransferLines view={view} frame={frame} scale={scale} />}
       <RingSuspicions suspicions={scene.suspicions} />
       {heat === undefined ? (
         <RingNodes patterns={patterns} frame={frame} scene={scene} view={view} hoveredNode={hoveredNode} />
@@ -134,21 +138,28 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
   const { config } = useLab();
-  const replicaRoleOf = (node: NodeId): string | undefined => {
-    const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
-    if (!home.includes(node)) return fallbacks.includes(node) ? 'fallback' : undefined;
-    if (config.replication !== 'primary-secondary') return 'replica';
-    return home[0] === node ? 'primary' : 'secondary';
+  const hidden = useLessonStepScene()?.hide ?? [];
+  const { active, request } = scene;
+  const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
+  const roleOf = (node: NodeId): string | undefined => {
+    if (hidden.includes('role')) return undefined;
+    if (config.replication === 'primary-secondary' && home.includes(node))
+      return home[0] === node ? 'primary' : 'secondary';
+    if (request?.coordinator === node) return 'coordinator';
+    if (home.includes(node)) return 'replica';
+    const standsIn = request !== undefined && scene.parts.get(node)?.standsInFor !== undefined;
+    return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
   };
   return nodes.map((node) => {
     const at = points.get(node) ?? layout.centre;
-    const status = nodeStatus(node, view, frame.sides);
-    const part = scene.parts.get(node);
+    const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
+    const role = roleOf(node);
+    const isBystander = scene.beat !== undefined && active.size > 0 && status.isPlain && !home.includes(node) && !role;
     return (
       <RingNode
         key={node}
         node={node}
-        index={frame.indexOf(node)}
+        index={frame.hasBand && !hidden.includes('owners') ? frame.indexOf(node) : undefined}
         patterns={patterns}
         x={at.x}
         y={at.y}
@@ -157,16 +168,13 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         scale={scale}
         capacity={view.nodes.get(node)?.capacity ?? 1}
         {...status}
-        label={
-          node === frame.departed ? 'removed' : status.isPlain ? (replicaRoleOf(node) ?? status.label) : status.label
-        }
+        label={node === frame.departed ? 'removed' : status.isPlain ? (role ?? status.label) : status.label}
         isNamed={named?.has(node) ?? true}
-        condition={status.condition ?? (!status.isPlain && replicaRoleOf(node) === 'primary' ? 'primary' : undefined)}
+        condition={status.condition ?? (!status.isPlain && role === 'primary' ? role : undefined)}
         rack={config.nodes.find(({ id }) => id === node)?.rack}
         selected={selectedNode === node}
         hovered={hoveredNode === node}
-        partState={part?.state}
-        standsInFor={part?.standsInFor}
+        emphasis={active.has(node) ? 'active' : isBystander ? 'faded' : undefined}
         outwardX={(at.x - layout.centre.x) / layout.orbit}
         outwardY={(at.y - layout.centre.y) / layout.orbit}
       />

@@ -62,13 +62,13 @@ export function layoutRing(width: number, height: number, nodeCount: number, sty
   const { hasBand = true, nodeScale = 1 } = style;
   const side = Math.max(MIN_SIDE, Math.min(width, height));
   const outer = side / 2 - (hasBand ? clamp(side * 0.07, side < 300 ? 25 : 30, 50) : 4);
-  const inner = outer - (hasBand ? clamp(outer * 0.075, 9, 22) : 0);
-  const gap = clamp(inner * 0.13, 9, 34);
+  const inner = outer - (hasBand ? clamp(outer * 0.055, 8, 16) : 0);
+  const gap = hasBand ? clamp(inner * 0.085, 9, 24) : clamp(inner * 0.13, 9, 34);
   const orbitFor = (radius: number): number => inner - gap - radius;
   // Leave almost one node radius between neighbours.
   const share = nodeCount > 1 ? Math.sin(Math.PI / nodeCount) / 1.45 : 1;
   const fitting = Math.max(3, (share * (inner - gap)) / (1 + share));
-  const nodeRadius = Math.min(clamp(inner * 0.21, 14, 38 * nodeScale), fitting);
+  const nodeRadius = Math.min(clamp(inner * 0.2, 14, 42 * nodeScale), fitting);
   const size = levelOfDetail(nodeRadius, nodeCount);
   return {
     width,
@@ -109,16 +109,21 @@ export const pointAtAngle = (centre: Point, radius: number, angle: number): Poin
   y: centre.y - radius * Math.cos(angle),
 });
 
-/** Spaces the nodes evenly, clockwise from the top. */
+/** Spaces the nodes evenly, clockwise from the top. Two nodes stand side by side. */
 export const evenAngles = (order: readonly NodeId[]): ReadonlyMap<NodeId, number> =>
-  new Map(order.map((node, i) => [node, (i / order.length) * TURN]));
+  new Map(order.map((node, i) => [node, (i / order.length - (order.length === 2 ? 0.25 : 0)) * TURN]));
 
 export const nodePoints = (
-  { centre, orbit }: RingLayout,
+  { centre, orbit, inner, outer }: RingLayout,
   nodes: readonly NodeId[],
   angles = evenAngles(nodes),
 ): ReadonlyMap<NodeId, Point> =>
-  new Map(nodes.map((node) => [node, pointAtAngle(centre, orbit, angles.get(node) ?? 0)]));
+  new Map(
+    nodes.map((node) => [
+      node,
+      pointAtAngle(centre, nodes.length === 1 && inner === outer ? 0 : orbit, angles.get(node) ?? 0),
+    ]),
+  );
 
 /** Returns the owned arcs, merging adjacent ranges of one owner. The wrap-around arc starts at a negative angle. */
 export function rangeArcs(tokens: readonly Token[]): readonly RangeArc[] {

@@ -1,17 +1,18 @@
-// One node on the ring, with its name, status and role in the highlighted request.
+// One node on the ring, with its name and its status or role.
 
 import { memo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { nodeColour, nodePattern } from '../../format/node-colours';
 import { truncateEnd } from '../../format/truncate';
 import { type Box, boxAround, centreOf } from './label-placement';
-import type { NodeStatus, Participation } from './node-status';
+import type { NodeStatus } from './node-status';
 import type { NodeSize } from './ring-geometry';
 import { LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
 
 interface RingNodeProps extends NodeStatus {
   readonly node: NodeId;
-  readonly index: number;
+  /** The node's colour index. Undefined if the ring shows no ranges for the colour to identify. */
+  readonly index: number | undefined;
   /** Id prefix of the SVG patterns defined by NodePatterns. */
   readonly patterns: string;
   readonly x: number;
@@ -25,17 +26,17 @@ interface RingNodeProps extends NodeStatus {
   readonly rack: string | undefined;
   readonly selected: boolean;
   readonly hovered: boolean;
-  readonly partState: Participation['state'] | undefined;
-  readonly standsInFor: NodeId | undefined;
+  /** An active node takes part in what is happening now, and a faded one has nothing to do with it. */
+  readonly emphasis: 'active' | 'faded' | undefined;
   /** Unit vector away from the ring's centre, for names that do not fit inside the node. */
   readonly outwardX: number;
   readonly outwardY: number;
 }
 
 export const RingNode = memo(function RingNode(props: RingNodeProps) {
-  const { node, index, x, y, radius, state, suspicion, selected, hovered } = props;
+  const { node, index, x, y, radius, state, suspicion, selected, hovered, emphasis } = props;
   const live = state === 'live';
-  const pattern = nodePattern(index);
+  const pattern = nodePattern(index ?? 0);
   const rim = pattern === 'solid' ? 2.4 : PATTERNED_RIM;
   return (
     <g
@@ -43,9 +44,14 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
       data-node={node}
       data-part={`node:${node}`}
       data-state={state}
+      data-emphasis={emphasis}
+      opacity={emphasis === 'faded' && !hovered && !selected ? 0.55 : undefined}
       style={{ cursor: 'pointer' }}
     >
       <title>{props.description}</title>
+      {emphasis === 'active' && (
+        <circle r={radius * 1.24} fill={live ? 'var(--accent)' : 'var(--bad)'} fillOpacity="0.2" />
+      )}
       {selected && (
         <circle
           r={radius + 9}
@@ -67,9 +73,10 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
         />
       )}
       <circle
+        data-disc=""
         r={radius}
-        fill={hovered ? 'var(--raised)' : 'var(--panel)'}
-        stroke={live ? nodeColour(index) : 'var(--bad)'}
+        fill={hovered ? 'var(--raised)' : live ? 'var(--panel)' : 'var(--bad-soft)'}
+        stroke={live ? (index === undefined ? 'var(--ink)' : nodeColour(index)) : 'var(--bad)'}
         strokeWidth={live ? rim : 1.5}
         strokeDasharray={live ? ROLE_DASHES[props.role] : '4 3'}
       />
@@ -79,7 +86,6 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
       {suspicion === 'suspected' && (
         <ConfirmationDots radius={radius} confirmed={props.confirmed} needed={props.needed} />
       )}
-      {props.partState !== undefined && <RequestProgressRing radius={radius} state={props.partState} />}
       {live && props.paused && <PauseMark radius={radius} />}
       {props.isNamed && <NodeText {...props} />}
     </g>
@@ -92,6 +98,7 @@ const ROLE_DASHES: Readonly<Record<NodeStatus['role'], string | undefined>> = {
   member: undefined,
   joining: '9 4',
   leaving: '2 5',
+  'handing off': '2 5',
 };
 
 function PauseMark({ radius }: { readonly radius: number }) {
@@ -130,28 +137,9 @@ function ConfirmationDots({ radius, confirmed, needed }: Pick<RingNodeProps, 'ra
   });
 }
 
-/** On nodes smaller than this, the request progress ring is drawn outside the circle to leave space for the name. */
-const MIN_RADIUS_FOR_INNER_RING = 24;
-
-/** Draws a circle that is dashed while the request waits for this node, and solid once the node acknowledges it. */
-function RequestProgressRing({ radius, state }: { readonly radius: number; readonly state: Participation['state'] }) {
-  if (state === 'skipped') return null;
-  const isLost = state === 'timed-out' || state === 'refused';
-  const colour = state === 'acknowledged' ? 'var(--ok)' : isLost ? 'var(--bad)' : 'var(--accent)';
-  return (
-    <circle
-      r={radius < MIN_RADIUS_FOR_INNER_RING ? radius + 3.5 : radius - 4}
-      fill="none"
-      stroke={colour}
-      strokeWidth="1.5"
-      strokeDasharray={state === 'acknowledged' ? undefined : isLost ? '2 4' : '6 3'}
-    />
-  );
-}
-
 function NodeText(props: RingNodeProps) {
-  const { node, size, radius, scale, capacity, state, label, condition, rack, standsInFor, partState } = props;
-  const ink = state === 'live' ? 'var(--ink)' : 'var(--ink-2)';
+  const { node, size, radius, scale, capacity, state, label, condition, rack } = props;
+  const ink = state === 'live' ? 'var(--ink)' : 'var(--bad)';
   if (size === 'dot') {
     return (
       <text
@@ -167,7 +155,7 @@ function NodeText(props: RingNodeProps) {
       </text>
     );
   }
-  const name = fitName(node, radius, Math.min(15 * scale, radius * 0.48 + (size === 'name' ? 4 : 0)));
+  const name = fitName(node, radius, Math.min(17 * scale, radius * 0.48 + (size === 'name' ? 4 : 0)));
   const nameStyle = { fontSize: name.size, fontWeight: 650, fill: ink, ...(name.overflows && OUTLINED) };
   if (size === 'name') {
     return (
@@ -176,10 +164,7 @@ function NodeText(props: RingNodeProps) {
       </text>
     );
   }
-  const isFallback = partState === 'acknowledged' && standsInFor !== undefined;
-  // Write "for <owner>" under a fallback node, unless the node's label already says 'fallback'.
-  const note = condition ?? (isFallback && label !== 'fallback' ? `for ${truncateEnd(standsInFor, 6)}` : undefined);
-  const { shown, size: wordSize } = fitLabel(isFallback ? 'fallback' : label, radius, scale);
+  const { shown, size: wordSize } = fitLabel(label, radius, scale);
   return (
     <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>
       {rack !== undefined && (
@@ -191,17 +176,23 @@ function NodeText(props: RingNodeProps) {
         {name.shown}
         {capacity > 1 && <tspan fontSize={wordSize} fontWeight="400" fill="var(--ink-2)">{` ×${capacity}`}</tspan>}
       </text>
-      <text y={Math.max(11, radius * 0.36)} fontSize={wordSize} fill={labelColour(state, label)} {...OUTLINED}>
+      <text
+        y={Math.max(11, radius * 0.36)}
+        fontSize={wordSize}
+        fill={labelColour(state, label)}
+        {...(state === 'live' && OUTLINED)}
+      >
         {shown}
       </text>
-      {note !== undefined && (
+      {condition !== undefined && (
         <text
           y={Math.max(11, radius * 0.36) + wordSize}
           fontSize={wordSize}
-          {...(condition === undefined ? { fill: 'var(--ink-2)' } : { fill: 'var(--warn)', fontWeight: 600 })}
+          fill="var(--warn)"
+          fontWeight="600"
           {...OUTLINED}
         >
-          {note}
+          {condition}
         </text>
       )}
     </g>
@@ -251,6 +242,6 @@ function fitLabel(label: string, radius: number, scale: number): { readonly show
 const labelColour = (state: NodeStatus['state'], label: string): string =>
   state !== 'live'
     ? 'var(--bad)'
-    : /^(suspect|down|cut off|isolated|paused|disk full|rebuilding)/.test(label)
+    : /^(suspect|marked down|restarted|cut off|isolated|paused|disk full|rebuilding)/.test(label)
       ? 'var(--warn)'
       : 'var(--ink-2)';

@@ -2,6 +2,7 @@
 import { truncateMiddle } from '../../format/truncate';
 
 export const LABEL_FONT_PX = 12;
+export const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
 
 let context: CanvasRenderingContext2D | null | undefined;
 

@@ -1,5 +1,4 @@
-// Draws each range transfer as an arrow in the new owner's colour, labelled with the keys streamed so far.
-import type { NodeId } from '../../../base/ids';
+// Draws each finished range transfer as an arrow in the new owner's colour. Its width and label give the number of keys.
 import type { ClusterView } from '../../../trace/views/views';
 import { nodeColour } from '../../format/node-colours';
 import { countText } from '../../format/numbers';
@@ -8,19 +7,15 @@ import { interpolatePoint, linkSegment, type Point } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
 
 interface TransferLinesProps {
-  readonly view: Pick<ClusterView, 'transfers' | 'nodes'>;
+  readonly view: Pick<ClusterView, 'transfers'>;
   readonly frame: RingFrame;
   readonly scale: number;
-  /** Whether to keep showing the latest ring change's transfers after they have finished. */
-  readonly showsFinished: boolean;
 }
 
 const TEXT_SIZE = 12;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
-/** If more transfers than this have finished, their labels are omitted, because they would hide the arrows. */
-const MAX_LABELS = 8;
 
-export function TransferLines({ view: { transfers, nodes }, frame, scale, showsFinished }: TransferLinesProps) {
+export function TransferLines({ view: { transfers }, frame, scale }: TransferLinesProps) {
   const { points, layout } = frame;
   const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
   const labels: Box[] = [];
@@ -32,10 +27,7 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
       labels.push(box);
       return true;
     });
-  const isLive = (node: NodeId): boolean => nodes.get(node)?.state === 'live';
-  const shown = [...transfers.values()].filter(({ state, source, gainer, keys }) =>
-    state === 'running' ? isLive(source) && isLive(gainer) : showsFinished && keys > 0,
-  );
+  const shown = [...transfers.values()].filter(({ keys }) => keys > 0);
   const total = shown.reduce((sum, { keys }) => sum + keys, 0);
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
     const [from, to] = [points.get(source), points.get(gainer)];
@@ -43,7 +35,6 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
     if (segment === undefined) return [];
     const { a, b } = segment;
     const text = countText(keys, 'key');
-    const hasLabel = keys > 0 && (!showsFinished || shown.length <= MAX_LABELS);
     return {
       source,
       id: `${source}>${gainer}`,
@@ -51,11 +42,11 @@ export function TransferLines({ view: { transfers, nodes }, frame, scale, showsF
       transform: `translate(${a.x} ${a.y}) rotate(${(Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI})`,
       outline: arrowOutline(
         Math.hypot(b.x - a.x, b.y - a.y),
-        (showsFinished ? 3 + (14 * keys) / Math.max(total, 1) : 4) * scale,
+        (3 + (14 * keys) / total) * scale,
         shown.some((other) => other.source === gainer && other.gainer === source),
       ),
       text,
-      labelAt: hasLabel ? placeLabel(text, a, b) : undefined,
+      labelAt: placeLabel(text, a, b),
     };
   });
   return (

@@ -3,13 +3,18 @@ import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
+import type { Beat } from '../../../trace/story/beat';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../context/nodes';
+import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames, nodesOfDatacenter } from '../../selectors/datacenters';
-import { type ActiveLesson, currentScene, useGuidedLesson } from '../../state/lesson-player';
+import { type ActiveLesson, currentScene, useGuidedLesson, useShownLesson } from '../../state/lesson-player';
 import type { Scene } from '../../state/lesson-scene';
+import { labOf, useRuns } from '../../state/runs';
+import { useStoryStore } from '../../state/story-store';
+import { useTeaching } from '../../state/teaching';
 import { useUiStore } from '../../state/ui-store';
 import { assignCardSlots, layoutWithCards } from './card-layout';
 import { computeHeatSlices, type HeatSlice } from './heat';
@@ -28,6 +33,7 @@ import { type KeyReplicas, summarizeKeyReplicas } from './replica-labels';
 import {
   angleOf,
   evenAngles,
+  MAX_NODES_WITH_LINKS,
   MAX_SINGLE_NODES,
   nodePoints,
   type Point,
@@ -87,7 +93,18 @@ export interface RingScene {
   readonly links: readonly ShownLink[];
   readonly suspicions: readonly SuspicionLine[];
   readonly dots: readonly KeyDot[];
+  /** The beat that the caption describes. */
+  readonly beat: Beat | undefined;
+  /** The followed request, while it is open or the caption describes it. */
+  readonly request: RequestView | undefined;
   readonly parts: ReadonlyMap<NodeId, Participation>;
+  /** The nodes that stand out: those of the beat, or else of the request. */
+  readonly active: ReadonlySet<NodeId>;
+  /** How a ring change is drawn: as a few named keys, or in a lesson as one arrow per finished transfer. */
+  readonly transfers: 'keys' | 'arrows' | undefined;
+  /** True while a live class hides what students typed. */
+  readonly hidesUserText: boolean;
+  readonly hasNodeButtons: boolean;
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   readonly selectedKey: SelectedKeyScene | undefined;
@@ -98,6 +115,7 @@ export interface RingScene {
 const MAX_KEY_DOTS = 400;
 /** Nodes drawn at their tokens are unevenly spaced, so they are sized for a cluster this many times larger. */
 const PLACES_PER_TOKEN = 1.5;
+const MAX_TRANSFER_ARROWS = 6;
 const COMPACT = { width: 400, height: 300 };
 
 /** What the current lesson step shows. Undefined outside a lesson's steps. */
@@ -112,7 +130,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
   const step = useLessonStepScene();
   const members = useNodes();
   const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
-  const departed = sources.find((source) => !members.includes(source));
+  const departed = sources.find((source) => !view.nodes.has(source));
   const nodes = useMemo(
     () =>
       departed === undefined
@@ -142,13 +160,15 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
   const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
   const cardCount = isPartHidden('sides') ? 0 : sides.length;
-  const nodeScale = step === undefined ? 1 : scale;
   return useMemo(() => {
     if (size === undefined) return undefined;
     const isAtTokens = hasBand && nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
     const isCompact = size.width < COMPACT.width * scale && size.height < COMPACT.height * scale;
-    const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : cardCount, scale, { hasBand, nodeScale });
+    const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : cardCount, scale, {
+      hasBand,
+      nodeScale: scale,
+    });
     const angles = isAtTokens
       ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
@@ -174,7 +194,7 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       points,
       paths,
     };
-  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, cardCount, nodeScale]);
+  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, cardCount]);
 }
 
 /** If there are too many links to draw, only those of the `focus` node are drawn. */
@@ -187,27 +207,56 @@ export function useRingScene(
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const lesson = useGuidedLesson();
+  const isLesson = useShownLesson() !== undefined;
+  const hidesUserText = useTeaching(({ hidesStudentText }) => hidesStudentText) && !isLesson;
+  const isFirstScreen = useIsFirstScreen();
+  const beat = useCurrentBeat();
   if (frame === undefined) return undefined;
-  const inFocus = requestInFocus(view, selectedRequest, selectedKey);
+  const followedKey = selectedKey ?? (hidesUserText ? undefined : beat?.key);
+  const inFocus = requestInFocus(view, beat?.request ?? selectedRequest, followedKey);
   const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
   // Ignore a request from an earlier lesson step, unless it is selected.
   const request =
     inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
-  const shownKey = selectedKey ?? request?.key;
-  const showsQuorums = lesson !== undefined && currentScene(lesson).highlight.includes('quorum');
+  const shownKey = followedKey ?? (hidesUserText ? undefined : request?.key);
+  const step = lesson && currentScene(lesson);
+  const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
+  const parts = participantsOf(request);
+  const hidesBeliefs = frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
   return {
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
-    suspicions: frame.layout.size === 'heat' ? [] : visibleSuspicionLines(frame, view, focus),
+    suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),
     heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
     dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
-    parts: new Map(
-      [...participantsOf(request)].filter(
-        ([, { state, standsInFor }]) => !showsQuorums || (state === 'acknowledged' && standsInFor !== undefined),
-      ),
-    ),
-    quorums: showsQuorums ? latestQuorums(view, shownKey) : [],
-    selectedKey: shownKey === undefined ? undefined : selectedKeyScene(frame, shownKey, request, view, scale, lesson),
+    beat,
+    request: followed,
+    parts,
+    active: new Set(beat?.nodes ?? (followed && parts.keys())),
+    transfers: view.transfers.size === 0 ? undefined : transferStyle(view, beat, step),
+    hidesUserText,
+    hasNodeButtons:
+      !isFirstScreen && !isLesson && frame.layout.size === 'full' && frame.nodes.length <= MAX_NODES_WITH_LINKS,
+    quorums: step?.highlight.includes('quorum') ? latestQuorums(view, shownKey) : [],
+    selectedKey:
+      shownKey === undefined
+        ? undefined
+        : selectedKeyScene(frame, shownKey, request, view, scale, { lesson, hidesUserText }),
   };
+}
+
+/** The story describes only the displayed run, not one that is compared with it. */
+function useCurrentBeat(): Beat | undefined {
+  const lab = useLab();
+  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  return useStoryStore(({ current }) => (isShown ? current : undefined));
+}
+
+function transferStyle({ ring, transfers }: ClusterView, beat: Beat | undefined, step: Scene | undefined) {
+  const isSubject = step?.panels.includes('transfers') === true;
+  if (ring.change !== undefined) return 'keys';
+  if (isSubject && [...transfers.values()].filter(({ keys }) => keys > 0).length <= MAX_TRANSFER_ARROWS)
+    return 'arrows';
+  return isSubject || (beat?.topic === 'ring' && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
 }
 
 /** Suspicion across a partition is expected, so it is drawn only for the focused node. */
@@ -231,7 +280,7 @@ function selectedKeyScene(
   request: RequestView | undefined,
   view: ClusterView,
   scale: number,
-  lesson: ActiveLesson | undefined,
+  { lesson, hidesUserText }: { readonly lesson: ActiveLesson | undefined; readonly hidesUserText: boolean },
 ): SelectedKeyScene {
   const token = frame.ring.tokenOf(name);
   const order = frame.ring.walk(token);
@@ -246,11 +295,11 @@ function selectedKeyScene(
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
   const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
-  const hidesStatus = lesson !== undefined && currentScene(lesson).hide?.includes('status');
-  const naming = hidesStatus ? 'value only' : lesson === undefined ? 'version' : 'value';
+  const hidden = (lesson && currentScene(lesson).hide) ?? [];
+  const naming = hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value';
   return {
     name,
-    token: tokenText(frame.ring, token),
+    token: hidden.includes('hash') ? '' : tokenText(frame.ring, token),
     replicas: summarizeKeyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
     marks: frame.hasBand ? layoutKeyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
   };
