@@ -42,7 +42,9 @@ class FormulaValidator {
     this.#checkShow(ask?.show, [...path, 'ask', 'show']);
     this.#checkActions(actions, [...path, 'do']);
     if (task !== undefined) this.#checkTask(task, taskPath);
-    this.#checkNestedTemplates(captions, [...path, 'captions']);
+    const known = new Set([...this.#names, 'beat']);
+    for (const [kind, text] of Object.entries(captions ?? {}))
+      this.#rejectOnError(() => parseTemplate(String(text), known), [...path, 'captions', kind]);
     ask?.answers.forEach(({ answer, why, if: condition }, i) => {
       this.#checkNestedTemplates(why, [...path, 'ask', 'answers', i, 'why']);
       this.checkTemplate(answer, [...path, 'ask', 'answers', i, 'answer']);

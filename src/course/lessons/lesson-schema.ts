@@ -72,6 +72,9 @@ const askSchema = exactObject('field', {
 
 const seedSchema = z.int('must be a whole number of at most 15 digits');
 
+/** See `CaptionRules`. A step's rules override the lesson's. */
+const captionsSchema = z.record(z.string(), z.union([boundedTextSchema(200), z.boolean()]));
+
 const stepSchema = exactObject('field', {
   /** Starts a new cluster. Its config overrides the lesson's, and may contain the values of this step's controls. */
   scene: exactObject('field', { config: z.unknown().optional(), seed: seedSchema.optional() }).optional(),
@@ -80,8 +83,7 @@ const stepSchema = exactObject('field', {
   ask: askSchema.optional(),
   act: taskSchema.optional(),
   task: taskSchema.optional(),
-  /** Replaces the generated captions of these kinds of beat. An empty text removes them. */
-  captions: z.record(z.string(), z.string().max(200)).optional(),
+  captions: captionsSchema.optional(),
   do: z.array(z.unknown()).default([]),
   say: boundedTextSchema(400),
   more: boundedTextSchema(600).optional(),
@@ -114,6 +116,7 @@ export const lessonSchema = exactObject('field', {
     .array(exactObject('field', { title: boundedTextSchema(60), config: z.unknown() }))
     .max(2)
     .default([]),
+  captions: captionsSchema.optional(),
   steps: z.array(stepSchema).min(1).max(MAX_STEPS),
   /** Required before version 4. */
   try: boundedTextSchema(400).optional(),

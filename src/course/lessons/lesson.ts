@@ -43,13 +43,14 @@ export function validateLesson(given: unknown, where: PathLocator = pathText): L
       );
   });
   if (written.version < 4 && written.try === undefined) reject(['try'], 'try is missing');
+  if (written.version < 4 && written.captions !== undefined) reject(['captions'], 'captions needs lesson version 4');
   const steps = written.steps.map((step, i) => {
     const rejectInStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
     const added = version4Field(step);
     if (added !== undefined && written.version < 4) rejectInStep([added], `${added} needs lesson version 4`);
     if ((step.scene ?? step.act ?? step.task) !== undefined && written.beside.length > 0)
       rejectInStep([], 'a lesson with comparison clusters (beside) cannot have scene, act or task');
-    return readLessonStep(step, rejectInStep);
+    return readLessonStep({ ...step, captions: { ...written.captions, ...step.captions } }, rejectInStep);
   });
   const lesson = { ...written, steps };
   checkFormulas(lesson, reject);

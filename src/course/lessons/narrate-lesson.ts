@@ -6,12 +6,14 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
+import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
 import { checkClaim, holds } from '../formulas/claims';
 import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
 import type { Lesson, LessonStep } from './lesson';
+import { narrateCaptions } from './narrate-captions';
 import { type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
@@ -42,7 +44,7 @@ export interface NarratedStep {
   readonly spans: Readonly<Record<'say' | 'more', readonly TextSpan[]>> | undefined;
   readonly ask: NarratedQuestion | undefined;
   readonly task: NarratedTask | undefined;
-  readonly captions: Readonly<Record<string, string>>;
+  readonly captions: readonly TimedCaption[];
   readonly show: NarratedShow | undefined;
   /** One message for each false claim. */
   readonly wrong: readonly string[];
@@ -198,6 +200,7 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
     wrong.push(`the moves do not meet the goal: ${task.verdict?.text ?? '“when” is false'}`);
   const renderSpans = (text: string): readonly TextSpan[] =>
     (hasLinks ? splitTermLinks(text) : [{ text }]).map((span) => ({ ...span, text: render(span.text) }));
+  const shown = show && resolveShow(show, scope, render);
   const spans = { say: renderSpans(say), more: renderSpans(more ?? '') };
   return {
     from: scope.from,
@@ -207,8 +210,8 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
     spans: hasLinks ? spans : undefined,
     ask: question,
     task,
-    captions: Object.fromEntries(Object.entries(captions).map(([kind, text]) => [kind, render(text)])),
-    show: show && resolveShow(show, scope, render),
+    captions: scope.beside.size > 0 ? [] : narrateCaptions(captions, shown, scope, render),
+    show: shown,
     wrong,
   };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { labTime } from '../../base/ids';
 import { create } from '../node-lab';
 import { lessonTempo } from './lesson-tempo';
 
@@ -27,5 +28,16 @@ describe('lesson playback tempo', () => {
     expect(secondsOf(tempo(begins, answered, 2), begins, answered)).toBeCloseTo(2 * put, 0);
     expect(secondsOf(tempo(begins, lab.now()), begins, lab.now())).toBeLessThan(12);
     await lab.close();
+  });
+
+  it('holds each caption until it has been read, even within one instant, but plays for under 20 s', () => {
+    const captionAt = (us: number) =>
+      ({ at: labTime(us), kind: 'any', tone: 'neutral', text: 'So.', seconds: 3 }) as const;
+    const [from, to] = [labTime(0), labTime(50_000)];
+    const two = lessonTempo([], from, to, 1, [captionAt(10), captionAt(11)]);
+    expect(secondsOf(two, 10, 11)).toBeCloseTo(3, 0);
+    expect(secondsOf(two, 11, to)).toBeCloseTo(3, 0);
+    const many = Array.from({ length: 40 }, (_, i) => captionAt(1000 * (i + 1)));
+    expect(secondsOf(lessonTempo([], from, to, 1, many), from, to)).toBeLessThan(20);
   });
 });

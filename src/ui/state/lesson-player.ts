@@ -192,6 +192,7 @@ async function showStep(
   const { active } = useLessonPlayer.getState();
   if (active === undefined) return false;
   const change = ++latestChange;
+  const address = window.location.hash;
   const isCurrent = () => change === latestChange && useLessonPlayer.getState().active?.text === active.text;
   try {
     if (moves !== undefined || active.story.steps[changes.step]?.run !== active.recording)
@@ -211,14 +212,15 @@ async function showStep(
       show(active.run);
       return true;
     }
-    if (shownLesson() === undefined) return false;
-    return await openRuns(LESSON_RERUN, { activity: 'lesson' }, async (replay) => {
+    // Opening the recording would return a user who has just navigated away to this lesson.
+    if (shownLesson() === undefined || window.location.hash !== address) return false;
+    return await openRuns(LESSON_RERUN, { activity: 'lesson' }, async (replay, signal) => {
       const route = stepRoute({ ...active, ...changes });
       // The in-process executor starts faster than Web Workers and produces the same trace.
       const options = { name: story.title, route, executor: 'in-process', onClose: leaveUnlessReplaced } as const;
       await replay(truncateRun(step.run, at(step)), options);
-      if (!isCurrent()) useRuns.getState().opening?.cancel();
-      isReplacingRun = isCurrent();
+      if (!isCurrent() && !signal.aborted) useRuns.getState().opening?.cancel();
+      isReplacingRun = !signal.aborted;
       return { at: at(step), onShow: show };
     });
   } catch (thrown) {
@@ -300,7 +302,13 @@ async function playStep(start = ({ from }: NarratedStep) => from): Promise<void>
   if (lab === undefined || now?.run !== active.run || now.step !== active.step) return;
   if (now.phase !== 'playing') return; // the user skipped the step while the runs were advancing
   const slowness = (slow ? SLOW_FACTOR : 1) * (active.autoplay ? AUTOPLAY_FACTOR : 1);
-  const tempo = lessonTempo(lab.events({ from: from + 1, to }), from, to, slowness);
+  const tempo = lessonTempo(
+    lab.events({ from: from + 1, to }),
+    from,
+    to,
+    slowness,
+    active.autoplay ? [] : step.captions,
+  );
   seekIfLessonShown(active, to > from ? { at: from, playing: true, stretch: { from, to, tempo } } : { at: to });
   completeStepIfAtEnd();
 }

@@ -6,6 +6,7 @@ import { ClientTabs } from '../../features/client-panel/client-tabs';
 import { OperationList } from '../../features/client-panel/operation-list';
 import { RequestForm } from '../../features/client-panel/request-form';
 import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
+import { LessonCaption } from '../../features/lessons/lesson-caption';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
 import { TaskControls } from '../../features/lessons/task-controls';
@@ -30,7 +31,10 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const [frame, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? window.innerWidth;
   const scene = currentScene(lesson);
-  const task = lesson.story.steps[lesson.step]?.task;
+  const { task, captions = [] } = lesson.story.steps[lesson.step] ?? {};
+  // A task has no captions until the first move, but the diagram must not shift then.
+  const hasCaptions =
+    !lesson.autoplay && (captions.length > 0 || (task !== undefined && !scene.hide?.includes('caption')));
   const beside = visibleComparisonRuns(lesson);
   const isCompared = beside.length > 0;
   const hasColumn = captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
@@ -58,6 +62,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         {!showsDetails && (
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
+            {hasCaptions && <LessonCaption captions={captions} />}
             {task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />}
             {scene.panels.includes('timeline') && (
               <div className="h-44 max-h-[35%] shrink-0 border-t border-line">

@@ -1,0 +1,34 @@
+// Turns the beats of a lesson step into its captions, as the lesson's author has selected and reworded them.
+import { addTime, labTime } from '../../base/ids';
+import type { TimedCaption } from '../../lab/playback/lesson-tempo';
+import { beatsOf } from '../../trace/story/story';
+import { wordCount } from '../../trace/story/wording';
+import type { FormulaScope } from '../formulas/scope';
+import type { NarratedShow } from './narrate-lesson';
+import type { Render } from './narrate-task';
+
+/** By kind of beat, or `*` for all other kinds: the author's text, or whether to show the generated one. */
+export type CaptionRules = Readonly<Record<string, string | boolean>>;
+
+export function narrateCaptions(
+  rules: CaptionRules,
+  show: NarratedShow | undefined,
+  scope: FormulaScope,
+  render: Render,
+): readonly TimedCaption[] {
+  const { trace, from, to } = scope;
+  if (to === from || show?.hide?.includes('caption')) return [];
+  const captions: TimedCaption[] = [];
+  for (const beat of beatsOf(trace.events({ to }), { key: show?.key, node: show?.node, view: show?.stage })) {
+    const rule = rules[beat.kind] ?? rules['*'] ?? true;
+    if (beat.at <= from || rule === false) continue;
+    const names = new Map(scope.names).set('beat', { kind: 'value', value: beat });
+    const text = rule === true ? beat.text : render(rule, { ...scope, names });
+    const previous = captions.at(-1);
+    if (text === previous?.text) continue;
+    // Beats of one instant get a microsecond each, so that the playhead alone determines the caption.
+    const at = labTime(Math.min(to, Math.max(beat.at, addTime(previous?.at ?? from, 1))));
+    captions.push({ at, kind: beat.kind, tone: beat.tone, text, seconds: Math.max(1.2, 0.4 + 0.2 * wordCount(text)) });
+  }
+  return captions;
+}
