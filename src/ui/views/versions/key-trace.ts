@@ -76,6 +76,7 @@ export class KeyTrace {
   private from = Number.POSITIVE_INFINITY;
   private next = 0;
   private state = NOTHING;
+  private openedAt = 0;
   private hints = hintsProjection.initial();
   private step = { number: 0, topic: '', at: 0, lanes: new Set<string>() };
   /** Maps each session number to the trace index of the session's first event. */
@@ -96,9 +97,8 @@ export class KeyTrace {
     const opened = this.sessions.get(view.cluster.session);
     const playhead = (opened ?? 0) + view.counts.events;
     const { frames, clues } = this;
-    const first = countBefore(frames, 'index', opened ?? 0);
     const [end, cluesEnd] = [countBefore(frames, 'index', playhead), countBefore(clues, 'index', playhead)];
-    return { frames, first, end, clues, cluesEnd, isComplete: opened !== undefined };
+    return { frames, first: 0, end, clues, cluesEnd, isComplete: opened !== undefined };
   }
 
   private scanNewEvents(): void {
@@ -154,7 +154,8 @@ export class KeyTrace {
         return;
       case 'LabOpened':
         this.sessions.set(event.session, this.next);
-        this.reset();
+        this.openedAt = at;
+        for (const map of [this.requests, this.writesInFlight, this.recovered]) map.clear();
         return;
       case 'LinkCut':
       case 'LinkHealed':
@@ -170,7 +171,9 @@ export class KeyTrace {
         return;
       case 'NodeStarted':
         this.recovered.delete(event.subject);
-        this.recordNodeState(event.subject, undefined, at);
+        // A reload starts a paused node and pauses it again.
+        if (at !== this.openedAt || this.state.stopped.get(event.subject)?.how !== 'paused')
+          this.recordNodeState(event.subject, undefined, at);
         if (event.freshDisk) this.clearNodeLanes(event);
         return;
       case 'DiskWiped':
