@@ -83,31 +83,22 @@ const nodeTargets = (control: NarratedControl, view: ClusterView, boxes: NodeBox
 
 function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBoxes): readonly TapTarget[] {
   const nodes = permittedNodes(control, view).map(({ node }) => node);
-  const taken: Box[] = [];
-  const isFree = ({ x, y }: Box) => taken.every((other) => Math.hypot(other.x - x, other.y - y) > LINK_BUTTON_PX);
-  return nodes.flatMap((a, i) =>
-    nodes.slice(i + 1).map((b) => {
-      const [from, to] = [boxes[a], boxes[b]];
-      // Links can cross at their midpoints, so a button moves along its link until it is clear of the others.
-      const places = [0.5, 0.33, 0.67].flatMap((t): Box[] =>
-        from && to
-          ? [
-              {
-                x: from.x + (to.x - from.x) * t,
-                y: from.y + (to.y - from.y) * t,
-                width: LINK_BUTTON_PX,
-                height: LINK_BUTTON_PX,
-                isRound: true,
-              },
-            ]
-          : [],
-      );
-      const box = places.find(isFree) ?? places[0];
-      if (box !== undefined) taken.push(box);
-      const isCut = view.links.cut.has(`${a}>${b}`);
-      return { control, value: [a, b], label: `${isCut ? 'Heal' : 'Cut'} the link between ${a} and ${b}`, box, isCut };
-    }),
-  );
+  const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
+  const boxAlong = ([a, b]: readonly [string, string], t: number): Box | undefined => {
+    const [from, to] = [boxes[a], boxes[b]];
+    const size = { width: LINK_BUTTON_PX, height: LINK_BUTTON_PX, isRound: true };
+    return from && to && { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t, ...size };
+  };
+  const isNear = (one?: Box, other?: Box) =>
+    one && other && Math.hypot(one.x - other.x, one.y - other.y) < LINK_BUTTON_PX;
+  return pairs.map((pair) => {
+    const [a, b] = pair;
+    // A button where two links cross could belong to either.
+    const crosses = pairs.some((other) => other !== pair && isNear(boxAlong(pair, 0.5), boxAlong(other, 0.5)));
+    const isCut = view.links.cut.has(`${a}>${b}`);
+    const label = `${isCut ? 'Heal' : 'Cut'} the link between ${a} and ${b}`;
+    return { control, value: [a, b], label, box: boxAlong(pair, crosses ? 0.3 : 0.5), isCut };
+  });
 }
 
 type NodeBoxes = Readonly<Record<string, Box>>;
