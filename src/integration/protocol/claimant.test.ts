@@ -62,6 +62,34 @@ describe('a former claimant that was replaced during a partition (rule 33)', () 
   });
 });
 
+describe('a change that a partitioned claimant suspends, but its successor completes (rules 18, 33)', () => {
+  it('keeps the cp writes that were acknowledged under the old ring alone', { tags: 'long' }, async () => {
+    const lab = await create({ ...QUIET, nodes: 8, consistency: 'cp' }, { seed: 1 });
+    await lab.kill('n8');
+    await lab.runFor(10_000);
+    await lab.removeNode('n2'); // every new owner but n8 receives its ranges
+    await lab.runFor(2000);
+    await lab.partition([['n1', 'n2']]);
+    await lab.removeNode('n8');
+    await lab.runFor(100);
+    const keys = Array.from({ length: 40 }, (_, i) => `k${i}`);
+    const puts = await Promise.all(keys.map((key) => lab.put(key, key, { via: 'n1' })));
+    const acknowledged = keys.filter((_, i) => puts[i]?.outcome === 'ok');
+    expect(acknowledged.length).toBeGreaterThan(0);
+    await lab.runFor(10_000);
+    expect(lab.view('ring')).toMatchObject({ term: 1, change: { node: 'n2' } });
+    await lab.kill('n2');
+    await lab.heal();
+    await lab.start('n8');
+    await lab.runFor(20_000);
+    for (const key of acknowledged) {
+      const reads = await Promise.all(['n3', 'n4', 'n5', 'n6', 'n7'].map((via) => lab.get(key, { via })));
+      expect(reads.map(({ siblings }) => siblings)).toEqual(reads.map(() => [key]));
+    }
+    expect(membersOf(lab)).not.toContain('n2');
+  });
+});
+
 describe('a failed claimant election (rule 33)', () => {
   it('does not stop the nodes that voted from following the current claimant after the candidate dies', async () => {
     const lab = await create({}, { seed: 1 });

@@ -11,7 +11,14 @@ import type { NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
 import { isDiskFull } from '../full-disk';
-import { isNewerRing, type RingConfiguration, votingGroupsOf } from '../ring/configuration';
+import {
+  isNewerRing,
+  type JointChange,
+  type RingConfiguration,
+  termOf,
+  versionText,
+  votingGroupsOf,
+} from '../ring/configuration';
 import { chooseClaimant, hasPendingChanges, writeEpoch } from './claimant';
 import { isMember, otherMembers, saveRing } from './current-ring';
 import { recordIncarnation } from './gossip';
@@ -150,6 +157,19 @@ function takeOverIfElected(core: Core, claim: Claim): void {
   };
   if (ringState.writing !== undefined || groups.length === 0 || !groups.every(hasMajority)) return;
   ringState.voting = true;
-  const claimant = chooseClaimant(core, groups.flat());
-  writeEpoch(core, { ...newest, term: claim.term, epoch: newest.epoch + 1, claimant });
+  const claimant = chooseClaimant(core, newest.changes);
+  writeEpoch(core, {
+    ...newest,
+    term: claim.term,
+    epoch: newest.epoch + 1,
+    claimant,
+    joint: inheritedChange(core, newest),
+  });
+}
+
+// The last claimant may have suspended the change unseen, and then acknowledged `cp` writes that no new owner received.
+// A new ID restarts the transfers. It keeps the old term, so the change cannot be suspended again (blocked-change.ts).
+function inheritedChange({ settings }: Core, { term, epoch, joint }: RingConfiguration): JointChange | undefined {
+  if (settings.consistency !== 'cp' || joint === undefined || termOf(joint) !== term) return joint;
+  return { ...joint, since: versionText({ term, epoch: epoch + 1 }) };
 }

@@ -17,6 +17,7 @@ import {
   isSameRing,
   joiningNodeOf,
   knownChanges,
+  leavingNodeOf,
   membersAfter,
   nodeShortageError,
   queueIsFull,
@@ -104,8 +105,7 @@ function nextConfiguration(core: Core): RingConfiguration | undefined {
     const unfilled = pending.length === 0 ? undefined : unfilledOwnersIfSkippable(core, queue, pending);
     if (pending.length === 0 || unfilled !== undefined) {
       const changes = [...now.changes, now.joint.change];
-      const members = membersAfter(core.settings.nodes, changes).map(({ id }) => id);
-      const claimant = chooseClaimant(core, members);
+      const claimant = chooseClaimant(core, changes);
       const next = { ...now, epoch, changes, joint: undefined, queue, claimant, ...(unfilled && { unfilled }) };
       return now.hasSuspended && queue.length === 0 ? { ...next, hasSuspended: undefined } : next;
     }
@@ -188,12 +188,12 @@ function pendingNewOwners(core: Core): NodeId[] {
 }
 
 /**
- * Returns the claimant for a ring with these members: this node or, if it is not one of them, a healthy member. If all
- * are abandoned, this node stays claimant until the ring has a member that can take over.
+ * Returns the claimant for the ring after `changes`: this node or, if they remove it, a healthy member. If all members
+ * are abandoned, this node stays claimant until one can take over.
  */
-export function chooseClaimant(core: Core, members: readonly NodeId[]): NodeId {
-  const voters = members.filter((node) => !isAbandoned(core, node));
-  if (voters.includes(core.self)) return core.self;
+export function chooseClaimant(core: Core, changes: readonly RingChange[]): NodeId {
+  if (!changes.some((change) => leavingNodeOf(change) === core.self)) return core.self;
+  const voters = membersAfter(core.settings.nodes, changes).flatMap(({ id }) => (!isAbandoned(core, id) ? id : []));
   return voters.find((node) => isHealthy(core, node)) ?? voters[0] ?? core.self;
 }
 
