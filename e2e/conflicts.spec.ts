@@ -85,14 +85,15 @@ test('screen readers are told when a hint is stored or delivered, and when the p
     await lab.put('k', 2);
     return third;
   });
-  await expect(announcer).toContainText(`stored a hint for ${owner}`);
+  const caption = page.locator('[data-caption][aria-live=polite]');
+  await expect(caption).toContainText(`as a hint, to deliver it to ${owner}`);
   await page.keyboard.press('ArrowLeft');
   await expect(announcer).toContainText('Viewing the past at ');
   await page.keyboard.press('Escape');
   await expect(announcer).toContainText('Back to now');
   await inPage(page, (lab, node) => lab.start(node), owner);
   await inPage(page, (lab) => lab.whenIdle());
-  await expect(announcer).toContainText('delivered');
+  await expect(caption).toContainText(`${owner} has acknowledged the hint`);
 });
 
 test('the command palette finds actions by common synonyms', async ({ page }) => {

@@ -24,6 +24,7 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   await preview.getByRole('button', { name: 'Put 1 key' }).click();
   await expect(preview).toBeHidden();
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
+  await page.getByRole('tab', { name: 'Versions' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Versions' })).toContainText(JSON.stringify(MARKUP));
 
   await page.getByRole('button', { name: 'Share' }).click();

@@ -173,6 +173,7 @@ test('the request and node detail cards are not clipped at 1280×720, and the co
   const card = page.getByRole('complementary', { name: 'node' });
   await expect(card.getByRole('button', { name: 'Isolate' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('complementary', { name: 'request' })).toBeInViewport({ ratio: 1 });
+  await page.getByRole('tab', { name: 'Versions' }).click();
   await page.getByRole('tabpanel', { name: 'Versions' }).getByText('Preference list').scrollIntoViewIfNeeded();
   await expect(page.getByText('Preference list')).toBeInViewport();
 });
@@ -277,5 +278,5 @@ test('every ring action is available by keyboard from the cluster list', async (
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-link="n1-n4"]')).toHaveAttribute('data-cut', 'both');
   await expect(list.getByRole('button', { name: 'Heal n1 – n4' })).toBeVisible();
-  await expect(page.getByTestId('announcer')).toContainText(/n1 was killed|n1 → n4 is cut/);
+  await expect(page.locator('[data-caption][aria-live=polite]')).toContainText('between n1 and n4 is cut');
 });

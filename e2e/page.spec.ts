@@ -88,6 +88,7 @@ test('loading the sample data shows six keys on the ring and in the key list', a
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
   await expect(page.locator('[data-ring] [data-key]')).toHaveCount(6);
   await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /^put.*ok · 2 acks \(W=2\)/));
+  await page.getByRole('tab', { name: 'Versions' }).click();
   await page.getByRole('tabpanel', { name: 'Versions' }).getByRole('heading', { level: 2 }).getByRole('button').click();
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');

@@ -186,6 +186,10 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
     await page.getByRole('button', { name: 'Advance by' }).click();
     await page.getByRole('menuitemcheckbox', { name }).click();
   };
+  const stepBack = async (size: string) => {
+    await page.getByRole('button', { name: 'Advance by' }).click();
+    await page.getByRole('menuitem', { name: `Back one ${size}` }).click();
+  };
   const clockReading = () => page.getByTestId('lab-clock').textContent();
   const momentOf = (kind: string, last: boolean) =>
     inPage(
@@ -198,10 +202,10 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
       { kind, last },
     );
   await chooseStepMode(/Each fault/);
-  await page.getByRole('button', { name: /^Back one fault/ }).click();
+  await stepBack('fault');
   expect(await clockReading()).toBe(await momentOf('NodeKilled', true));
   await chooseStepMode(/Each decision/);
-  await page.getByRole('button', { name: /^Back one decision/ }).click();
+  await stepBack('decision');
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', false));
   await page.getByRole('button', { name: 'Step', exact: true }).click();
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', true));

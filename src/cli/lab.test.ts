@@ -85,3 +85,15 @@ test('the lab command imports data before running the script, and exports the st
     'it has no column “Id-Nr”',
   );
 });
+
+test('the lab command prints the beats of a run with --story, as text and as JSON', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  await run(['examples/hinted-handoff.json', '--story'], { as: 'lab', usage: '' });
+  const lines = log.mock.calls.map(([line]) => String(line));
+  expect(lines).toContainEqual(
+    expect.stringMatching(/^ +[\d.]+ s {2}n\d has acknowledged the hint, so n\d deletes it\.$/),
+  );
+  await run(['examples/hinted-handoff.json', '--story', '--json'], { as: 'lab', usage: '' });
+  const { story } = JSON.parse(String(log.mock.lastCall?.[0]));
+  expect(story.map(({ text }: { text: string }) => text)).toEqual(lines.slice(0, -2).map((line) => line.slice(12)));
+});

@@ -16,7 +16,7 @@ export const PAUSED_TOAST = 'paused';
 export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
   const currentViewPosition = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
-  const createStepEndPredicate = (stride: Exclude<StepMode, 'event' | 'beat'>) => {
+  const createStepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
     const { selectedKey } = useUiStore.getState();
     return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
@@ -43,7 +43,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       narrator.goTo(beat);
     });
   /** Makes the caption describe the step that ends at the playhead: the event that ended it, or its main event. */
-  const describeStep = (stride: Exclude<StepMode, 'beat'>, from?: number): void => {
+  const describeStep = (stride: StepMode, from?: number): void => {
     const end = traceIndexOf(lab, currentViewPosition());
     const start = from ?? previousStepIndex(lab, end);
     const events = Array.from({ length: end - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
@@ -69,7 +69,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     step: async () => {
       toast.dismiss(PAUSED_TOAST);
       const { stride } = useUiStore.getState();
-      if (stride === 'beat') return nextBeat();
+
       const shown = currentViewPosition();
       const index = traceIndexOf(lab, shown);
       if (shown !== 'live') {
@@ -90,7 +90,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     /** Pauses the lab and steps back by the selected step size. */
     back: async () => {
       const { stride } = useUiStore.getState();
-      if (stride === 'beat') return previousBeat();
+
       if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
       const index = traceIndexOf(lab, currentViewPosition());
       const before =

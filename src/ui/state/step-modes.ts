@@ -1,9 +1,9 @@
-// Step modes: the playback controls step by one beat, by one event, or to the next event of a chosen category.
+// Step modes: the playback controls step by one event, or to the next event of a chosen category.
 import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
 import type { TraceLog } from '../../trace/log/trace-log';
 
-export type StepMode = 'beat' | 'event' | 'key' | 'message' | 'fault' | 'decision';
+export type StepMode = 'event' | 'key' | 'message' | 'fault' | 'decision';
 
 const DECISIONS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']>([
   'RequestAnswered',
@@ -20,12 +20,8 @@ const DECISIONS: ReadonlySet<LabEvent['kind']> = new Set<LabEvent['kind']>([
   'HintExpired',
 ]);
 
-/** Whether a step in this mode stops at the event. See view-at.ts for `event` and the narrator for `beat`. */
-export function stepStopsAt(
-  event: LabEvent,
-  mode: Exclude<StepMode, 'event' | 'beat'>,
-  key: string | undefined,
-): boolean {
+/** Whether a step in this mode stops at the event. The `event` mode is handled in view-at.ts. */
+export function stepStopsAt(event: LabEvent, mode: Exclude<StepMode, 'event'>, key: string | undefined): boolean {
   const kind = classOf(event);
   switch (mode) {
     case 'key':

@@ -6,6 +6,16 @@ afterEach(() => {
   useUiStore.getState().choose({ projector: false });
 });
 
+it.each([
+  ['{"inspectorTab":"versions"}', 'story'],
+  ['{"inspectorTab":"events"}', 'events'],
+  ['{"inspectorTab":"versions","waitsBetweenActions":false}', 'versions'],
+])('with the stored preferences %s, the side panel opens on %s', async (stored, tab) => {
+  vi.stubGlobal('localStorage', { getItem: () => stored });
+  vi.resetModules();
+  expect((await import('./ui-store')).useUiStore.getState().inspectorTab).toBe(tab);
+});
+
 it('the UI store saves a changed preference without overwriting changes from another tab', () => {
   const stored = new Map([['ringside.choices', '{"theme":"dark","clients":["Ada","Bob"]}']]);
   vi.stubGlobal('localStorage', {

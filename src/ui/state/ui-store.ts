@@ -131,7 +131,7 @@ const preferencesSchema = z
     promptDismissed: z.boolean(),
     showsOptions: z.boolean(),
     showsExecutor: z.boolean(),
-    stride: z.enum(['beat', 'event', 'key', 'message', 'fault', 'decision']),
+    stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
     waitsBetweenActions: z.boolean(),
     clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
   })
@@ -149,7 +149,7 @@ const DEFAULTS: Preferences = {
   promptDismissed: false,
   showsOptions: false,
   showsExecutor: false,
-  stride: 'beat',
+  stride: 'event',
   waitsBetweenActions: false,
   clients: ['phone', 'laptop'],
 };
@@ -164,14 +164,9 @@ const NOTHING_SELECTED: Selection = {
 
 function loadPreferences() {
   const stored = omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
-  if (stored.waitsBetweenActions !== undefined) return stored;
-  // Releases without the story also stored their defaults, which are not choices of the user.
-  const { inspectorTab, stride } = DEFAULTS;
-  return {
-    ...stored,
-    ...(stored.inspectorTab === 'versions' && { inspectorTab }),
-    ...(stored.stride === 'event' && { stride }),
-  };
+  // Releases without the story also stored their default tab, which was not a choice of the user.
+  const hasOldDefault = stored.waitsBetweenActions === undefined && stored.inspectorTab === 'versions';
+  return hasOldDefault ? { ...stored, inspectorTab: DEFAULTS.inspectorTab } : stored;
 }
 
 const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };

@@ -8,6 +8,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { GuaranteeChips } from '../../features/guarantees/guarantee-chips';
 import { WelcomeCard } from '../../features/help/welcome-card';
 import { HistoryBanner } from '../../features/playback/history-banner';
+import { useStoryStore } from '../../state/story-store';
 import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../state/ui-store';
 import { useScreen } from '../../state/use-screen';
 import { StageView } from '../../views/stage-view';
@@ -40,6 +41,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const live = useViewSelector((shown) => shown.live);
   const isFirstScreen = useIsFirstScreen();
   const hasWelcome = useScreen() !== 'desk' && isFirstScreen;
+  const hasBeat = useStoryStore((story) => story.current !== undefined || story.steppedTo !== undefined);
   const isRing = stage === 'ring';
   return (
     <StageSection stage={stage}>
@@ -54,7 +56,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
       <div className="flex min-h-0 flex-1 flex-col">
         <StageView stage={stage} />
       </div>
-      {only === undefined && !isFirstScreen && (
+      {only === undefined && (hasBeat || !isFirstScreen) && (
         <div className="mx-3 mb-1.5 h-16 shrink-0 @xl:h-13">
           <Caption />
         </div>

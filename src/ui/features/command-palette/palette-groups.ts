@@ -24,7 +24,6 @@ const MAX_CHARACTERS = 24;
 
 const SPEEDS: readonly Speed[] = [0.01, 0.1, 0.25, 1, 10, 100, 'auto', 'max'];
 const STEP_MODES: readonly (readonly [stride: StepMode, each: string])[] = [
-  ['beat', 'beat of the story'],
   ['event', 'event'],
   ['message', 'delivered or lost message'],
   ['key', 'event on the selected key'],
@@ -58,8 +57,10 @@ const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
 
 const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
   { label: playing ? 'Pause' : 'Play', key: 'Space', run: () => void actions.togglePlay() },
-  { label: 'Step forward', key: '→', words: ['next', 'beat', 'event'], run: () => void actions.step() },
-  { label: 'Step back', key: '←', words: ['past', 'rewind'], run: () => void actions.back() },
+  { label: 'Next beat of the story', key: 'PgDn', run: () => void actions.nextBeat() },
+  { label: 'Previous beat of the story', key: 'PgUp', run: () => void actions.previousBeat() },
+  { label: 'Step one event', key: '→', run: () => void actions.step() },
+  { label: 'Back one event', key: '←', words: ['past', 'rewind'], run: () => void actions.back() },
   {
     label: 'Wait between actions: on or off',
     run: () => useUiStore.setState((ui) => ({ waitsBetweenActions: !ui.waitsBetweenActions })),

@@ -4,8 +4,8 @@ import { DialogFrame } from '../../components/dialog-frame';
 
 const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
   { keys: ['Space'], does: 'Play or pause' },
-  { keys: ['→'], does: 'Step forward by a beat, or by the chosen step size' },
-  { keys: ['←'], does: 'Step back' },
+  { keys: ['→'], does: 'Step forward one event' },
+  { keys: ['←'], does: 'Back one event' },
   { keys: ['Home', 'End'], does: 'Jump to the beginning or to now' },
   { keys: ['1', '–', '9'], does: 'Select a node' },
   { keys: ['PgUp', 'PgDn'], does: 'Previous or next beat or lesson step' },

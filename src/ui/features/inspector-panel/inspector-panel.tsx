@@ -29,12 +29,12 @@ export function InspectorPanel() {
   };
   return (
     <Tabs.Root value={tab} onValueChange={selectTab} className="flex h-full flex-col bg-panel">
-      <Tabs.List aria-label="Inspector" className="flex shrink-0 flex-wrap gap-0.5 px-2.5 pt-2.5">
+      <Tabs.List aria-label="Inspector" className="flex shrink-0 flex-wrap justify-between px-1.5 pt-2.5 pb-1">
         {INSPECTOR_TABS.map((value) => (
           <Tabs.Trigger
             key={value}
             value={value}
-            className="rounded-md px-1.5 py-1 text-ink-2 hover:text-ink data-[state=active]:bg-raised data-[state=active]:font-medium data-[state=active]:text-ink"
+            className="rounded-md px-1 py-1 text-ink-2 hover:text-ink data-[state=active]:bg-raised data-[state=active]:font-medium data-[state=active]:text-ink"
           >
             {LABELS[value]}
           </Tabs.Trigger>

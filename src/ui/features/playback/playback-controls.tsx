@@ -1,8 +1,8 @@
-// Back, play/pause and step buttons. They move through history, or advance the cluster in the live view.
-import { ChevronDown, Pause, Play, SkipBack, StepForward } from 'lucide-react';
+// Back, play/pause, next and step buttons. They move through history, or advance the cluster in the live view.
+import { ChevronDown, Pause, Play, SkipBack, SkipForward, StepForward } from 'lucide-react';
 import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
-import { IconButton } from '../../components/icon-button';
+
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
 import { useActions, useViewSelector } from '../../context/lab-context';
@@ -16,16 +16,24 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
   const open = useViewSelector((_, { phase }) => phase === 'open');
   const isEmpty = useViewSelector(({ view }) => view.counts.events === 0);
   const position = useUiStore((ui) => ui.viewPosition);
-  const { togglePlay, step, back } = useActions();
+  const { togglePlay, step, nextBeat, previousBeat } = useActions();
   const { watching } = usePage();
   const inHistory = position !== 'live';
   const playing = inHistory ? position.playing === true : labPlays;
   const off = !inHistory && (watching || !open);
   const stepLabel = useStepLabel();
-  const stepVerb = stepLabel === 'beat' ? 'Next' : 'Step';
+
   return (
-    <fieldset aria-label="Playback controls" className="flex items-center gap-2 max-sm:gap-1">
-      <IconButton icon={SkipBack} label={`Back one ${stepLabel} (←)`} framed disabled={isEmpty} onClick={back} />
+    <fieldset aria-label="Playback controls" className="flex items-center gap-1">
+      <Button
+        disabled={isEmpty}
+        onClick={() => void previousBeat()}
+        title="Previous beat of the story (PgUp)"
+        aria-label="Back"
+        size={compact ? 'square' : 'narrow'}
+      >
+        {compact ? <SkipBack aria-hidden size="0.875rem" /> : 'Back'}
+      </Button>
       <Button
         look="primary"
         disabled={off}
@@ -38,19 +46,29 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
         {playing ? <Pause aria-hidden size="0.875rem" /> : <Play aria-hidden size="0.875rem" />}
         {!compact && (playing ? 'Pause' : 'Play')}
       </Button>
+      <Button
+        disabled={off}
+        onClick={() => void nextBeat()}
+        title="Next beat of the story (PgDn)"
+        aria-label="Next"
+        size={compact ? 'square' : 'narrow'}
+      >
+        {compact ? <SkipForward aria-hidden size="0.875rem" /> : 'Next'}
+      </Button>
       <div className="flex items-center">
-        <Button
-          disabled={off}
-          onClick={() => void step()}
-          title={`Forward one ${stepLabel} (→)`}
-          aria-label={stepVerb}
-          size={compact ? 'square' : 'normal'}
-          className="rounded-r-none"
-        >
-          {!compact && stepVerb}
-          <StepForward aria-hidden size="0.875rem" />
-        </Button>
-        <StepModeMenu />
+        {!compact && (
+          <Button
+            disabled={off}
+            onClick={() => void step()}
+            title={`Forward one ${stepLabel} (→)`}
+            aria-label="Step"
+            size="square"
+            className="rounded-r-none"
+          >
+            <StepForward aria-hidden size="0.875rem" />
+          </Button>
+        )}
+        <StepMenu isAttached={!compact} canStep={!off} />
       </div>
     </fieldset>
   );
@@ -62,13 +80,14 @@ function useStepLabel(): string {
   return stride === 'key' ? `event on ${key === undefined ? 'the selected key' : truncateMiddle(key, 20)}` : stride;
 }
 
-function StepModeMenu() {
+function StepMenu({ isAttached, canStep }: { readonly isAttached: boolean; readonly canStep: boolean }) {
+  const { step, back } = useActions();
+  const stepLabel = useStepLabel();
   const stride = useUiStore((ui) => ui.stride);
   const key = useUiStore((ui) => ui.selectedKey);
   const choose = useUiStore((ui) => ui.choose);
   const waits = useUiStore((ui) => ui.waitsBetweenActions);
   const items: readonly (readonly [StepMode, string])[] = [
-    ['beat', 'Each beat of the story'],
     ['event', 'Each event'],
     ['message', 'Each delivered or lost message'],
     ['key', key === undefined ? 'Each event on the selected key' : `Each event on ${truncateMiddle(key, 24)}`],
@@ -79,11 +98,18 @@ function StepModeMenu() {
     <Menu
       align="start"
       trigger={
-        <Button aria-label="Advance by" size="narrow" className="rounded-l-none border-l-0 px-1">
+        <Button
+          aria-label="Advance by"
+          size="narrow"
+          className={isAttached ? 'rounded-l-none border-l-0 px-1' : 'px-1'}
+        >
           <ChevronDown aria-hidden size="0.875rem" />
         </Button>
       }
     >
+      <MenuItem checked={waits} onSelect={() => choose({ waitsBetweenActions: !waits })}>
+        Wait between actions
+      </MenuItem>
       {items.map(([value, label]) => (
         <MenuItem
           key={value}
@@ -94,9 +120,10 @@ function StepModeMenu() {
           {label}
         </MenuItem>
       ))}
-      <MenuItem checked={waits} onSelect={() => choose({ waitsBetweenActions: !waits })}>
-        Wait between actions
+      <MenuItem disabled={!canStep} onSelect={() => void step()}>
+        Forward one {stepLabel}
       </MenuItem>
+      <MenuItem onSelect={() => void back()}>Back one {stepLabel}</MenuItem>
     </Menu>
   );
 }

@@ -1,0 +1,99 @@
+// The narrated story: captions, the list of beats, moving by beats, and the pace of the live clock.
+import type { Page } from '@playwright/test';
+import { client, inPage, nodeRow, openQuiet, putByHand } from './support/lab-page';
+import { expect, test } from './support/test';
+
+const caption = (page: Page) => page.locator('[data-caption]');
+const beats = (page: Page) => page.getByRole('list', { name: 'Story' }).getByRole('button');
+const transport = (page: Page) => inPage(page, (lab) => lab.status().transport);
+
+const PUT = [
+  'phone asks n2 to put cart = “pen”.',
+  'n2 stores “pen” and sends it to n1 and n5. It needs W=2 copies stored.',
+  /^n2 and n\d have acknowledged \(W=2\), so n2 tells phone that the put succeeded\.$/,
+] as const;
+
+async function openPlaying(page: Page): Promise<void> {
+  await openQuiet(page, {}, { executor: 'in-process' });
+  await inPage(page, async (lab) => {
+    await lab.put('other', 1);
+    await lab.play();
+  });
+  await expect(caption(page)).toContainText('succeeded');
+}
+
+test('the list of beats, Back, Next and the presenter’s keys move the playhead', { tag: '@main' }, async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart', 'pen');
+  await expect(beats(page)).toHaveText([...PUT]);
+  await expect(caption(page)).toHaveText(PUT[2]);
+  await beats(page).first().click();
+  await expect(page.getByText('You are viewing the past')).toBeVisible();
+  await expect(caption(page)).toHaveText(PUT[0]);
+  await page.keyboard.press('PageDown');
+  await expect(caption(page)).toHaveText(PUT[1]);
+  await expect(beats(page).nth(1)).toHaveAttribute('aria-current', 'step');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(caption(page)).toHaveText(PUT[2]);
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(caption(page)).toHaveText(PUT[1]);
+  await page.keyboard.press('PageUp');
+  await expect(caption(page)).toHaveText(PUT[0]);
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await expect(caption(page)).toHaveAttribute('data-caption', 'event');
+  await expect(caption(page)).toContainText('cart');
+});
+
+test('Next runs a paused lab to each beat in turn', async ({ page }) => {
+  await openPlaying(page);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect.poll(() => transport(page)).toBe('paused');
+  await putByHand(page, 'cart', 'pen');
+  for (const sentence of PUT) {
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await expect(caption(page)).toHaveText(sentence);
+  }
+  await expect.poll(() => transport(page)).toBe('paused');
+  await expect(page.getByText('You are viewing the past')).toBeHidden();
+});
+
+test('at the default speed, each beat is shown before the next one happens', async ({ page }) => {
+  await openPlaying(page);
+  const shown = await caption(page).evaluateHandle((element) => {
+    const seen: { text: string | null; responses: number | undefined }[] = [];
+    const record = () =>
+      seen.push({ text: element.textContent, responses: window.ringside?.events({ kind: 'RequestAnswered' }).length });
+    new MutationObserver(record).observe(element, { childList: true, characterData: true, subtree: true });
+    return seen;
+  });
+  await putByHand(page, 'cart', 'pen');
+  await expect(caption(page)).toHaveText(PUT[1]);
+  await expect(client(page).getByRole('button', { name: 'Get' })).toBeEnabled();
+  await expect(caption(page)).toHaveText(PUT[2]);
+  expect(await shown.jsonValue()).toEqual([
+    { text: PUT[0], responses: 1 },
+    { text: PUT[1], responses: 1 },
+    { text: expect.stringMatching(PUT[2]), responses: 2 },
+  ]);
+});
+
+test('the lab can wait between actions, and each action resumes it', async ({ page }) => {
+  await openPlaying(page);
+  await page.getByRole('button', { name: 'Advance by' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'Wait between actions' }).click();
+  await expect.poll(() => transport(page)).toBe('paused');
+  await nodeRow(page, 'n5').getByRole('button', { name: /^kill/i }).click();
+  await expect(caption(page)).toHaveText('n5 crashes.');
+  await putByHand(page, 'cart', 'pen');
+  await expect(caption(page)).toContainText('as a hint, to deliver it to n5 later');
+  await expect.poll(() => transport(page)).toBe('paused');
+  const kinds = await inPage(page, (lab) => lab.events().map(({ kind }) => kind));
+  expect(kinds.filter((kind) => kind === 'RequestClosed')).toHaveLength(2);
+  expect(kinds).not.toContain('NodeSuspected');
+});
+
+test('a caption shows markup as text', async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, '<i>k</i>', '<b>v</b>');
+  await expect(beats(page).first()).toContainText('put <i>k</i> = “<b>v</b>”');
+});
