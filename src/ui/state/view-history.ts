@@ -110,9 +110,13 @@ export function recordViewHistory(): () => void {
       dialog: dialogs.get(current?.id ?? '') ?? dialogFromUrl(),
     };
     const isUnchanged = wanted.stage === stage && wanted.dialog === dialog;
-    if (current !== undefined && left?.isClosed && left.parent === current.id && isUnchanged) window.history.back();
-    else if (isUnchanged) refresh();
-    else withoutHistoryEntry(() => choose({ ...wanted, ...(wanted.stage !== stage && { phoneTab: 'ring' }) }));
+    const repeats = (child?: Entry, parent?: Entry): boolean =>
+      isUnchanged && child?.isClosed === true && parent !== undefined && child.parent === parent.id;
+    if (repeats(left, current)) window.history.back();
+    else if (repeats(current, left)) window.history.forward();
+    else if (current === undefined && isUnchanged) refresh();
+    else if (!isUnchanged)
+      withoutHistoryEntry(() => choose({ ...wanted, ...(wanted.stage !== stage && { phoneTab: 'ring' }) }));
   };
   current = storedEntry();
   record('replace', { isClosed: current?.wasDialog === true && dialogFromUrl() === undefined });
