@@ -4,6 +4,7 @@ import { addTime, type LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
+import { quorumField } from '../../protocol/quorum-levels';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import { describeEvent } from '../../trace/text/describe-event';
@@ -15,15 +16,23 @@ import { hasInitialDiskData, incompleteJournalError, type Run, withoutLastComman
 /** A larger journal would take too long to replay. */
 const MAX_JOURNAL_BYTES = 64 * 1024 * 1024;
 
+/** Whether a rerun's requests keep their own R and W, or all use the cluster's. */
+export type RerunQuorums = 'own' | 'cluster';
+
 /**
- * Returns the run up to and including `at`. If the settings change, the commands of all sessions (page loads) are
+ * Returns the run up to and including `at`. If the settings or quorums change, the commands of all sessions (page loads) are
  * joined into one session that starts from the run's initial disks. Rejects with LabError `run-goes-on`, `watching`,
  * `unreadable` or `bad-config`.
  */
-export async function branchOf(lab: ObservableLab, at: LabTime, changes: SettingsInput = {}): Promise<Run> {
+export async function branchOf(
+  lab: ObservableLab,
+  at: LabTime,
+  changes: SettingsInput = {},
+  quorums: RerunQuorums = 'own',
+): Promise<Run> {
   const { config, seed } = lab;
   const settings = settingsFrom({ ...config, nodes: [...config.nodes], ...changes });
-  const hasNewSettings = JSON.stringify(settings) !== JSON.stringify(config);
+  const hasNewSettings = quorums === 'cluster' || JSON.stringify(settings) !== JSON.stringify(config);
   const sessions = (await sessionsOf(lab)).filter(({ standing }) => standing === undefined || standing.at <= at);
   const played = hasNewSettings ? sessions : sessions.slice(-1);
   const begun = hasNewSettings ? sessions.slice(0, 1) : sessions;
@@ -33,7 +42,8 @@ export async function branchOf(lab: ObservableLab, at: LabTime, changes: Setting
     seed,
     commands: played
       .flatMap(({ commands }, i) => (i === 0 ? commands : commands.map(withClientsOwnContext)))
-      .filter((logged) => logged.at <= at),
+      .filter((logged) => logged.at <= at)
+      .map((logged) => (quorums === 'cluster' ? withClusterQuorum(logged) : logged)),
     until: addTime(at, 1),
     trace: undefined,
     shown: undefined,
@@ -51,6 +61,14 @@ function withClientsOwnContext(logged: LoggedCommand): LoggedCommand {
   const { request } = command;
   if (request.op === 'get' || request.client === undefined || !Array.isArray(request.context)) return logged;
   return { ...logged, command: { ...command, request: { ...request, context: 'known' } } };
+}
+
+function withClusterQuorum(logged: LoggedCommand): LoggedCommand {
+  const { command } = logged;
+  if (command.kind !== 'Request') return logged;
+  const { quorum, ...request } = command.request;
+  const kept = quorumField(request.op, { ...quorum, r: undefined, w: undefined });
+  return { ...logged, command: { ...command, request: { ...request, ...kept } } };
 }
 
 /** Returns all sessions, including the current session's commands. */

@@ -14,7 +14,7 @@ import type {
 } from '../../lab/api/lab-api';
 import type { LoadOptions } from '../../lab/api/load-options';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
-import type { branchOf } from '../../lab/runs/branch';
+import type { branchOf, RerunQuorums } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
@@ -27,6 +27,7 @@ import { changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { branchFromLesson, shownLesson } from '../state/lesson-player';
+import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
@@ -152,7 +153,10 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         key,
         dedupeKey: [toValueInput(value), options],
         work: (by) => by.put(key, value, { ...formOptions(lab, client, 'put'), ...options }),
-        follow: (form, result, merged) => formAfterPut(form, key, value, result, merged),
+        follow: (form, result, merged) => {
+          const isBlind = lab.view('requests').recent.get(result.request)?.given === undefined;
+          return formAfterPut(form, key, value, result, merged, isBlind);
+        },
       }),
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
     get: (client: string | undefined, key: string, options?: GetOptions) =>
@@ -303,22 +307,29 @@ export function createSingleFlight(): <T>(key: string, start: () => Promise<T>) 
 }
 
 type Changes = Parameters<typeof branchOf>[2];
+type BranchOptions = OpenRunOptions & { readonly quorums?: RerunQuorums };
 
 /** Actions that branch a new run from the displayed time. */
 function branchActions(lab: ObservableLab) {
-  const openBranch = async (changes: Changes, name?: string, options: OpenRunOptions = {}): Promise<boolean> => {
+  const openBranch = async (
+    changes: Changes,
+    name?: string,
+    { quorums, ...options }: BranchOptions = {},
+  ): Promise<boolean> => {
     const { viewPosition } = useUiStore.getState();
     const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
     const { shown } = useRuns.getState();
     try {
       const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));
-      const run = await branchOf(lab, at, changes);
-      const settingsDiffer = describeSettingsDiff(lab.config, run.settings) !== '';
-      return await openRun(run, {
+      const run = await branchOf(lab, at, changes, quorums);
+      const settingsDiffer = quorums === 'cluster' || describeSettingsDiff(lab.config, run.settings) !== '';
+      const isOpen = await openRun(run, {
         ...options,
         name: name ?? `from ${clockText(at)}`,
         fork: { run: shown, at: settingsDiffer ? labTime(0) : at }, // changed settings apply from the start
       });
+      if (isOpen && settingsDiffer) resetRequestQuorum();
+      return isOpen;
     } catch (thrown) {
       showBranchError(thrown);
       return false;
@@ -327,7 +338,8 @@ function branchActions(lab: ObservableLab) {
   return {
     branchHere: async () => void (await openBranch({})),
     /** Replays the same commands from the start to the displayed time, with changed settings. */
-    branchWith: async (changes: Changes, name: string) => void (await openBranch(changes, name)),
+    branchWith: async (changes: Changes, name: string, options?: BranchOptions) =>
+      void (await openBranch(changes, name, options)),
     /** Branches the run onto the in-process executor and resumes it there. The trace is the same as on Web Workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();

@@ -49,6 +49,13 @@ describe('the client form’s value field', () => {
     expect(formAfterPut(typed, KEY, ['pen'], responseWith(['pen', 'ink'])).text).toBe('["pen","ink"]');
   });
 
+  it('keeps the value of a blind put, and offers the merge of the siblings that it made', () => {
+    const typed = applyEdit(DEFAULT_FORM, { text: '["pen"]' });
+    const put = formAfterPut(typed, KEY, ['pen'], responseWith(['pen'], ['ink']), ['pen', 'ink'], true);
+    expect(put.text).toBe('["pen"]');
+    expect(adoptLastValue(put).text).toBe('["pen","ink"]');
+  });
+
   it('ignores responses for other keys', () => {
     expect(formAfterRead(DEFAULT_FORM, 'other', responseWith('x')).text).toBe(DEFAULT_FORM.text);
     expect(formAfterPut(DEFAULT_FORM, 'other', 'x', responseWith('x')).text).toBe(DEFAULT_FORM.text);

@@ -59,17 +59,21 @@ export function formAfterRead(form: ClientForm, key: string, result: OperationRe
   return form.typed || form.key !== key ? read : withValue(read, singleValueOf(result, merged));
 }
 
-/** Shows the stored value after a put, so that the next put neither restores an old value nor undoes a merge. */
+/**
+ * Shows the stored value after a put, so that the next put neither restores an old value nor undoes a merge. A blind
+ * put leaves the field alone, because its client never asked to read the key.
+ */
 export function formAfterPut(
   form: ClientForm,
   key: string,
   value: PlainValue,
   result: OperationResult,
   merged?: PlainValue,
+  isBlind = false,
 ): ClientForm {
   const answered = withResponse(form, result, merged);
   if (result.outcome !== 'ok' || form.key !== key || (form.typed && !formHoldsValue(form, value))) return answered;
-  return { ...withValue(answered, singleValueOf(result, merged) ?? value), typed: false };
+  return { ...withValue(answered, isBlind ? value : (singleValueOf(result, merged) ?? value)), typed: false };
 }
 
 export const formAfterDelete = (form: ClientForm, result: OperationResult): ClientForm => withResponse(form, result);

@@ -1,5 +1,5 @@
 // The top bar: logo, cluster settings and menu, playback controls and appearance.
-import { CircleHelp, PanelLeft, PanelRight } from 'lucide-react';
+import { CircleHelp, Hourglass, PanelLeft, PanelRight } from 'lucide-react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
@@ -53,6 +53,7 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
         className={`flex ${isOneLine ? 'shrink-0 grow' : 'flex-1 flex-wrap'} items-center justify-center gap-x-2 gap-y-1 max-sm:justify-start max-sm:gap-x-1`}
       >
         <PlaybackControls compact={screen === 'phone'} />
+        {isOneLine && !isFirstScreen && <WaitSwitch />}
         <SpeedControl compact={isCompact} />
         <LabClock compact={isCompact} />
       </div>
@@ -77,6 +78,22 @@ function useHasSteppers(screen: Screen): boolean {
   const hasClient = useBreakpoint('wide');
   const isFormOpen = useUiStore((ui) => (screen === 'phone' ? ui.phoneTab : ui.drawer) === 'client');
   return isAllowed && !areSettingsHidden && !isFirstScreen && (hasClient || isFormOpen);
+}
+
+function WaitSwitch() {
+  const waits = useUiStore((ui) => ui.waitsBetweenActions);
+  return (
+    <Button
+      size="narrow"
+      aria-label="Wait between actions"
+      aria-pressed={waits}
+      title="Stops the clock after each action, so that no repair happens while you talk"
+      className="aria-pressed:border-accent aria-pressed:bg-accent-soft! aria-pressed:text-accent"
+      onClick={() => useUiStore.getState().choose({ waitsBetweenActions: !waits })}
+    >
+      <Hourglass aria-hidden size="0.875rem" /> Wait
+    </Button>
+  );
 }
 
 function DrawerButton({ drawer }: { readonly drawer: 'client' | 'inspector' }) {

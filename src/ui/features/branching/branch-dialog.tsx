@@ -3,11 +3,12 @@ import { type FormEvent, useState } from 'react';
 import { checkSettings } from '../../../lab/settings/validate-settings';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
-import { Input, Labelled } from '../../components/fields';
+import { Checkbox, Input, Labelled } from '../../components/fields';
 import { useActions, useLab, useView } from '../../context/lab-context';
 import type { ConfigInput } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { describeSettingsDiff } from '../../format/settings-summary';
+import { useRequestSettings } from '../../state/request-quorum';
 import { mergeFunctionFromForm, parseNumberField, toFormValues } from '../settings/cluster-form';
 import { MergeFunctionField } from '../settings/merge-function-field';
 import { SettingField } from '../settings/setting-field';
@@ -22,9 +23,12 @@ const SETTINGS = SETTING_GROUPS.flatMap(({ settings }) => settings).filter(({ na
 
 export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
   const { config } = useLab();
-  const { at } = useView();
+  const { at, view } = useView();
   const { branchWith } = useActions();
-  const [values, setValues] = useState(() => toFormValues(config));
+  const next = useRequestSettings(config);
+  const [values, setValues] = useState(() => toFormValues(next));
+  const hasOwnQuorums = [...view.requests.recent.values()].some(({ quorum }) => (quorum?.r ?? quorum?.w) !== undefined);
+  const [overrides, setOverrides] = useState(true);
   const [name, setName] = useState('');
   const editable = SETTINGS.filter((setting) => setting.name in values); // omits N if the cluster has datacenters
 
@@ -36,13 +40,16 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
     ['mergeFunction', mergeFunctionFromForm(values)],
   ]) as ConfigInput;
   const check = checkSettings({ ...config, ...changes }, 'in-process');
-  const diffText = check.accepted ? describeSettingsDiff(config, check.settings) : '';
+  const quorums = hasOwnQuorums && overrides ? 'cluster' : 'own';
+  // If the requests had their own quorums, R and W are news even where they equal the cluster's.
+  const from = quorums === 'cluster' ? { ...config, r: 0, w: 0 } : config;
+  const diffText = check.accepted ? describeSettingsDiff(from, check.settings) : '';
   const defaultName = diffText === '' ? 'rerun' : `rerun with ${diffText}`;
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     onClose();
-    void branchWith(changes, name.trim() === '' ? defaultName : name.trim());
+    void branchWith(changes, name.trim() === '' ? defaultName : name.trim(), { quorums });
   };
 
   return (
@@ -70,6 +77,11 @@ export function BranchDialog({ onClose }: { readonly onClose: () => void }) {
             onChange={(value) => setValues({ ...values, [setting.name]: value })}
           />
         ))}
+        {hasOwnQuorums && (
+          <Checkbox className="gap-1.5 sm:col-span-2" checked={overrides} onChange={setOverrides}>
+            Use this R and W also for the requests that had their own
+          </Checkbox>
+        )}
         <MergeFunctionField values={values} onChange={(mergeFunction) => setValues({ ...values, mergeFunction })} />
         <Labelled label="Name">
           <Input value={name} placeholder={defaultName} maxLength={200} onChange={setName} />

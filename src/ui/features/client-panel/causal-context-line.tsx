@@ -23,7 +23,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const { consistency, conflicts } = useLab().config;
   const keepsBoth = consistency !== 'cp' && conflicts !== 'last-write-wins' && !form.blind;
   const isWriting = useViewSelector(({ view }) => keepsBoth && hasPendingWrite(view.requests, name, form.key));
-  const reloaded = useViewSelector(({ view }) => view.cluster.session > 1);
+  const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
   const hasSiblings = !form.blind && known !== undefined && unmergedSiblingCount(known) > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
@@ -45,7 +45,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
           </Button>
         </>
       )}
-      {hasRead && form.typed && canAdoptLastValue(form) && (
+      {hasRead && (form.typed || known.op === 'put') && canAdoptLastValue(form) && (
         <>
           {' · '}
           <Button look="link" title="Replaces the value you typed" onClick={() => changeForm(name, adoptLastValue)}>

@@ -1,15 +1,18 @@
 // One request in the operation list: operation, key, outcome, replica responses and quorum progress.
 import { memo } from 'react';
+import { addTime } from '../../../base/ids';
 import type { RequestView } from '../../../trace/views/views';
+import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
-import { useViewSelector } from '../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
 import { type Anomaly, anomalyOf } from '../../selectors/request-anomalies';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
+import { useInCourse } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { ReplicaTable } from '../request-details/replica-table';
 import { TONE_CLASSES } from '../request-details/tone-classes';
@@ -47,6 +50,7 @@ function UnmemoisedOperationRow({ request }: { readonly request: RequestView }) 
           <GlossaryText skipTabStops text={request.reason} />
         </p>
       )}
+      {anomaly?.kind === 'stale' && <RerunButton request={request} />}
       <ReplicaTable request={request} />
       {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
       {anomaly !== undefined && (
@@ -91,6 +95,34 @@ const ANOMALY_TONES: Readonly<Record<Anomaly['kind'], Tone>> = {
 function useAnomaly(request: RequestView): Anomaly | undefined {
   const json = useViewSelector(({ view }) => JSON.stringify(anomalyOf(request, view)));
   return json === undefined ? undefined : (JSON.parse(json) as Anomaly);
+}
+
+/** If a stale read's quorum need not overlap the write's, offers the same commands again with majorities. */
+function RerunButton({ request: { needed, missed, startedAt } }: { readonly request: RequestView }) {
+  const { n, replicasPerDc } = useLab().config;
+  const { branchWith } = useActions();
+  const canAct = useCanAct();
+  const written = useViewSelector(({ view }) => missed && view.requests.recent.get(missed.request)?.needed);
+  if (useInCourse() || IS_EMBED || replicasPerDc !== undefined || written === undefined || needed + written > n)
+    return null;
+  const majority = Math.floor(n / 2) + 1;
+  const quorums = `R = W = ${majority}`;
+  const rerun = () =>
+    branchWith({ r: majority, w: majority }, `rerun with ${quorums}`, {
+      quorums: 'cluster',
+      onShow: () => useUiStore.getState().goTo({ at: addTime(startedAt, -1), playing: true }),
+    });
+  return (
+    <Button
+      size="small"
+      className="relative z-10 mt-1"
+      title="Repeats the same faults, writes and reads in a separate run, and plays this read"
+      disabled={!canAct}
+      onClick={() => void rerun()}
+    >
+      Rerun with {quorums}
+    </Button>
+  );
 }
 
 /** A separate component, so that a change in cluster state re-renders only the advice and not the whole row. */

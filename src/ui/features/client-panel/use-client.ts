@@ -1,14 +1,13 @@
 // Hook for the active client: its form, request handlers and causal context at the displayed time.
 
 import type { ObservableLab } from '../../../lab/api/lab-api';
-import { quorumField } from '../../../lab/settings/quorum-queries';
 import { lastResponseOf } from '../../../trace/projections/client-contexts';
 import type { Actions } from '../../actions/actions';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
 import { parseValueInput } from '../../format/values';
 import { applyEdit, type ClientForm } from '../../state/client-form';
-import { changeForm, useActiveClientForm } from '../../state/clients';
+import { changeForm, formOptions, useActiveClientForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 
 export function useClient() {
@@ -32,10 +31,9 @@ const isViaNodeKnown = (lab: ObservableLab, { via }: ClientForm): boolean =>
 
 /** Sends put, get and delete requests from a client's form. Shared by the form's buttons and the command palette. */
 export function clientRequestHandlers(lab: ObservableLab, actions: Actions, name: string, form: ClientForm) {
-  const { key, blind, quorum } = form;
+  const { key, blind } = form;
   const read = parseValueInput(form.text, form.type);
-  const via = isViaNodeKnown(lab, form) ? { via: form.via } : {};
-  const options = { ...via, ...(blind && { blind }), ...quorumField('put', quorum)?.quorum };
+  const options = { ...(blind && { blind }), ...formOptions(lab, name, 'put') }; // a put with other options is not a duplicate;
   const selectKey = () => useUiStore.getState().select({ selectedKey: key, selectedRequest: undefined });
   return {
     read,
@@ -46,7 +44,7 @@ export function clientRequestHandlers(lab: ObservableLab, actions: Actions, name
     },
     get: async () => {
       selectKey();
-      await actions.get(name, key, { ...via, ...quorumField('get', quorum)?.quorum });
+      await actions.get(name, key);
     },
     remove: async () => {
       selectKey();

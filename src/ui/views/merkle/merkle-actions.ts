@@ -62,6 +62,21 @@ export async function watchRepair(lab: ObservableLab, actions: Actions, replicas
   else if (outcome === 'none')
     toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');
   if (outcome === 'started' || wasPlaying) await lab.play();
+  if (outcome === 'started') await whenRoundsEnd(lab, replicas.range);
+}
+
+/** Keeps the user's action open during the round, or "Wait between actions" would stop the clock halfway through it. */
+function whenRoundsEnd(lab: ObservableLab, range: string): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const rounds = lab.status().phase === 'open' ? [...lab.view('merkle').latest.values()] : [];
+      if (rounds.some((round) => round.range === range && round.outcome === 'running')) return;
+      for (const stop of stops) stop();
+      resolve();
+    };
+    const stops = [lab.on('events', check), lab.on('status', check)];
+    check();
+  });
 }
 
 const SECONDS_PER_LEVEL = 0.9;

@@ -10,6 +10,7 @@ import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText } from '../../format/numbers';
+import { asUserAction } from '../../state/story-store';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
 import { BucketKeys } from './bucket-keys';
@@ -269,7 +270,11 @@ function MainAction({ differing, isBusy, run }: MainActionProps) {
   }
   if (!lab.config.antiEntropy) return null;
   return (
-    <Button look="primary" disabled={isDisabled} onClick={() => run(() => watchRepair(lab, actions, differing))}>
+    <Button
+      look="primary"
+      disabled={isDisabled}
+      onClick={() => run(() => asUserAction(() => watchRepair(lab, actions, differing)))}
+    >
       {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
     </Button>
   );

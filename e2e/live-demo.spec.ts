@@ -1,0 +1,122 @@
+// The controls of an improvised demo: the header's R and W, a stale read and its cure, and projector mode.
+import type { Page } from '@playwright/test';
+import { chooseVia, client, clientTab, createLab, inPage, openQuiet, operations, putByHand } from './support/lab-page';
+import { expect, test } from './support/test';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const header = (page: Page) => page.getByRole('banner');
+const showView = (page: Page, name: string) =>
+  page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name }).click();
+
+test('the steppers set the quorum of every client’s next requests, within what the cluster allows', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await button(page, 'Lower R').click();
+  await button(page, 'Raise W').click();
+  await expect(header(page)).toContainText('N3R1W3');
+  for (const name of ['Lower R', 'Raise W']) await expect(button(page, name)).toBeDisabled();
+  await clientTab(page, 'laptop').click();
+  await putByHand(page, 'cart', 'pen');
+  await expect(operations(page).first()).toContainText('3 acks (W=3)');
+  await button(page, 'Get').click();
+  await expect(operations(page).first()).toContainText('R=1');
+  expect(await inPage(page, ({ config }) => [config.r, config.w])).toEqual([2, 2]);
+
+  await createLab(page, { consistency: 'cp' }, { executor: 'in-process' });
+  await expect(header(page)).toContainText('N3R2W2');
+  await expect(button(page, 'Lower R')).toBeDisabled();
+  await expect(button(page, 'Raise R')).toBeEnabled();
+  await createLab(page, { consistency: 'ca' }, { executor: 'in-process' });
+  await expect(header(page)).toContainText('N3R3W3');
+  await expect(button(page, 'Lower W')).toBeDisabled();
+});
+
+test('a stale read is cured by a rerun with R = W = 2, from its row or from the dialog', async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart:alice', 'old');
+  await expect(operations(page).first()).toContainText('ok');
+  await button(page, 'Lower R').click();
+  await button(page, 'Kill n3').click();
+  await putByHand(page, 'cart:alice', 'new');
+  await expect(operations(page).first()).toContainText('hint for n3');
+  await button(page, 'Start n3').click();
+  await chooseVia(page, 'n3');
+  await button(page, 'Get').click();
+  await expect(operations(page).first()).toContainText(/stale.*"old"/);
+
+  const expectCure = async () => {
+    await expect(page.getByLabel('Name of this run')).toHaveValue(/^rerun with R = /);
+    await expect(operations(page).first()).toContainText(/^getcart:alice.*R=2.*"new"/);
+    await expect(header(page)).toContainText('N3R2W2');
+    // The quorum cured it: n3 still had the old value when the read began.
+    const causes = await inPage(page, (lab) => {
+      const to = lab.events({ kind: 'RequestReceived' }).at(-1)?.at ?? 0;
+      return lab.events({ kind: 'VersionStored', node: 'n3', to }).map((event) => 'cause' in event && event.cause);
+    });
+    expect(causes).toEqual(['replicated']);
+  };
+  await button(page, 'Rerun with R = W = 2').click();
+  await expectCure();
+  await button(page, 'Close this run').click();
+  await button(page, 'Cluster').click();
+  await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
+  await button(page, 'Rerun').click();
+  await expectCure();
+});
+
+test('the via menu names the sides of a partition, and a blind put leaves the Value box alone', async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart', '["pen"]');
+  await expect(operations(page).first()).toContainText('ok');
+  await clientTab(page, 'laptop').click();
+  await putByHand(page, 'cart', '["ink"]');
+  await expect(client(page).getByRole('button', { name: 'use its value' })).toBeVisible();
+  await expect(client(page).getByLabel('Value')).toHaveValue('["ink"]');
+
+  await inPage(page, (lab) => lab.partition([['n1', 'n4']]).then(() => lab.kill('n5')));
+  await client(page).getByRole('button', { name: /via/ }).click();
+  await expect(page.getByRole('menuitemcheckbox')).toHaveText([
+    /^auto/,
+    'n1Side A',
+    'n4Side A',
+    'n2Side B',
+    'n3Side B',
+    'n5Side B · down',
+  ]);
+});
+
+test('projector mode enlarges the ring, and every view keeps Put in place and the controls on screen', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart', 'pen');
+  await expect(operations(page).first()).toContainText('ok');
+  const ringWidth = async () => {
+    const lefts = await page
+      .locator('[data-ring] [data-node]')
+      .evaluateAll((nodes) => nodes.map((node) => node.getBoundingClientRect().left));
+    return Math.max(...lefts) - Math.min(...lefts);
+  };
+  const expectFixedControls = async () => {
+    const put = await button(page, 'Put').boundingBox();
+    for (const view of ['Versions', 'Gossip', 'Storage', 'Merkle']) {
+      await showView(page, view);
+      expect(await button(page, 'Put').boundingBox(), view).toEqual(put);
+    }
+    for (const name of ['Lower R', 'Raise W', 'Kill n1', 'Kill n5', 'Make two replicas differ'])
+      await expect(button(page, name), name).toBeInViewport({ ratio: 1 });
+    await showView(page, 'Ring');
+  };
+  const normalWidth = await ringWidth();
+  await expectFixedControls();
+  await button(page, 'Appearance').click();
+  await page.getByRole('menuitemcheckbox', { name: /^Projector/ }).click();
+  await expect.poll(ringWidth).toBeGreaterThan(1.15 * normalWidth);
+  await expect(header(page)).toContainText('N3R2W2');
+  await expectFixedControls();
+  await button(page, 'Show the timeline').click();
+  await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
+});
