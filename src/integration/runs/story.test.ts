@@ -38,7 +38,7 @@ it('tells a hinted handoff from the crash to the deleted hint', async () => {
       "n5 has not responded in 100 ms, so n2 sends the write to n3 as a hint.",
       "n3 keeps “pen, cup” as a hint, to deliver it to n5 later.",
       "n5 restarts.",
-      "n5 replays 2 records from its commit log on disk to rebuild its memtable.",
+      "n5 replays 2 records from its write-ahead log on disk to rebuild its memtable.",
       "n3 can reach n5, so it hands over the hint that it kept: “pen, cup”.",
       "From the hint, n5 now has “pen, cup” in place of “pen”.",
       "n5 has acknowledged the hint, so n3 deletes it.",

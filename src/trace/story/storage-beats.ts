@@ -16,12 +16,12 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       if (request?.received.key !== key || request.detail === 'brief' || request.isClosed) return;
       if (cause !== 'coordinated' && cause !== 'replicated') return;
       const stores = (what: string) =>
-        `${node} appends ${what} to its commit log on disk, and keeps it in its memtable in memory.`;
+        `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`;
       say('log-appended', [stores(versionsText(siblings)), stores('the write')], { key });
       return;
     }
     case 'MemtableRotated':
-      say('memtable-full', `${node}’s memtable is full, so ${node} starts a new memtable and a new commit log.`);
+      say('memtable-full', `${node}’s memtable is full, so ${node} starts a new memtable and a new write-ahead log.`);
       return;
     case 'TableWritten':
       if (event.level > 0) return;
@@ -54,7 +54,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       if (event.records === 0) return;
       say(
         'log-replayed',
-        `${node} replays ${countText(event.records, 'record')} from its commit log on disk to rebuild its memtable.`,
+        `${node} replays ${countText(event.records, 'record')} from its write-ahead log on disk to rebuild its memtable.`,
         { tone: 'success', onlyIn: undefined },
       );
       return;

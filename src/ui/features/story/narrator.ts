@@ -3,6 +3,7 @@ import { labTime } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { LabEvent } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
+import { currentNodes } from '../../context/nodes';
 import { useStoryStore } from '../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../state/ui-store';
 import { traceIndexOf } from '../../state/view-at';
@@ -176,7 +177,8 @@ export class Narrator {
     const { story } = this.feed;
     const { current } = this;
     this.feed.catchUp(selectedKey);
-    this.beats = this.feed.beats({ view: stage, node: selectedNode });
+    const node = stage === 'storage' ? (selectedNode ?? currentNodes(this.lab)[0]) : undefined;
+this.beats = this.feed.beats({ view: stage, node });
     if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
     else {
       // The story was read again, with other ids.

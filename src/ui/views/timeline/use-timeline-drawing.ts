@@ -81,7 +81,17 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
     const known = lab.now();
     const knownUntil = live ? Math.min(time, known) : known;
     const selectionDeps = hasAggregatedItems(drawn.current.scene) ? [selectedRequest, selectedMessage] : [];
-    const deps = [devicePixelRatio, window.from, window.to, knownUntil, tracks.seen, layout, scroll, ...selectionDeps];
+    const deps = [
+      devicePixelRatio,
+      window.from,
+      window.to,
+      knownUntil,
+      tracks,
+      tracks.seen,
+      layout,
+      scroll,
+      ...selectionDeps,
+    ];
     const moment = { window, layout, scroll, knownUntil, selectedRequest, selectedMessage };
     const isNew = !shallowEqual(deps, drawn.current.deps);
     const scene = isNew ? buildTimelineScene(tracks, moment) : drawn.current.scene;
