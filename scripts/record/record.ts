@@ -1,11 +1,11 @@
-// `npm run record`: takes the README's screenshots of the five views, then records the demo lesson as a GIF. The page's
-// clock is advanced frame by frame, so a slow machine drops no frames.
+// `npm run record`: takes the screenshots of the views for the README and the guide, then records a narrated hinted
+// handoff as a GIF.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decode } from 'fast-png';
 import gifenc from 'gifenc';
-import type { Browser } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import type { Lab } from '../../src/lab/api/lab-api';
 import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
@@ -94,37 +94,66 @@ function pixelsOf({ png }: Frame) {
   return { rgba, width, height };
 }
 
-const FRAME_MS = 250;
-const MAX_FRAMES = 1000;
-const END_CARD_MS = 4000;
-/** The demo step whose last frame becomes screenshot.png. By then both sides of the partition have taken a write. */
-const SCREENSHOT_STEP = 4;
+const FRAME_MS = 200;
+const LAST_FRAME_MS = 4000;
 
 if (!ensureBuild()) process.exit(1);
-await withSite(dist, (address) => withBrowser((browser) => recordReadmeMedia(browser, address)));
+await withSite(dist, (address) =>
+  withBrowser(async (browser) => {
+    await screenshotViews(browser, address, join(root, 'docs/pictures'));
+    await recordHandoff(browser, address);
+  }),
+);
 
-async function recordReadmeMedia(browser: Browser, address: string): Promise<void> {
-  await screenshotViews(browser, address, join(root, 'docs/pictures'));
+/** Kills a replica, writes and restarts the replica, all with the page's controls at the default speed. */
+async function playHandoff(page: Page): Promise<void> {
+  const captionShown = async (kind: string, ms: number) => {
+    await page.locator(`[data-caption=${kind}]`).waitFor();
+    await page.waitForTimeout(ms);
+  };
+  const press = async (name: string) => {
+    await page.getByRole('button', { name, exact: true }).click();
+    await page.mouse.move(0, 0);
+  };
+  await page.waitForTimeout(1000);
+  await press('Kill node n5');
+  await page.getByRole('form', { name: 'Client' }).getByLabel('Value').fill('pen, cup');
+  await captionShown('node-crashed', 1200);
+  await press('Put');
+  await captionShown('timed-out', 2000);
+  await page.screenshot({ path: join(root, 'public/screenshot.png') });
+  await captionShown('hint-stored', 3000);
+  await press('Start node n5');
+  await captionShown('hint-deleted', 500);
+}
+
+async function recordHandoff(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);
-  await page.clock.install();
-  await page.goto(`${address}#lesson=demo`);
-  const card = page.getByRole('region', { name: 'Lesson', exact: true });
-  await card.getByRole('checkbox').uncheck();
-  await page.clock.pauseAt(Date.now() + 60_000);
-  await card.getByRole('button', { name: 'Replay' }).click();
-  await card.getByRole('checkbox').check();
-  await page.mouse.move(0, 0);
+  await page.goto(address);
+  await page.waitForFunction(() => window.ringside !== undefined);
+  await page.evaluate(async () => (await window.ringside?.create({}, { seed: 1 }))?.play());
+  const form = page.getByRole('form', { name: 'Client' });
+  await form.getByLabel('Key').fill('cart');
+  await form.getByLabel('Value').fill('pen');
+  await form.getByRole('button', { name: 'Put' }).click();
+  await page.locator('[data-caption=write-succeeded]').waitFor();
+  await page.waitForTimeout(4000);
 
   const frames: Frame[] = [];
-  while ((await card.getAttribute('data-lesson-done')) !== 'true') {
-    if (frames.length === MAX_FRAMES) throw new Error(`The demo did not end within ${MAX_FRAMES} frames.`);
-    const png = await page.screenshot();
-    frames.push({ png, ms: FRAME_MS });
-    if (page.url().endsWith(`/${SCREENSHOT_STEP}`)) writeFileSync(join(root, 'public/screenshot.png'), png);
-    await page.clock.fastForward(FRAME_MS);
-  }
-  const gif = encodeGif([...frames, { png: await page.screenshot(), ms: END_CARD_MS }]);
+  let isOver = false;
+  const played = playHandoff(page).finally(() => {
+    isOver = true;
+  });
+  const capture = async () => {
+    while (!isOver) {
+      const startedMs = Date.now();
+      const [png] = await Promise.all([page.screenshot(), page.waitForTimeout(FRAME_MS)]);
+      frames.push({ png, ms: Date.now() - startedMs }); // a slow machine gives fewer frames, at the same speed
+    }
+  };
+  await Promise.all([played, capture()]);
+  const gif = encodeGif([...frames, { png: await page.screenshot(), ms: LAST_FRAME_MS }]);
   writeFileSync(join(root, 'docs/demo.gif'), gif);
-  console.log(`docs/demo.gif: ${(frames.length * FRAME_MS) / 1000} s, ${Math.round(gif.length / 1000)} kB`);
+  console.log(`docs/demo.gif: ${frames.length} frames, ${Math.round(gif.length / 1000)} kB`);
 }

@@ -178,7 +178,7 @@ export class Narrator {
     const { current } = this;
     this.feed.catchUp(selectedKey);
     const node = stage === 'storage' ? (selectedNode ?? currentNodes(this.lab)[0]) : undefined;
-this.beats = this.feed.beats({ view: stage, node });
+    this.beats = this.feed.beats({ view: stage, node });
     if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
     else {
       // The story was read again, with other ids.
