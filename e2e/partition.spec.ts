@@ -56,7 +56,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save ring .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['hint for n1: cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
+  for (const text of ['◆ hint for n1: cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
 
   await inPage(page, (lab) => lab.runFor(10_000));
   await expect(page.locator('[data-hints]')).toHaveCount(0);

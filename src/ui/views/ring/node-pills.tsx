@@ -129,7 +129,7 @@ function Pill({ text, box, callout, colour, isDashed, scale }: PillProps) {
 function hintTexts({ owners, count, areKept, value }: HintAnnotation): readonly string[] {
   const names =
     owners.length > 3 ? `${owners.length} nodes` : owners.map((owner) => truncateToWidth(owner, 60)).join(', ');
-  const text = `${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
+  const text = `◆ ${count === 1 ? 'hint' : countText(count, 'hint')} for ${names}${areKept ? ', kept past expiry' : ''}`;
   return value === undefined || areKept ? [text] : [`${text}: ${value}`, text];
 }
 
