@@ -36,6 +36,7 @@ test('the conflict debugger checks a merge function and replays its counterexamp
   await dialog.getByRole('combobox', { name: 'Signature' }).selectOption('(a, b)');
   await expect(dialog.getByRole('log')).toHaveText('7 12');
   await check('is 12 but should be 9');
+  await verdict.getByText('is 12 but should be 9').click();
   await expect(verdict.getByRole('figure')).toContainText(/the value 7 ✗ dropped/);
   await dialog.getByRole('button', { name: 'Open the run' }).click();
   await expect(page.getByRole('button', { name: 'Back to my cluster' })).toBeVisible();
@@ -46,6 +47,31 @@ test('the conflict debugger checks a merge function and replays its counterexamp
       ),
     )
     .toContain('12');
+});
+
+test('the behaviour table leads with a loss, which the user can mark as intended and unmark', async ({ page }) => {
+  const dialog = await openDialog(page);
+  await dialog.getByRole('textbox', { name: 'Base' }).fill(
+    JSON.stringify({
+      base: { tags: ['tea', 'jam'] },
+      siblings: [{ tags: ['jam'] }, { tags: ['tea', 'jam', 'oil'] }],
+      mergeFunction: `(o, [a, b]) => ({
+        tags: o.tags.length > 0 && a.tags.length === 0 ? [] : [...new Set([...a.tags, ...b.tags])]
+          .filter((tag) => !o.tags.includes(tag) || (a.tags.includes(tag) && b.tags.includes(tag))),
+      })`,
+    }),
+  );
+  await dialog.getByRole('button', { name: 'Check the function' }).click();
+  const verdict = dialog.getByRole('status', { name: 'Verdict' });
+  const row = verdict.getByRole('listitem').first();
+  await expect(row).toContainText(/tags: local empties it, remote adds an item.*kept.*lost.*"oil" is missing/);
+  await expect(dialog.getByRole('textbox', { name: 'Merge function' })).toBeInViewport();
+  await row.getByRole('button', { name: 'Show in the version graph' }).click();
+  await expect(row.getByRole('figure')).toContainText('1 dropped');
+  await row.getByRole('button', { name: 'Mark as intended' }).click();
+  await expect(verdict).toContainText(/Passed.*excuses a loss in 1 of/);
+  await row.getByRole('button', { name: 'Unmark' }).click();
+  await expect(verdict).toContainText(/Counterexample.*loses data in 1 of/);
 });
 
 test('the conflict debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({

@@ -26,8 +26,14 @@ afterEach(() => {
 });
 
 test.each([
-  ['thousand-boolean.json', [], 0, /^Edits in your conflict:\n {2}mail\n.*sibling 1 +true +✓ kept.*\n\nPassed/s],
-  ['thousand-decrement.json', [], 1, /Minimised run: http:\/\/localhost:4173\/#\S+$/],
+  [
+    'thousand-boolean.json',
+    [],
+    0,
+    /^Passed.*\n {2}mail.*: only local sets it.* kept\n.*Your own conflict: \d edits?, 0 dropped/s,
+  ],
+  ['thousand-boolean.json', ['--all'], 0, /\nExercised: /],
+  ['thousand-decrement.json', [], 1, /Minimised run: http:\/\/localhost:4173\/#\S+$/m],
   ['thousand-decrement.json', ['--jsno'], 2, /Usage/],
   ['cart-template.json', [], 2, /^Invalid mergeFunction/],
   ['missing.json', [], 2, /missing\.json/],
@@ -67,6 +73,53 @@ describe('regression cases', { tags: 'long' }, () => {
       expect(accepted.exit, accepted.output).toBe(ACCEPTED[file] ?? 0);
     },
   );
+});
+
+describe('the behaviour table of a module', { tags: 'long' }, () => {
+  /** Each case has the exit code and output of a first run, and for an inconclusive one those of `--accept`. */
+  test.each<[string, number, RegExp, RegExp?]>([
+    ['accept-passes-lossy', 1, /Remote edit\n {2}books: local empties it, remote adds an item.* kept +lost\n/],
+    ['event-log-convicted', 0, /only local removes an item.*brought back +intended: .*growOnly/],
+    [
+      'harmless-example-shown',
+      1,
+      /^(?!.*savedAt.*Not compared).*Remote edit\n {2}stops: local empties it.*Not compared: savedAt/s,
+    ],
+    [
+      'id-map-as-record',
+      3,
+      /Remote edit\n {2}\$: only remote adds a key +lost/,
+      /only remote adds a key +lost +intended/,
+    ],
+    ['mostly-declined-pass', 1, /^(?!.*winner).*both add the same item +duplicated/s],
+    [
+      'no-suggestion',
+      3,
+      /"plants":\{"type":"map","tombstones":"removed"\},"plants.\*":\{"type":"lww"/,
+      /height: both change it/,
+    ],
+    ['path-alias', 0, /Called mergeStock/],
+    ['pouchdb-without-rev', 1, /^Counterexample.*_rev/],
+    ['repeats-convicted', 3, /"repeats":true/, /duplicated +intended/],
+    ['rxdb-is-equal', 1, /^Counterexample.*isEqual/],
+    ['watermelondb-synced', 1, /^Counterexample.*_status/],
+    ['winner-wrong-side', 3, /\{"model":\{"winner":"local"\}\}/, /both change it +wins +loses +the winner is local/],
+  ])('%s exits with %i', async (name, exit, output, accepted) => {
+    const path = (file: string) => fixturePath('cases/3992a629/merging', name, file);
+    const args = [
+      path('conflict.json'),
+      '--module',
+      path(name === 'path-alias' ? 'src/merge.ts' : 'merge.mjs'),
+    ] as const;
+    const first = await run('check-merge', ...args);
+    expect(first).toEqual({ exit, output: expect.stringMatching(output) });
+    expect(first.output.split('\n').length).toBeLessThanOrEqual(40);
+    if (accepted !== undefined)
+      expect(await run('check-merge', ...args, '--accept')).toEqual({
+        exit: 0,
+        output: expect.stringMatching(accepted),
+      });
+  });
 });
 
 describe('check-merge --module', { tags: 'long' }, () => {

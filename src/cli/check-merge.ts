@@ -1,7 +1,7 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 import { parseArgs } from 'node:util';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
-import { conflictText } from '../analysis/merging/checker/report';
+import { reportText } from '../analysis/merging/checker/report';
 import { isObject } from '../analysis/merging/model/field';
 import { LabError } from '../base/lab-error';
 import { parseJsonInput, readText, writeOutputFile } from './files';
@@ -19,6 +19,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
       export: { type: 'string' },
       signature: { type: 'string' },
       accept: { type: 'boolean' },
+      all: { type: 'boolean' },
       timeout: { type: 'string', default: '10' },
       json: { type: 'boolean' },
       save: { type: 'string' },
@@ -49,14 +50,11 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const accepted = values.accept ? first.suggestion : undefined;
   const result = accepted === undefined ? first : await checkWith(accepted);
   const { text, ...report } = result;
-  const acceptance =
-    accepted === undefined
-      ? []
-      : [['Accepted the suggestion:', ...first.questions, JSON.stringify(accepted)].join('\n  ')];
+  const acceptance = accepted === undefined ? '' : `\nAccepted the suggestion: ${JSON.stringify(accepted)}`;
   console.log(
     values.json
       ? JSON.stringify({ ...report, accepted }, undefined, 2)
-      : [conflictText(result), ...acceptance, text].join('\n\n'),
+      : (values.all ? reportText(report, true) : text) + acceptance,
   );
   if (save !== undefined && report.counterexample !== undefined)
     await writeOutputFile(save, report.counterexample.runFile);

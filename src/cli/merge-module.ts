@@ -2,7 +2,7 @@
 // returns can be stopped. This file is also the thread's entry point.
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, type Module } from 'node:module';
-import { resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
@@ -52,6 +52,11 @@ async function runCheckInThread({ input, path, exportName, calls }: ThreadData):
   }
 }
 
+function nearestTsconfig(folder: string): string | undefined {
+  const file = join(folder, 'tsconfig.json');
+  return existsSync(file) ? file : dirname(folder) === folder ? undefined : nearestTsconfig(dirname(folder));
+}
+
 /** Loads with tsx if available, because tsx follows tsconfig.json. Otherwise TypeScript types are only stripped. */
 async function importModule(path: string): Promise<object> {
   const file = resolve(path);
@@ -60,14 +65,20 @@ async function importModule(path: string): Promise<object> {
   const tsx = resolveTsxApi(url) ?? resolveTsxApi(import.meta.url);
   try {
     if (tsx !== undefined) {
+      const tsconfig = process.env.TSX_TSCONFIG_PATH ?? nearestTsconfig(dirname(file));
+      // The CommonJS loader takes no options. This thread has its own copy of the environment.
+      if (tsconfig !== undefined) process.env.TSX_TSCONFIG_PATH = tsconfig;
       createRequire(tsx)('tsx/cjs/api').register();
-      (await import(/* @vite-ignore */ tsx)).register();
+      (await import(/* @vite-ignore */ tsx)).register({ tsconfig });
     } else if (/\.[cm]?tsx?$/.test(file)) return await requireTypeScript(file);
     const exports = await import(/* @vite-ignore */ url);
     // A file that was compiled to CommonJS has its exports under `default`.
     return exports.default?.__esModule ? exports.default : exports;
   } catch (thrown) {
-    const advice = tsx === undefined ? ' If it needs a compiler, install tsx in your project.' : '';
+    const advice =
+      tsx === undefined
+        ? ' If it needs a compiler, install tsx in your project.'
+        : ' Path aliases come from the nearest tsconfig.json; TSX_TSCONFIG_PATH selects another.';
     throw new LabError(
       'bad-arguments',
       `${path} cannot be loaded: ${thrownMessage(thrown).split('\nRequire stack', 1)[0]}.${advice}`,

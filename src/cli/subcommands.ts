@@ -86,6 +86,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--export NAME': 'the function, such as mergeCart or Resolver.resolve; default: the only plausible one',
       '--signature TEXT': 'such as "(local, remote, base) => { merged }", rxdb, watermelondb or pouchdb',
       '--accept': 'applies the suggestion of an inconclusive verdict and checks again',
+      '--all': 'prints every row of the behaviour table, with an example of every loss',
       '--timeout SECONDS': "time limit for one call of a module's function, default 10",
       '--json': 'prints the report as JSON',
       '--save FILE': 'saves the counterexample as a run file',

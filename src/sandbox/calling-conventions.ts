@@ -19,6 +19,8 @@ export interface Resolution {
   readonly isDeclined?: boolean;
   /** True if the object that the function returned lists conflicts or reports a failure. */
   readonly reportsConflict?: boolean;
+  /** Why the framework would not store or replicate this result. Nodes ignore it; the merge checker reports it. */
+  readonly flaw?: string | undefined;
 }
 
 export interface PreparedCall {
@@ -150,7 +152,17 @@ const FRAMEWORKS = {
     };
     return {
       args: [table, local, remote, resolved],
-      read: (result) => stripMetadataFields(['id', '_status', '_changed'], result, inputs),
+      read(result) {
+        const { id, _status, _changed, ...columns } = fieldsOf(result);
+        const isPushNeeded = changed.some((name) => name in columns && !isSameJson(columns[name], theirs[name]));
+        const flaw =
+          id !== local.id
+            ? 'the result lacks the record’s id, so WatermelonDB does not update that record'
+            : _status === 'synced' && isPushNeeded
+              ? 'the result’s _status is "synced", so WatermelonDB never pushes it to the server'
+              : undefined;
+        return { ...stripMetadataFields(['id', '_status', '_changed'], result, inputs), flaw };
+      },
     };
   },
   pouchdb(inputs: Inputs): PreparedCall | Resolution {
@@ -165,9 +177,16 @@ const FRAMEWORKS = {
       );
       return { _id: 'document', _rev: `2-${(hash >>> 0).toString(16).padStart(32, '0')}`, ...fieldsOf(value) };
     };
+    const leaves = [leafRevision(local), leafRevision(remote)];
     return {
-      args: [leafRevision(local), leafRevision(remote)],
-      read: (result) => stripMetadataFields(['_id', '_rev', '_conflicts'], result, inputs),
+      args: leaves,
+      read(result) {
+        const { _id, _rev } = fieldsOf(result);
+        const flaw = leaves.some((leaf) => leaf._id === _id && leaf._rev === _rev)
+          ? undefined
+          : 'the result lacks the _id and _rev of either revision, so pouch-resolve-conflicts cannot write it and deletes the other revisions';
+        return { ...stripMetadataFields(['_id', '_rev', '_conflicts'], result, inputs), flaw };
+      },
     };
   },
 };

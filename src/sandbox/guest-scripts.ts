@@ -139,6 +139,9 @@ export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
 export const withRxdbHandlerSupport = (script: string): string =>
   `((call) => (own, given) => call(own?.resolve?.bind?.(own) ?? own, given))(${script})`;
 
+/** Calls the `isEqual` method of an RxDB conflict handler, if the user's code is one. */
+export const IS_EQUAL_SCRIPT = `(own, given) => '{"value":' + (own?.isEqual?.(...JSON.parse(given)) === true) + '}'`;
+
 /** Like CALL_SCRIPT, but wraps the function in `adapter` first. */
 export const adaptedCallScript = (adapter: string): string =>
   `((call, adapt) => (own, given) => call(typeof own === 'function' ? adapt(own) : own, given))(${CALL_SCRIPT}, ${adapter})`;

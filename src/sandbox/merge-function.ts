@@ -15,6 +15,7 @@ import {
   DESCRIBE_ADAPTER,
   DETERMINISM_PRELUDE,
   GLOBALS_PRELUDE,
+  IS_EQUAL_SCRIPT,
   SIGNATURE_ADAPTERS,
   SPREAD_ADAPTER,
   TYPE_CHECK_SCRIPT,
@@ -118,6 +119,12 @@ export function callMergeFunction(
     : { ok: true, ...resolution };
 }
 
+/** True if `text` evaluates to an RxDB conflict handler whose `isEqual` returns true for these arguments. */
+export function callIsEqual(run: Sandbox, text: string, args: readonly OptionalJson[]): boolean {
+  const called = callInSandbox(run, text, IS_EQUAL_SCRIPT, JSON.stringify(args));
+  return 'value' in called && called.value === true;
+}
+
 /** Returns the name (empty if anonymous) and source of the function that `text` evaluates to. */
 export function describeFunction(run: Sandbox, text: string): { readonly name: string; readonly source: string } {
   const result = callUserFunction(run, text, undefined, [], DESCRIBE_ADAPTER);
@@ -174,7 +181,7 @@ function callInSandbox(run: Sandbox, text: string, after: string, given: string)
   const before = /console|structuredClone/.test(text) ? FULL_PRELUDE : DETERMINISM_PRELUDE;
   const ran = runExpressionOrModule(run, text, {
     before,
-    after: HANDLER.test(text) ? withRxdbHandlerSupport(after) : after,
+    after: HANDLER.test(text) && after !== IS_EQUAL_SCRIPT ? withRxdbHandlerSupport(after) : after,
     given,
   });
   if (!ran.ok) return callError(ran.thrown, text, 'merge');

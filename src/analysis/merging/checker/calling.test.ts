@@ -138,7 +138,7 @@ describe('given a framework’s conflict handler, the checker', () => {
       conflicts: 100,
     };
     const module = (a: { done: number; _rev: string }, b: { done: number }) =>
-      a._rev && Math.abs(a.done - b.done) < 9 ? { ...a, done: Math.max(a.done, b.done) } : undefined;
+      a._rev && Math.abs(a.done - b.done) < 150 ? { ...a, done: Math.max(a.done, b.done) } : undefined;
     expect((await runMergeCheck(input, { module })).text).toMatch(/^Passed.*left unresolved/s);
     expect(
       (await runMergeCheck({ ...input, model: { ...input.model, declines: true } }, { module: () => undefined }))

@@ -157,6 +157,30 @@ export function* findSignatureProblem(
     : undefined;
 }
 
+/** Names a parameter that the signature leaves undefined, although the function uses it without a default or a test. */
+export function findOmittedArgument(
+  signature: string,
+  check: MergeCheck,
+  { parameters, functionSource }: LoadedCode,
+): string | undefined {
+  if (parseSignature(signature)?.framework !== undefined) return undefined;
+  const roles = argumentRoles(signature);
+  const omitted = parameters.find((name, i) => {
+    if (!/^\w+$/.test(name) || (roles[i] !== undefined && (roles[i] !== '_' || check.signature !== undefined)))
+      return false;
+    const word = `(?<![\\w$.])${name}\\b`;
+    const test = `([(=,:&|?;{]|=>|return)\\s*${word}\\s*(\\?|\\|\\||&&|[!=]==?\\s*(undefined|null|void))`;
+    const isTested = new RegExp(`${test}|${word}\\?\\.|(!|typeof |if ?\\(|\\.\\.\\.)${word}\\s*[^.[(<>\\s]`).test(
+      functionSource,
+    );
+    return !isTested && functionSource.split(new RegExp(word)).length > 2;
+  });
+  return (
+    omitted &&
+    `The argument "${omitted}" was left out of the call ${signature}. Give it a constant in the signature, write _ if it is optional, or check a wrapper that supplies it.`
+  );
+}
+
 /** Whether the function may leave a conflict unresolved. PouchDB resolvers do so by returning nothing. */
 export const mayDecline = (signature: string, { model }: MergeCheck): boolean =>
   model.declines ?? parseSignature(signature)?.framework === 'pouchdb';

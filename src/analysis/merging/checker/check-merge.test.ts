@@ -27,7 +27,7 @@ describe('regression cases', { tags: 'long' }, () => {
 
   it.each(cases.filter(({ run }) => run === 'thousand'))('$file gets its expected verdict', async ({ file, lost }) => {
     const type = AMBIGUOUS[file];
-    if (type !== undefined) expect((await check(readCase(file))).text).toMatch(/^Inconclusive.\nSpecify the type of/);
+    if (type !== undefined) expect((await check(readCase(file))).text).toMatch(/^Inconclusive.*\nSpecify the type of/s);
     const { verdict, text } = await check({ ...readCase(file), model: type && { fields: { $: type } } });
     expect(verdict, text).toBe(lost ? 'counterexample' : 'passed');
   });
@@ -52,9 +52,9 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
     /^Passed/,
     { mergeFunction: 'let calls = 0;\nfunction merge(base, [a, b]) { return calls++ > 400 ? 0 : a + b - base; }' },
   ],
-  [/^Inconclusive.\nNo concurrent change was tested/, { siblings: [10, 10], model: { fields: { $: 'constant' } } }],
-  [/^Inconclusive.\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
-  [/^Inconclusive.\nNever tested: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
+  [/^Inconclusive.*\nNo concurrent change was tested/s, { siblings: [10, 10], model: { fields: { $: 'constant' } } }],
+  [/^Inconclusive.\n\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
+  [/^Inconclusive.\n\nNever tested: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
   [/^Counterexample.*overdrawn/, { model: { ...COUNTER.model, invariant: (n) => n >= 0 || 'overdrawn' } }],
 ])('the checker’s report on a counter merge matches %s', async (expected, input) => {
   expect((await check({ ...COUNTER, ...input })).text).toMatch(expected);
@@ -64,7 +64,7 @@ describe('a merge function for a number of unknown type', () => {
   const MASK = { base: 5, siblings: [7, 4], mergeFunction: '(o, [a, b]) => (a & b) | ((a | b) & ~o)' };
 
   it('gets an inconclusive verdict if it matches no built-in field type', async () => {
-    expect((await check(MASK)).text).toMatch(/^Inconclusive.\nSpecify the type of "\$".*model.edits/);
+    expect((await check(MASK)).text).toMatch(/^Inconclusive.*\nSpecify the type of "\$".*model.edits/s);
   });
 
   it('gets a counterexample if it loses a non-conflicting edit', async () => {

@@ -14,11 +14,14 @@ import { consoleOutput } from '../../../sandbox/merge-function';
 import { isDate, zoneOf } from '../model/clock';
 import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
+import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
+import { behaviourTable } from './behaviour-table';
 import {
   detectDateArguments,
   detectResultWrapper,
+  findOmittedArgument,
   findSignatureProblem,
   initialSignature,
   otherArgumentOrders,
@@ -28,10 +31,20 @@ import { type MergeCheck, parseMergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
+import { MAX_OBSERVATIONS } from './observations';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
-import { baseMayBeMissing, clientsMayDeleteKey, runTrialRelaxingModel, type Search, waivedLaws } from './search';
+import {
+  baseMayBeMissing,
+  clientsMayDeleteKey,
+  findSelfSetFields,
+  observeTrial,
+  runTrialRelaxingModel,
+  type Search,
+  waivedLaws,
+} from './search';
+import { askAboutInferredLosses, reconcileWithTable } from './table-verdict';
 import { timeZonesForEdits } from './timestamps';
-import { loadUserCode } from './user-code';
+import { type LoadedCode, loadUserCode } from './user-code';
 import { type Decision, decideVerdict } from './verdict';
 
 const KEY = 'conflict';
@@ -54,17 +67,31 @@ export async function runMergeCheck(
   { page = 'http://localhost:4173/', onProgress, module, export: exportName }: MergeCheckOptions = {},
   onCall?: CallListener,
 ): Promise<MergeReport> {
-  const check = parseMergeCheck(input);
+  const given = parseMergeCheck(input);
   if (module === undefined ? exportName !== undefined : Object(module) !== module)
     throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
-  const code = await loadUserCode(check, module && findModuleFunction(module, exportName, onCall));
-  const stated: Search = { check, code, signature: initialSignature(check, code), skipped: [], onProgress };
+  const code = await loadUserCode(given, module && findModuleFunction(module, exportName, onCall));
+  const check = code.json === undefined ? given : { ...given, ...mapConflict(given, code.json.parse) };
+  const stated: Search = {
+    check,
+    code,
+    signature: initialSignature(check, code),
+    skipped: [],
+    selfSet: new Set(),
+    onProgress,
+  };
   const { signature, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
   const search = { ...stated, signature };
-  const { trial, questions, model = isCallSuggested ? check.model : undefined } = decision;
+  const { trial } = decision;
   const { root, coverage } = trial;
+  const observations = decision.isUncallable ? [] : await runSteps(observeTrial(search, trial));
+  const table = behaviourTable(observations, check.model, decision.model?.winner);
+  const reconciled = await runSteps(reconcileWithTable(search, askAboutInferredLosses(decision, observations), table));
+  const { model = isCallSuggested ? check.model : undefined } = reconciled;
+  const omitted = findOmittedArgument(signature, check, code);
+  const questions = [...(omitted === undefined ? [] : [omitted]), ...reconciled.questions];
   const violations: Finding[] = [];
-  for (const { law, message, ...conflict } of decision.violations)
+  for (const { law, message, ...conflict } of reconciled.violations)
     violations.push({ law, message, ...(await runSteps(mergeConflict(search, conflict))) });
   const [first] = violations;
   const waived = waivedLaws(check.model);
@@ -72,6 +99,8 @@ export async function runMergeCheck(
     verdict: questions.length > 0 ? 'inconclusive' : first === undefined ? 'passed' : 'counterexample',
     call: { name: code.name, signature, isDirect: code.isDirect },
     conflict: await runSteps(mergeConflict(search, check)),
+    table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
+    selfSet: [...(await runSteps(findSelfSetFields(search)))],
     questions,
     suggestion: model && { model, ...(isCallSuggested && { signature }) },
     violations,
@@ -84,10 +113,22 @@ export async function runMergeCheck(
     ],
     conflicts: coverage.conflicts,
     situations: coverage.situations,
-    notChecked: [...waived.map((law) => `${law} (waived)`), ...uncheckedAspects(check, root)],
+    notChecked: [
+      ...waived.map((law) => `${law} (waived)`),
+      ...uncheckedAspects(check, root),
+      ...(observations.length < MAX_OBSERVATIONS
+        ? []
+        : [`situations after "${observations.at(-1)?.paths[0]}" (the table is full)`]),
+    ],
   } as const;
   return { ...report, text: reportText(report) };
 }
+
+/** Turns parsed JSON strings back into text. */
+const asGiven = <T extends Conflict & { readonly merged: OptionalJson }>({ json }: LoadedCode, conflict: T): T =>
+  json === undefined
+    ? conflict
+    : { ...conflict, ...mapConflict(conflict, json.print), merged: json.print(conflict.merged) };
 
 interface CallDecision {
   readonly signature: string;
@@ -105,7 +146,8 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   const root = resolveModel(check, check.model);
   function* trySignature(signature: string): Steps<Decision> {
     const problem = yield* findSignatureProblem(signature, check, code);
-    const decision = problem === undefined ? yield* decideVerdict({ ...search, signature }) : undefined;
+    const selfSet = yield* findSelfSetFields({ ...search, signature });
+    const decision = problem === undefined ? yield* decideVerdict({ ...search, signature, selfSet }) : undefined;
     const question = decision === undefined ? problem : code.missingFeature();
     if (question === undefined && decision !== undefined) return decision;
     const trial = {
@@ -116,7 +158,7 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
       violation: undefined,
       guesses: [],
     };
-    return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''] };
+    return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''], isUncallable: true };
   }
   const withSignatureSuggestion = (signature: string, decision: Decision): CallDecision => {
     const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${signature}.`;
@@ -153,10 +195,10 @@ function* mergeConflict({ code, signature }: Search, { base, siblings }: Conflic
   for (const sibling of siblings.slice(1)) {
     const result = yield* wait(code.in(code.sandbox, signature).merge({ base, siblings: [merged, sibling] }));
     if ('error' in result)
-      return { ...conflict, merged: undefined, error: result.error, places: editedPlaces(conflict) };
+      return asGiven(code, { ...conflict, merged: undefined, error: result.error, places: editedPlaces(conflict) });
     merged = result.value;
   }
-  return { ...conflict, merged, error: undefined, places: editedPlaces(conflict, { value: merged }) };
+  return asGiven(code, { ...conflict, merged, error: undefined, places: editedPlaces(conflict, { value: merged }) });
 }
 
 function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {

@@ -14,11 +14,15 @@ import {
 import { isEditable } from './edits';
 import type { Merged } from './laws';
 
+/** Above this share of unresolved conflicts, a pass lacks evidence even if they are all clashes. */
+const MAX_DECLINED = 0.9;
+
 export class Coverage {
   conflicts = 0;
-  #hasDeclined = false;
-  /** True once the function has resolved a conflict in which two siblings had edits. */
-  #hasResolved = false;
+  /** Conflicts in which two siblings had edits, and how many of them the function left unresolved. */
+  readonly #concurrent = { total: 0, declined: 0 };
+  /** The same, without those in which the edits clash: to leave a clash to the user is a legitimate design. */
+  readonly #mergeable = { total: 0, declined: 0 };
   /** The number of conflicts whose result matched the model. */
   valid = 0;
   /** The number of conflicts in which each situation occurred. */
@@ -45,8 +49,6 @@ export class Coverage {
   addConflict({ base, siblings }: Conflict, { underflowed, declined, isInvalid }: Merged): void {
     this.conflicts++;
     if (!declined && !isInvalid) this.valid++;
-    if (declined) this.#hasDeclined = true;
-    else this.#hasResolved ||= siblings.filter((one) => textOf(one) !== textOf(base)).length > 1;
     if (underflowed) return;
     const sides = siblings.map((sibling) => diff(this.#root, base, sibling));
     const seen = new Set(sides.flat().map(changeKind));
@@ -54,22 +56,37 @@ export class Coverage {
     if (siblings.length > 2) seen.add('three siblings');
     if (base === undefined) seen.add('missing base');
     if (['[]', '{}', 'null'].includes(textOf(base))) seen.add('empty or null base');
+    let hasClash = false;
     for (const [i, changes] of sides.entries())
       for (const other of sides.toSpliced(i, 1).flat())
         for (const change of changes) {
           if (change.field === other.field) this.#contested.add(change.field);
           if (other.after === undefined || !isPathWithin(other.at, change.at)) continue;
+          hasClash ||=
+            change.after === undefined ||
+            (change.field.spec.type !== 'counter' &&
+              !isTimeType(change.field.spec) &&
+              textOf(change.after) !== textOf(other.after));
           if (change.after === undefined) seen.add('removal against update');
           else if (other.at === change.at)
             seen.add(isPresent(change.before) ? 'same field changed twice' : 'same item added twice');
         }
+    const isConcurrent = siblings.filter((one) => textOf(one) !== textOf(base)).length > 1;
+    for (const tally of isConcurrent ? [this.#concurrent, ...(hasClash ? [] : [this.#mergeable])] : []) {
+      tally.total++;
+      if (declined) tally.declined++;
+    }
     for (const situation of seen) this.situations[situation] = (this.situations[situation] ?? 0) + 1;
   }
 
   /** Describes the cases that the generated conflicts failed to cover. `operations` names the user's edits. */
   describeGaps(operations: readonly string[]): readonly string[] {
-    if (this.#hasDeclined && !this.#hasResolved)
-      return ['The function left every conflict unresolved. Check its signature and the data.'];
+    // Without edits in different places to judge by, the clashes count too.
+    const { total, declined } = this.#root.children.size > 1 || this.#root.item ? this.#mergeable : this.#concurrent;
+    if (2 * declined > total || this.#concurrent.declined > MAX_DECLINED * this.#concurrent.total)
+      return [
+        `The function declined or threw in ${this.#concurrent.declined} of ${this.#concurrent.total} conflicts, so too few merges were checked. Check its signature and the form of the data.`,
+      ];
     const missed =
       operations.length > 0
         ? operations.filter((name) => !this.#operations.has(name)).map((name) => `the edit "${name}"`)

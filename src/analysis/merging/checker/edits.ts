@@ -100,13 +100,21 @@ function pickNewRegisterValue(
   return choices.length === 0 ? value : pick(random, choices);
 }
 
+/** The words that each client types. No two clients share one, so that every word identifies its edit. */
+const WORDS = [
+  ['lemon', 'garden', 'violet', 'Monday', 'window', 'basil'],
+  ['pepper', 'harbour', 'silver', 'Friday', 'candle', 'thyme'],
+  ['walnut', 'meadow', 'orange', 'Sunday', 'ladder', 'fennel'],
+];
+
 /** Rewrites, inserts or removes one line, or one word of a single line. Sometimes clears the text. */
-function editText({ spec, samples }: Field, value: string, base: string, { where, what, client, round }: EditContext) {
+function editText({ spec, samples }: Field, value: string, base: string, { where, what, client }: EditContext) {
   if (base !== '' && what.chance(0.05)) return '';
   const separator = separatorOf(samples.map(String));
   const units = splitLinesOrWords(value, separator);
   const at = where.integer(0, Math.max(0, units.length - 1));
-  const word = `${CLIENTS[client]}${round}x${what.integer(100, 999)}`;
+  let word = pick(what, WORDS[client] ?? CLIENTS);
+  while (value.includes(word) || base.includes(word)) word += what.integer(2, 9);
   const operation = spec.inPlace ? 'rewrite' : pick(what, ['rewrite', 'rewrite', 'insert', 'append', 'remove']);
   if (operation === 'remove' && splitLinesOrWords(base, separator).includes(units[at] ?? '')) units.splice(at, 1);
   else if (operation === 'insert') units.splice(at, 0, word);
@@ -182,11 +190,18 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   const clears = cleared.length > 0 && isPresent(original) && what.chance(0.25);
   const tombstones = child.spec.tombstones === undefined ? undefined : propertyAt(value, child.spec.tombstones);
   const next = clears ? pick(what, cleared) : editValue(child, current, original, { ...context, tombstones });
-  if (next === current) return value;
+  return next === current ? value : replaceField(field, value, name, next, context);
+}
+
+/** Sets or removes one field of a record, and updates the record's tombstones, timestamps and writer ids. */
+export function replaceField(field: Field, value: Json, name: string, next: OptionalJson, context: EditContext): Json {
+  const child = field.children.get(name);
+  const parts = entriesOf(field.spec, value);
+  const current = parts.get(name);
   if (next === undefined) parts.delete(name);
   else parts.set(name, next);
   let edited = fromEntries(field, parts);
-  if (child.spec.tombstones !== undefined) {
+  if (child?.spec.tombstones !== undefined) {
     const kept = entriesOf(child.spec, next);
     for (const entry of entriesOf(child.spec, current))
       if (!kept.has(entry[0])) edited = addTombstone(field, edited, child, entry, context);
@@ -294,14 +309,14 @@ function editCollection(field: Field, value: Json, base: OptionalJson, context: 
   // With tombstones, remove only items of the base. A tombstone for a new item would also delete another client's
   // addition of that item.
   if (spec.tombstones !== undefined && !original.has(id)) return value;
-  const rest = entries.filter(([other]) => other !== id);
+  const rest = entries.filter(([other, twin]) => other !== id && !(spec.repeats && textOf(twin) === textOf(part)));
   if (operation === 'move') return fromEntries(field, rest.toSpliced(what.integer(0, rest.length), 0, [id, part]));
   return fromEntries(field, !context.grows && spec.tombstones === undefined && what.chance(0.08) ? [] : rest);
 }
 
 const MAX_ATTEMPTS = 8;
 
-function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext): [string, Json] | undefined {
+export function newEntry(field: Field, taken: ReadonlySet<string>, context: EditContext): [string, Json] | undefined {
   const { spec, item, samples } = field;
   const known = distinct(samples.flatMap((one) => (isArray(one) ? one : Object.keys(one ?? {}))));
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {

@@ -57,7 +57,7 @@ const fieldError = ({ path }: Field, at: string, problem: string): FieldError =>
 });
 
 function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson): boolean {
-  if (field.spec.type === 'version') return compareFieldValues(field.spec, merged, expected) < 0;
+  if (field.spec.type === 'version') return !field.spec.stamped && compareFieldValues(field.spec, merged, expected) < 0;
   if (field.item === undefined && field.children.size === 0) return false;
   const result = entriesOf(field.spec, merged);
   return [...entriesOf(field.spec, expected)].some(([id, part]) => {
@@ -170,7 +170,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     }
     case 'version': {
       const [latest] = winningSides(compareFieldValues(spec, ours, theirs));
-      if (typeof merged === typeof latest && compareFieldValues(spec, merged, latest) >= 0) return undefined;
+      if (typeof merged === typeof latest && !lowersVersion(field, latest, merged)) return undefined;
       return fieldError(
         field,
         at,
@@ -307,6 +307,9 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     return fieldError(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
   }
   const entries = mapMerge(merge, (value) => entriesOf(spec, value));
+  const hasRepeats =
+    spec.repeats && Object.values(entries).some((side) => [...side.keys()].some((id) => id.endsWith('+')));
+  if (hasRepeats) return checkItemCounts(field, at, merge);
   const opaque: Field = { ...field, spec: { type: 'register' } };
   for (const id of new Set([entries.ours, entries.theirs, entries.merged].flatMap((side) => [...side.keys()]))) {
     const parts = mapMerge(entries, (side) => side.get(id));
@@ -344,6 +347,19 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     return fieldError(field, at, `is ${valueText(merged)}, which is not sorted`);
   if (spec.type === 'ordered-list' && !keepsOrder(entries))
     return fieldError(field, at, `is ${valueText(merged)}, which does not keep the order of the siblings' items`);
+  return undefined;
+}
+
+/** Equal changes to the number of an item's occurrences may count once or twice. */
+function checkItemCounts(field: Field, at: string, merge: Merge): FieldError | undefined {
+  const ids = mapMerge(merge, (list) => (isArray(list) ? list.map((item) => itemId(field.spec, item)) : []));
+  for (const id of new Set(Object.values(ids).flat())) {
+    const counts = mapMerge(ids, (list) => list.filter((one) => one === id).length);
+    const sum = Math.max(0, counterSum(counts));
+    const isSameDirection = (counts.ours - counts.base) * (counts.theirs - counts.base) > 0;
+    if (![sum, ...(isSameDirection ? [counts.ours, counts.theirs] : [])].includes(counts.merged))
+      return fieldError(field, at, `contains ${id} ${counts.merged} times instead of ${sum}`);
+  }
   return undefined;
 }
 

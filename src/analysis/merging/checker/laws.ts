@@ -1,8 +1,10 @@
 // Checks a merge function on one conflict: the field rules, the user's invariant and the algebraic laws.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { Resolution } from '../../../sandbox/calling-conventions';
 import { type Change, diff, locationText, valueText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, isTimeType, ROOT } from '../model/field';
+import { isInSituation, type RowTitle } from '../model/intended';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
 import { checkField, fallsBelowMinimum } from './field-rules';
 import type { UserCode } from './user-code';
@@ -27,6 +29,8 @@ export interface Subject {
   readonly declines: boolean;
   /** True if the function may deliberately treat its two siblings differently, such as client and server. */
   readonly hasSides: boolean;
+  /** The rows of the behaviour table that the user marked as intended. */
+  readonly intended: readonly RowTitle[];
   /** The laws that are waived or already reported. */
   readonly skipped: ReadonlySet<Law>;
 }
@@ -48,13 +52,46 @@ export const isUsableResult = ({ underflowed, declined, isInvalid }: Merged): bo
   !(underflowed || declined || isInvalid);
 
 /** Merges the siblings in order and checks every field rule and law. REQUIRES: at least two siblings. */
-export function* checkConflict(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
+export function* checkConflict(subject: Subject, conflict: Conflict): Steps<Outcome> {
+  const outcome = yield* checkSiblings(subject, conflict);
+  if (!('law' in outcome)) return outcome;
+  const { base, siblings, law, path = ROOT } = outcome;
+  // An algebraic law merges the siblings in several orders, so any pair of them may be in an intended situation.
+  const isOnePair = law === 'model' || law === 'error' || law === 'invariant';
+  const pairs = isOnePair ? [siblings] : siblings.flatMap((a, i) => siblings.toSpliced(i, 1).map((b) => [a, b]));
+  const isIntended = subject.intended.some((title) =>
+    pairs.some((pair) => isInSituation(title, subject.root, { base, siblings: pair }, path)),
+  );
+  return isIntended ? { merged: undefined, isInvalid: true } : outcome;
+}
+
+/** Says why the user's database library would not replicate this result. */
+export function findLibraryProblem(
+  { root, code }: Subject,
+  { base, siblings: [local, remote] }: Conflict,
+  { value, flaw }: Resolution,
+): string | undefined {
+  // RxDB compares these pairs to decide whether to push, whether to report a conflict, and whether to pull.
+  for (const [a, b] of [
+    [base, local],
+    [remote, base],
+    [value, remote],
+  ]) {
+    if (flaw !== undefined || !isPresent(a) || !isPresent(b) || !code.isEqual(a, b)) continue;
+    const change = diff(root, a, b).find(({ field: { spec } }) => !isTimeType(spec) && spec.type !== 'writer');
+    if (change !== undefined)
+      return `isEqual is true for states that differ in ${locationText(change.at)}, so RxDB does not replicate the change`;
+  }
+  return flaw;
+}
+
+function* checkSiblings(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
   const [a, b, ...rest] = siblings;
   const ab = yield* checkPair(subject, base, a, b);
   if ('law' in ab || !isUsableResult(ab) || rest.length === 0) return ab;
   return (
     (yield* checkAssociativity(subject, base, [a, b, rest[0]], ab.merged)) ??
-    (yield* checkConflict(subject, { base, siblings: [ab.merged, ...rest] }))
+    (yield* checkSiblings(subject, { base, siblings: [ab.merged, ...rest] }))
   );
 }
 
@@ -74,6 +111,9 @@ function* checkMergeCall(
     if (skipped.has('error')) return { merged: undefined, declined: true };
     return { ...conflict, law: 'error', path: undefined, allowedBy, message: `The function failed: ${result.error}` };
   }
+  const problem = skipped.has('error') ? undefined : findLibraryProblem(subject, conflict, result);
+  if (problem !== undefined)
+    return { ...conflict, law: 'error', path: undefined, message: `The merge is lost: ${problem}` };
   const merge = { base, ours, theirs, merged: result.value };
   const underflowed = fallsBelowMinimum(root, merge);
   const policy = typeof deletes === 'string' ? deletes : undefined;

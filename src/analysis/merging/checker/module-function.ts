@@ -14,8 +14,8 @@ export interface ModuleFunction {
   /** The function's path among the module's exports, such as `Resolver.resolve`. */
   readonly name: string;
   readonly source: string;
-  /** True for the `resolve` method of an object that also has `isEqual`, as an RxDB conflict handler does. */
-  readonly isHandler: boolean;
+  /** The `isEqual` method beside a `resolve` method, as in an RxDB conflict handler. */
+  readonly isEqual: ModuleFunction | undefined;
   /** Returns the result as JSON, as a node would store it. `withDates` passes times as Date objects. */
   call(
     args: readonly unknown[],
@@ -108,10 +108,11 @@ function toModuleFunction(
   onCall: CallListener | undefined,
 ): ModuleFunction {
   const wrapThrown = (thrown: unknown) => ({ thrown });
+  const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
   return {
     name,
     source: String(merge),
-    isHandler: merge === memberOf(owner, 'resolve') && isCallable(memberOf(owner, 'isEqual')),
+    isEqual: isCallable(isEqual) && isEqual !== merge ? toModuleFunction('isEqual', isEqual, owner, onCall) : undefined,
     call(args, withDates) {
       // Remember each date's original text, so that a date which the function returns unchanged keeps its format.
       const dates = new Map<string, string>();

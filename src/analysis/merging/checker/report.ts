@@ -1,10 +1,15 @@
 // The result of a merge check, as data and as text.
+
+import { countOf } from '../../../base/text/count-of';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { locationText, valueText } from '../model/diff';
-import { type EditedPlace, limitPreferringDropped } from '../model/edit-outcomes';
+import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
+import { SIDES } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
+import type { BehaviourRow } from './behaviour-table';
 import type { Law } from './laws';
+import { isLoss } from './observations';
 
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
@@ -41,6 +46,10 @@ export interface MergeReport {
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
   /** The user's own conflict, as given in the input. */
   readonly conflict: MergedConflict;
+  /** What the function did with small changes to the user's data, losses first. Empty if the model has its own edits. */
+  readonly table: readonly BehaviourRow[];
+  /** The paths of the fields that the function sets itself, such as a time of saving. */
+  readonly selfSet: readonly string[];
   /** If the verdict is inconclusive: what the user must specify to get a definite one. */
   readonly questions: readonly string[];
   /** If the verdict is inconclusive: a model or signature that fits the function's behaviour. */
@@ -58,16 +67,73 @@ export interface MergeReport {
   /** How many of the passing conflicts included each situation, such as `decrement`. */
   readonly situations: Readonly<Record<string, number>>;
   readonly notChecked: readonly string[];
-  /** The verdict and its details. The command line prints this after the edits of the user's conflict. */
+  /** The verdict, the table and the details in at most 40 lines, as the command line prints them. */
   readonly text: string;
 }
 
 type Findings = Omit<MergeReport, 'text'>;
 
-export function verdictHeadline({ verdict, conflicts, counterexample }: Findings): string {
+/** The table without its notes, which get a line of their own. */
+export const tableRows = ({ table }: Findings): readonly BehaviourRow[] =>
+  table.filter(({ status }) => status !== 'note');
+
+export function verdictHeadline(findings: Findings): string {
+  const { verdict, conflicts, counterexample, call } = findings;
+  const rows = tableRows(findings);
+  const countRows = (status: BehaviourRow['status']) => rows.filter((row) => row.status === status).length;
+  const share = (count: number) => `${count} of ${countOf(rows.length, 'situation')}`;
+  const [lost, intended] = [countRows('lost'), countRows('intended')];
   if (verdict === 'passed')
-    return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model.`;
-  return verdict === 'inconclusive' ? 'Inconclusive.' : `Counterexample. ${counterexample?.message}.`;
+    return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model${intended > 0 ? `, which excuses a loss in ${share(intended)}` : ''}.`;
+  const loss =
+    lost > 0 &&
+    `${/^[\w$.]+$/.test(call.name) && call.name !== 'default' ? call.name : 'The function'} loses data in ${share(lost)}`;
+  return verdict === 'inconclusive'
+    ? `Inconclusive.${loss ? ` ${loss}.` : ''}`
+    : `Counterexample. ${loss || counterexample?.message}.`;
+}
+
+/** The word for what happened to one side's edit. */
+export function outcomeText({ status, outcomes }: BehaviourRow, side: number): string {
+  if (status === 'clash') return outcomes[side] === 'kept' ? 'wins' : 'loses';
+  return outcomes[side] ?? '';
+}
+
+export function rowRemark({ status, excuse, problem, outcomes }: BehaviourRow): string {
+  if (status === 'clash') return excuse ?? 'one edit must lose';
+  const failure = outcomes.length === 0 ? 'fails' : 'wrong result';
+  if (excuse === undefined)
+    return status === 'failed' ? `${failure}: ${problem}` : status === 'declined' ? 'left unresolved' : '';
+  return `${outcomes.some(isLoss) ? '' : `${failure}; `}${status === 'intended' ? 'intended:' : 'intended only if'} ${excuse}`;
+}
+
+/** Names every loss that the suggestion would excuse, or that a pass excuses and `shown` lacks. One line per reason. */
+export function excusedLines(
+  { table, verdict, suggestion }: Findings,
+  shown: readonly BehaviourRow[],
+): readonly string[] {
+  const isPass = verdict === 'passed';
+  const rows = table.filter(
+    (row) =>
+      row.excuse !== undefined &&
+      (isPass ? !shown.includes(row) : suggestion !== undefined && row.status !== 'intended'),
+  );
+  return [...new Set(rows.map(({ excuse }) => excuse))].map((excuse) => {
+    const losses = rows.filter((row) => row.excuse === excuse).map(({ situation }) => situation);
+    return `${isPass ? `Also excused because ${excuse}` : `Accepting that ${excuse} excuses these losses`}: ${losses.join('; ')}.`;
+  });
+}
+
+export function noteLines({ table, selfSet }: Findings): readonly string[] {
+  const records = [
+    ...new Set(table.flatMap(({ status, paths }) => (status === 'note' ? paths.map(locationText) : []))),
+  ];
+  return [
+    ...(records.length === 0
+      ? []
+      : [`Note: a new key in ${records.join(', ')} can be dropped, which matters only if the keys are not fixed.`]),
+    ...(selfSet.length === 0 ? [] : [`Not compared: ${selfSet.join(', ')}, which the function sets itself.`]),
+  ];
 }
 
 export const callLine = ({ call: { name, signature, isDirect } }: Findings): string =>
@@ -81,40 +147,6 @@ export function siblingName(index: number, signature = ''): string {
   const side = /local|remote|ours|rxdb|watermelondb/.test(signature) ? [' (local)', ' (remote)'][index] : '';
   return `sibling ${index + 1}${side ?? ''}`;
 }
-
-const MAX_PRINTED_PLACES = 40;
-
-/** Formats a three-way diff. Each edited location shows its base value, the siblings' edits and the merged value. */
-function editLines({ base, places, error }: MergedConflict, signature: string): readonly string[] {
-  const lines = limitPreferringDropped(places, MAX_PRINTED_PLACES).flatMap(({ at, base: before, edits, merged }) => {
-    const other = textOf(before) === textOf(merged) || before === undefined ? edits[0]?.value : before;
-    const displayValue = (value: OptionalJson, against: OptionalJson, absent: string) =>
-      value === undefined ? absent : valueText(value, against);
-    const rows = [
-      ...(before === undefined
-        ? []
-        : [[edits.length === 0 ? 'siblings' : 'base', valueText(before, edits[0]?.value ?? merged)] as const]),
-      ...edits.map(({ sibling, value, outcome }) => {
-        const mark = outcome === undefined ? '' : `  ${outcome === 'dropped' ? '✗' : '✓'} ${outcome}`;
-        return [siblingName(sibling, signature), displayValue(value, before, '(removed)') + mark] as const;
-      }),
-      ...(error === undefined ? [['merged', displayValue(merged, other, '(absent)')] as const] : []),
-    ];
-    return [`  ${locationText(at)}`, ...alignColumns(rows).map((row) => `  ${row}`)];
-  });
-  return [
-    ...(base === undefined ? ['  No base: every difference between the siblings counts as an edit.'] : []),
-    ...(places.length === 0 ? ['  No edits.'] : lines),
-    ...(places.length > MAX_PRINTED_PLACES
-      ? [`  and ${places.length - MAX_PRINTED_PLACES} more places; --json lists all`]
-      : []),
-    ...(error === undefined ? [] : [`  No result: ${error}.`]),
-  ];
-}
-
-/** Describes what the merge did with each edit in the user's own conflict. */
-export const conflictText = ({ conflict, call }: Findings): string =>
-  ['Edits in your conflict:', ...editLines(conflict, call.signature)].join('\n');
 
 export const inputRows = ({ base, siblings }: Conflict, signature: string): readonly (readonly [string, string])[] => [
   ['base', JSON.stringify(base) ?? '(none)'],
@@ -139,38 +171,123 @@ export function coverageLines({ laws, situations, notChecked, verdict, conflicts
 export const modelRows = ({ model }: Findings): readonly (readonly [string, string])[] =>
   model.map(({ path, spec, source }) => [path, `${specText(spec)}, ${source}`]);
 
-function alignColumns(rows: readonly (readonly [string, string])[]): readonly string[] {
-  const width = Math.max(...rows.map(([name]) => name.length));
-  return rows.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`);
+const MAX_LINES = 40;
+const MAX_TITLE_WIDTH = 72;
+
+/** Formats a conflict and its result. Long values are cut to the part that differs from the base. */
+function exampleLines(
+  { base, siblings, merged }: BehaviourRow['example'],
+  names: readonly string[],
+  remark = '',
+): readonly string[] {
+  const format = (value: OptionalJson, other: OptionalJson, absent: string) =>
+    value === undefined ? absent : valueText(value, other);
+  const edited = siblings.find((one) => textOf(one) !== textOf(base));
+  const rows = [
+    ['base', format(base, edited, '(none)')],
+    ...siblings
+      .slice(0, 3)
+      .map((one, i) => [names[i], format(one, textOf(one) === textOf(base) ? edited : base, '(deleted)')]),
+    [
+      'merged',
+      `${format(merged, textOf(merged) === textOf(base) ? edited : base, '(none)')}${remark && `  ← ${remark}`}`,
+    ],
+  ];
+  const width = Math.max(...names.map((name) => name.length), 'merged'.length);
+  return rows.map(([name = '', text]) => `      ${name.padEnd(width)}  ${text}`);
 }
 
-export function reportText(findings: Findings): string {
-  const { verdict, questions, counterexample, suggestion, call } = findings;
-  const lines = [verdictHeadline(findings), ...questions];
-  if (suggestion !== undefined)
-    lines.push('', 'Suggestion (add it to the input, or run again with --accept):', `  ${JSON.stringify(suggestion)}`);
-  if (counterexample !== undefined) {
-    const { message, logs } = counterexample;
-    if (verdict === 'inconclusive') lines.push('', `Possible counterexample. ${message}.`);
-    const isOwn = isUserConflict(findings, counterexample);
-    lines.push(isOwn ? 'In your own conflict:' : 'In this conflict:', ...editLines(counterexample, call.signature));
-    const rows = [
-      ...(isOwn ? [] : inputRows(counterexample, call.signature)),
-      ...logs.map((line) => ['console', line] as const),
-    ];
-    if (rows.length > 0) lines.push('To reproduce:', ...alignColumns(rows));
-    lines.push(...otherViolationLines(findings));
-  }
-  lines.push(
+function tableLines(rows: readonly BehaviourRow[], examples: number): readonly string[] {
+  const width = Math.min(MAX_TITLE_WIDTH, Math.max(...rows.map(({ situation }) => situation.length)));
+  const line = (title: string, local: string, remote: string, remark = '') =>
+    `  ${title.padEnd(width)}  ${local.padEnd(12)}  ${remote.padEnd(12)}  ${remark}`.trimEnd();
+  const lines = rows.flatMap((row, i) => [
+    line(
+      row.situation,
+      outcomeText(row, 0),
+      outcomeText(row, 1),
+      row.status === 'failed' && rows.slice(0, i).some((one) => rowRemark(one) === rowRemark(row))
+        ? 'fails likewise'
+        : rowRemark(row),
+    ),
+    ...(i < examples && ['lost', 'failed'].includes(row.status)
+      ? exampleLines(row.example, SIDES, row.status === 'lost' ? row.problem : '')
+      : []),
+  ]);
+  return rows.length === 0 ? [] : ['', line('Situation', 'Local edit', 'Remote edit'), ...lines];
+}
+
+/** Joins the lines beyond `limit` into the last one. */
+const fold = (lines: readonly string[], limit: number): readonly string[] =>
+  lines.length > limit ? [...lines.slice(0, limit - 1), lines.slice(limit - 1).join(' ')] : lines;
+
+function ownConflictLine({ conflict: { places, error } }: Findings): string {
+  const edits = places.flatMap(({ at, edits }) => edits.map(({ outcome, sibling }) => ({ at, outcome, sibling })));
+  const lost = edits
+    .filter(({ outcome }) => outcome === 'dropped')
+    .map(({ at, sibling }) => `${locationText(at)} of ${siblingName(sibling)}`);
+  const listed = lost.length > 5 ? [...lost.slice(0, 5), '…'] : lost;
+  return `Your own conflict: ${error === undefined ? `${countOf(edits.length, 'edit')}, ${lost.length} dropped${lost.length > 0 ? ` (${listed.join(', ')})` : ''}` : `no result (${error})`}.`;
+}
+
+function counterexampleLines(findings: Findings): readonly string[] {
+  const { counterexample, verdict, call, table } = findings;
+  // The table already shows the losses that a suggestion would excuse.
+  if (counterexample === undefined || (findings.suggestion !== undefined && table[0]?.status === 'lost')) return [];
+  const { message, siblings, logs, runFile, link } = counterexample;
+  const isInTable =
+    ['lost', 'failed'].includes(table[0]?.status ?? '') &&
+    JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);
+  return [
+    `${verdict === 'inconclusive' ? 'Possible counterexample. ' : ''}${message}${isInTable ? '.' : isUserConflict(findings, counterexample) ? ', in your own conflict:' : ', in this conflict:'}`,
+    ...(isInTable
+      ? []
+      : exampleLines(
+          counterexample,
+          siblings.map((_, i) => siblingName(i, call.signature)),
+        )),
+    ...fold(
+      logs.map((line) => `      console  ${line}`),
+      1,
+    ),
+    ...fold(otherViolationLines(findings), 2),
+    ...(runFile ? [`Minimised run: ${link ?? 'too long for a link; save it with --save FILE'}`] : []),
+  ];
+}
+
+/** `isFull` lifts the limit of 40 lines: it prints every row, an example of every loss, and the coverage. */
+export function reportText(findings: Findings, isFull = false): string {
+  const { questions, suggestion, verdict } = findings;
+  const rows = tableRows(findings);
+  const details = (shown: readonly BehaviourRow[]) => [
     '',
+    ...fold(questions, isFull ? Infinity : 3),
+    ...fold(excusedLines(findings, shown), isFull ? Infinity : 3),
+    ...(suggestion
+      ? [`Suggestion (add it to the input, or run again with --accept): ${JSON.stringify(suggestion)}`]
+      : []),
+    ...(rows[0]?.status === 'lost' ? ['If a loss is intended, add its situation to the list model.intended.'] : []),
+    ...counterexampleLines(findings),
+    ...noteLines(findings),
+    ownConflictLine(findings),
     callLine(findings),
-    '',
-    'Model:',
-    ...alignColumns(modelRows(findings)),
-    '',
-    ...coverageLines(findings),
-  );
-  if (counterexample?.runFile)
-    lines.push('', `Minimised run: ${counterexample.link ?? 'too long for a link; save it with --save FILE'}`);
-  return lines.join('\n');
+    `Model: ${modelRows(findings)
+      .map(([path, type]) => `${path}: ${type}`)
+      .join('; ')}.`,
+    ...fold(coverageLines(findings), isFull ? Infinity : verdict === 'passed' ? 3 : 1),
+  ];
+  // One line each is for the verdict, the rows left out and the command's --accept; six are for the header and example.
+  const shown = isFull ? rows : rows.slice(0, Math.min(12, MAX_LINES - 9 - details([]).length));
+  const rest = rows.slice(shown.length);
+  const lossy = rest.filter(({ status }) => ['lost', 'failed', 'intended'].includes(status)).length;
+  return [
+    verdictHeadline(findings),
+    ...tableLines(shown, isFull ? Infinity : 1),
+    ...(rest.length === 0
+      ? []
+      : [`  ${countOf(rest.length, 'more situation')}, ${lossy || 'none'} with an avoidable loss; --all lists them.`]),
+    ...details(shown),
+  ]
+    .map((line) => line.replace(/[\r\n]+/g, ' '))
+    .join('\n');
 }

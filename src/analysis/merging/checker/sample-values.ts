@@ -1,6 +1,6 @@
 // Generates values that have the type and format of the user's data.
 import type { Json } from '../../../protocol/value';
-import { dateMs, isDate } from '../model/clock';
+import { dateMs, isDate, isWallTime } from '../model/clock';
 import { isArray, isObject } from '../model/field';
 
 const MAX_DECIMALS = 6;
@@ -36,10 +36,11 @@ function varyValue(value: Json, n: number): Json {
   if (typeof value === 'string') return varyText(value, n);
   if (isArray(value)) return value.map((item, i) => (i === n % value.length ? varyValue(item, n) : item));
   if (!isObject(value)) return value;
-  // Vary one property. Always change the id too, so that two different objects never share an id.
+  // Vary one property. Always change ids and times too, because either may identify the object.
   return Object.fromEntries(
     Object.entries(value).map(([name, part], i, all) => {
       if (/^(_?id|uuid|tag)$/.test(name)) return [name, typeof part === 'number' ? 1_000_000 + n : `${part}-${n}`];
+      if (isWallTime(part)) return [name, isDate(part) ? shiftDate(part, n + 1) : Number(part) + n + 1];
       return [name, i === n % all.length ? varyValue(part, n) : part];
     }),
   );

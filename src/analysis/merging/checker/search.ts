@@ -1,10 +1,12 @@
 // Searches generated conflicts for a violation of the merge laws under one data model.
-import type { Steps } from '../../../base/maybe-promise';
+import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Sandbox } from '../../../sandbox/sandbox';
+import { isWallTime } from '../model/clock';
 import { diff } from '../model/diff';
 import {
   allFields,
+  compareFieldValues,
   distinct,
   emptyValueOf,
   entriesOf,
@@ -15,6 +17,7 @@ import {
   isTimeType,
   textOf,
 } from '../model/field';
+import { parseTitle } from '../model/intended';
 import type { ModelSpec } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
 import { distinguishesSides, mayDecline } from './calling';
@@ -23,6 +26,7 @@ import { Coverage } from './coverage';
 import { fallsBelowMinimum } from './field-rules';
 import { playHistory } from './history';
 import { checkConflict, LAWS, type Law, type Subject, type Violation } from './laws';
+import { type Observation, observeSituations } from './observations';
 import type { LoadedCode } from './user-code';
 
 const HISTORIES_PER_BATCH = 20;
@@ -33,6 +37,8 @@ export interface Search {
   readonly signature: string;
   /** Laws to leave out, besides those that the model waives. */
   readonly skipped: readonly Law[];
+  /** The paths of the fields that the function sets itself. They are assumed to be versions. */
+  readonly selfSet: ReadonlySet<string>;
   /** Receives the fraction of conflicts checked so far under the current model. */
   readonly onProgress: ((fraction: number) => void) | undefined;
 }
@@ -63,15 +69,51 @@ export const withModel = (search: Search, model: ModelSpec): Search => ({
   check: { ...search.check, model },
 });
 
-function buildSubject({ check, code, signature, skipped }: Search, root: Field, run: Sandbox = code.sandbox): Subject {
+export function buildSubject(
+  { check, code, signature, skipped }: Search,
+  root: Field,
+  run: Sandbox = code.sandbox,
+): Subject {
   return {
     root,
     code: code.in(run, signature),
     deletes: clientsMayDeleteKey(check),
     declines: mayDecline(signature, check),
     hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(signature, code),
+    intended: check.model.intended?.flatMap(parseTitle) ?? [],
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
   };
+}
+
+export const observeTrial = (search: Search, { root, model }: Trial): Steps<readonly Observation[]> =>
+  observeSituations(buildSubject(withModel(search, model), root), search.check);
+
+/** Finds the fields to which the function gives a new time, or a new number although both siblings are equal. */
+export function* findSelfSetFields({ check, code, signature }: Search): Steps<ReadonlySet<string>> {
+  const root = resolveModel(check, {});
+  const value = check.siblings.find(isPresent);
+  const found = new Set<string>();
+  for (const conflict of [{ base: value, siblings: [value, value] }, check]) {
+    const result = yield* wait(
+      code.in(code.sandbox, signature).merge({ ...conflict, siblings: conflict.siblings.slice(0, 2) }),
+    );
+    for (const { field, before, after } of 'error' in result ? [] : diff(root, value, result.value)) {
+      const isNewer = (one: OptionalJson) => isWallTime(one) && compareFieldValues(field.spec, after, one) > 0;
+      const isCounted = conflict !== check && isTimeType(field.spec) && Number(after) > Number(before);
+      if (field !== root && (isCounted || (isWallTime(after) && field.samples.every(isNewer)))) found.add(field.path);
+    }
+  }
+  return found;
+}
+
+/** Resolves the model. A type that the user gave to a field that the function sets itself stays. */
+export function resolveAssuming({ check, selfSet }: Search, assumptions: Assumptions): Field {
+  const root = resolveModel(check, check.model, assumptions);
+  const own = allFields(root).filter(({ path, source }) => selfSet.has(path) && source !== 'given');
+  if (own.length === 0) return root;
+  const all = new Map(assumptions);
+  for (const { path, samples } of own) all.set(path, { type: 'version', stamped: samples.every(isWallTime) });
+  return resolveModel(check, check.model, all);
 }
 
 function startingValues(check: MergeCheck, { root, code }: Subject): readonly OptionalJson[] {
@@ -97,10 +139,11 @@ export function* runTrialRelaxingModel(search: Search, assumptions: Assumptions 
 
 function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Trial> {
   const { check, code, onProgress } = search;
-  const root = resolveModel(check, check.model, assumptions);
+  const root = resolveAssuming(search, assumptions);
   const coverage = new Coverage(root);
   const toTrial = (violation: Violation | undefined, isGenerated: boolean): Trial => {
-    const guesses = violation === undefined ? [] : inferredFieldsInvolvedIn(root, violation, isGenerated);
+    const involved = violation === undefined ? [] : inferredFieldsInvolvedIn(root, violation, isGenerated);
+    const guesses = involved.filter(({ path }) => !search.selfSet.has(path));
     return { model: check.model, assumptions, root, coverage, violation, guesses };
   };
   const given = yield* checkConflict(buildSubject(search, root), check);

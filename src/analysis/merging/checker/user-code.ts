@@ -7,6 +7,7 @@ import { formatMergeError, type MergeError } from '../../../protocol/versions/cu
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { meansNoValue, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
 import {
+  callIsEqual,
   callMergeFunction,
   callUserFunction,
   describeFunction,
@@ -16,7 +17,8 @@ import {
 import { type BatchingSandbox, type Sandbox, sandbox } from '../../../sandbox/sandbox';
 import { dateMs, isDate } from '../model/clock';
 import { valueText } from '../model/diff';
-import type { Conflict } from '../model/field';
+import { type Conflict, isObject } from '../model/field';
+import { findJsonStrings, mapConflict } from '../model/json-strings';
 import type { MergeCheck } from './check-input';
 import type { ModuleFunction } from './module-function';
 
@@ -35,10 +37,14 @@ export interface LoadedCode {
   /** Empty for an anonymous function. */
   readonly name: string;
   readonly parameters: readonly string[];
+  /** For a function in the sandbox, this includes the rest of its file. */
   readonly source: string;
+  readonly functionSource: string;
   readonly isDirect: boolean;
   readonly isHandler: boolean;
   readonly sandbox: BatchingSandbox;
+  /** Converts between the user's values and those that the checker edits. Undefined if they hold no JSON text. */
+  readonly json: ReturnType<typeof findJsonStrings>;
   /** True if calls can be batched: some code runs in the sandbox, and no direct call has returned a promise. */
   canBatch(): boolean;
   /** Returns a message if a call needed a feature that the sandbox lacks. */
@@ -49,6 +55,8 @@ export interface LoadedCode {
 export interface UserCode {
   readonly editNames: readonly string[];
   merge(conflict: Conflict): MaybePromise<MergeResult>;
+  /** True if the function is part of an RxDB conflict handler that considers the two documents equal. */
+  isEqual(a: OptionalJson, b: OptionalJson): boolean;
   /** Throws LabError `bad-config` if the operation fails. */
   edit(name: string, value: OptionalJson, args: EditArguments): OptionalJson;
   /** Returns a message if the invariant rejects the result. Deletions are never rejected. */
@@ -154,6 +162,11 @@ export async function loadUserCode(
       missingFeature ??= `The function cannot run in the sandbox (${formatMergeError(result.error)}). ${USE_MODULE}`;
     return sandboxFailure(result.error);
   };
+  // A module may parse the text in a helper, but a function in the sandbox has all of its source here.
+  const json =
+    direct !== undefined || merge.includes('JSON.parse') ? findJsonStrings({ base, siblings }, model) : undefined;
+  const parseResult = (result: MergeResult) =>
+    'error' in result ? result : { ...result, value: json?.parse(result.value) };
   const bindUserCode = (run: Sandbox, signature: string): UserCode => {
     const callInSandbox = (source: string, first: OptionalJson, rest: readonly OptionalJson[], adapter: string) => {
       const result = callUserFunction(run, source, first, rest, adapter);
@@ -161,7 +174,19 @@ export async function loadUserCode(
     };
     return {
       editNames: [...edits.keys()],
-      merge: (conflict) => callMerge(run, signature, conflict),
+      merge(conflict) {
+        if (json === undefined) return callMerge(run, signature, conflict);
+        const result = callMerge(run, signature, mapConflict(conflict, json.print));
+        return isPromise(result) ? result.then(parseResult) : parseResult(result);
+      },
+      isEqual(...values) {
+        if (!signature.startsWith('rxdb')) return false;
+        const states = values.map((one) => json?.print(one) ?? one).filter(isObject);
+        const args = [...states.map((state) => ({ _deleted: false, ...state })), 'upstream-check-if-equal'];
+        if (direct === undefined) return merge.includes('isEqual') && callIsEqual(run, merge, args);
+        const result = direct.isEqual?.call(args, signature.endsWith(WITH_DATES));
+        return result !== undefined && 'value' in result && result.value === true;
+      },
       edit(name, value, { tick, ...args }) {
         const result = callInSandbox(edits.get(name) ?? '', value, [{ ...args, time: startTime + tick }], EDIT_ADAPTER);
         if (!('error' in result)) return result.value;
@@ -180,8 +205,10 @@ export async function loadUserCode(
     name,
     parameters: parseParameters(source),
     source: direct === undefined ? merge : source,
+    functionSource: source,
     isDirect: direct !== undefined,
-    isHandler: direct?.isHandler === true,
+    isHandler: direct?.isEqual !== undefined,
+    json,
     sandbox: isolated,
     canBatch: () => !isAsync && (direct === undefined || invariant !== undefined || edits.size > 0),
     missingFeature: () => missingFeature,

@@ -4,12 +4,15 @@ import { tryIgnoringLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
 import { allFields, type Field, isPathWithin, isRecord } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
-import { type Assumptions, resolveModel } from '../model/resolve-model';
+import { type Assumptions, hasAssumedType } from '../model/resolve-model';
 import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
+import { favouredSide, honoursMost, type Observation } from './observations';
 import {
   findLostEdit,
   ORDER_LAWS,
+  observeTrial,
+  resolveAssuming,
   runTrialRelaxingModel,
   type Search,
   scoreModelFit,
@@ -33,6 +36,8 @@ export interface Decision {
   readonly questions: readonly string[];
   /** A model that fits the function's behaviour. */
   readonly model?: ModelSpec | undefined;
+  /** The function could not be called, so its results say nothing about its behaviour. */
+  readonly isUncallable?: boolean;
 }
 
 const candidateTypesText = ({ candidates }: Field): string =>
@@ -109,15 +114,15 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
 function* tryWholeDocumentWinner(search: Search, failed: Trial): Steps<Decision | undefined> {
   const { model, root } = failed;
   if (model.fields !== undefined || !isRecord(root.spec)) return undefined;
-  for (const winner of model.winner === undefined ? (['remote', 'local'] as const) : [model.winner]) {
-    const trial = yield* runTrialRelaxingModel(
-      withModel(search, { ...model, fields: { $: { type: 'record', atomic: true } }, winner }),
-    );
-    const question = `Specify the type of "$" and model.winner if the whole ${winner} document is meant to win every conflict. The other side's edits are then lost.`;
-    if (trial.violation === undefined)
-      return { trial, violations: trialViolations(failed), questions: [question], model: trial.model };
-  }
-  return undefined;
+  const winner = model.winner ?? favouredSide(yield* observeTrial(search, failed));
+  if (winner === undefined) return undefined;
+  const trial = yield* runTrialRelaxingModel(
+    withModel(search, { ...model, fields: { $: { type: 'record', atomic: true } }, winner }),
+  );
+  const question = `Specify the type of "$" and model.winner if the whole ${winner} document is meant to win every conflict.`;
+  return trial.violation === undefined
+    ? { trial, violations: trialViolations(failed), questions: [question], model: trial.model }
+    : undefined;
 }
 
 /** Finds the `winner` or `waive` setting under which an order-dependent function passes. */
@@ -127,9 +132,10 @@ function* suggestOrderSetting(
   { law }: Violation,
 ): Steps<{ model: ModelSpec; question: string }> {
   const risk = 'That is safe with one server, but replicas that merge in different orders diverge.';
-  for (const winner of law === 'commutativity' ? (['remote', 'local'] as const) : []) {
+  const winner = law === 'commutativity' ? favouredSide(yield* observeTrial(search, passed)) : undefined;
+  if (winner !== undefined) {
     const trial = yield* runTrialRelaxingModel(withModel(search, { ...passed.model, winner }), passed.assumptions);
-    if (trial.violation === undefined)
+    if (trial.violation === undefined && trial.model.declines === passed.model.declines)
       return {
         model: { winner },
         question: `Set model.winner if the ${winner} side is meant to win conflicts and ties. ${risk}`,
@@ -139,27 +145,13 @@ function* suggestOrderSetting(
   return { model: { waive }, question: `Set model.waive if the result may depend on the order of merging. ${risk}` };
 }
 
-const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean => specText(first) !== specText(spec);
-
-/** Returns a sentence that tells the user what choosing this type assumes about their data. */
-function describeAssumption({ type, by, atomic, growOnly, values }: FieldSpec, instead: FieldSpec): string {
-  if (type === 'lww' || (type === 'record' && by?.includes('*') === false))
-    return ' Last write wins: the earlier of two concurrent edits is lost, even in another field.';
-  if (atomic || (type === 'register' && instead.type !== 'register'))
-    return ' If two clients change the field concurrently, one change is lost.';
-  if (type === 'ignore') return ' The field is then not checked, so any edit to it may be lost.';
-  if (type === 'constant') return ' This assumes that clients never change it.';
-  if (growOnly) return ' This assumes that clients never remove or subtract anything.';
-  return values === undefined ? '' : ' This assumes that the field has only the listed values.';
-}
-
 /** Returns a question to the user for each assumption (field type or model option) that the passing trial needed. */
 function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonly string[] {
   const fields = allFields(root).flatMap((field) => {
     const { path, spec, source, candidates } = field;
     const [first = spec] = candidates;
     if (hasAssumedType(field))
-      return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.${describeAssumption(spec, first)}`;
+      return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.`;
     if (source !== 'ambiguous') return [];
     return `Specify the type of "${path}": the function passes if the field is ${spec.type}, but the data fits ${candidateTypesText(field)}.`;
   });
@@ -171,10 +163,12 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
   return [...fields, ...added.map((name) => `Set model.${name} if ${properties[name]}.`)];
 }
 
-/** Returns the trial's model with the assumed types made explicit, including the types of their containers. */
-function modelWithExplicitTypes({ root, model }: Trial): ModelSpec {
+/** Returns the trial's model with the assumed types and `others` made explicit, including their containers' types. */
+export function modelWithExplicitTypes({ root, model }: Trial, others: readonly Field[] = []): ModelSpec {
   const fields = allFields(root);
-  const open = fields.filter((field) => hasAssumedType(field) || field.source === 'ambiguous');
+  const open = fields.filter(
+    (field) => hasAssumedType(field) || field.source === 'ambiguous' || others.includes(field),
+  );
   const types = fields
     .filter(({ path, source }) => source !== 'given' && open.some((one) => isPathWithin(one.path, path)))
     .map(({ path, spec }) => {
@@ -202,12 +196,25 @@ interface Explored {
 }
 
 /** True for types that rule out some edits, such as `constant`. They are tried after all other candidates. */
-const isRestrictiveType = ({ type, values, growOnly }: FieldSpec): boolean =>
-  type === 'constant' || values !== undefined || growOnly === true;
+const isRestrictiveType = ({ type, values, growOnly, repeats }: FieldSpec): boolean =>
+  type === 'constant' || repeats === true || values !== undefined || growOnly === true;
+
+/** True if the type rules out edits of the field that the function was evidently written to handle. */
+function isContradicted(observations: readonly Observation[], { path, spec }: Field, other: FieldSpec): boolean {
+  if (other.type === 'constant') return honoursMost(observations, path, /./);
+  // A record has fixed keys. It is a fair alternative to a map, unless it would hide a loss among the keys.
+  const hidesLoss =
+    spec.type === 'map' &&
+    isRecord(other) &&
+    observations.some((one) => one.paths[0] === path && one.status === 'lost');
+  return (
+    (other.growOnly === true || hidesLoss) && honoursMost(observations, path, /^(removes a|empties|lowers|clears)/)
+  );
+}
 
 /** Returns a cache key for the resolved model, or undefined if an assumed type contradicts the user's model. */
-function modelKey({ check }: Search, assumptions: Assumptions): string | undefined {
-  const model = tryIgnoringLabError(() => resolveModel(check, check.model, assumptions));
+function modelKey(search: Search, assumptions: Assumptions): string | undefined {
+  const model = tryIgnoringLabError(() => resolveAssuming(search, assumptions));
   return model && JSON.stringify(allFields(model).map(({ spec }) => spec));
 }
 
@@ -218,6 +225,7 @@ function modelKey({ check }: Search, assumptions: Assumptions): string | undefin
  */
 function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined> {
   const trials = new Map([[modelKey(search, failed.assumptions), failed]]);
+  const observations = yield* observeTrial(search, failed);
   let budget = MAX_MODELS;
   const fits = new Map<Trial, number>();
   function* cachedFitScore(trial: Trial): Steps<number> {
@@ -246,7 +254,10 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     for (const candidate of field.candidates) {
       const next = new Map(assumptions).set(field.path, candidate);
       const key =
-        specText(candidate) === specText(field.spec) || allows(candidate) ? modelKey(search, next) : undefined;
+        specText(candidate) === specText(field.spec) ||
+        (allows(candidate) && !isContradicted(observations, field, candidate))
+          ? modelKey(search, next)
+          : undefined;
       if (key === undefined) continue;
       if (!trials.has(key) && budget-- <= 0) return undefined;
       const other = trials.get(key) ?? (yield* runTrialRelaxingModel(withModel(search, failed.model), next));

@@ -28,6 +28,18 @@ function fieldPaths(seen: Occurrences): readonly string[] {
   return [...names, ...names.flatMap(innerPaths)];
 }
 
+/** True if the keys look like ids, or the values are alike: of one type under varying keys, or of one shape. */
+export function looksLikeMap(samples: readonly Json[]): boolean {
+  const objects = samples.filter(isObject);
+  const entries = [...new Map(objects.flatMap((one) => Object.entries(one)))];
+  if (entries.length > 0 && entries.every(([key]) => /\d$|\d.*\d|.@./.test(key))) return true;
+  const values = objects.flatMap((one) => Object.values(one)).filter(isPresent);
+  if (new Set(values.map((value) => (isArray(value) ? 'array' : typeof value))).size !== 1) return false;
+  if (objects.some((one) => Object.keys(one).length < entries.length)) return true;
+  if (!values.every(isObject)) return entries.length > 3 && /number|boolean/.test(typeof values[0]);
+  return entries.length > 1 && new Set(values.map((value) => Object.keys(value).sort().join())).size === 1;
+}
+
 /** True if the values are timestamps or numbers, and no sibling lowered them. */
 export function mayBeClock(seen: Occurrences): boolean {
   const samples = samplesOf(seen);

@@ -121,7 +121,7 @@ function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
 }
 
 /** `edits` holds the values of all siblings that changed this location, including `value`. */
-function editOutcomeOf(
+export function editOutcomeOf(
   base: OptionalJson,
   value: OptionalJson,
   edits: readonly OptionalJson[],

@@ -83,6 +83,13 @@ export const itemId = (spec: FieldSpec, item: Json): string => keyOf(spec, item)
 
 /** Returns a list's items by identity, or an object's properties by name. Empty for a scalar. */
 export function entriesOf(spec: FieldSpec, value: OptionalJson): Map<string, Json> {
+  if (spec.repeats && isArray(value)) {
+    const ids = value.map((item) => itemId(spec, item));
+    // The second occurrence of an item gets the suffix +, the third ++, and so on.
+    return new Map(
+      value.map((item, i) => [ids[i] + '+'.repeat(ids.slice(0, i).filter((id) => id === ids[i]).length), item]),
+    );
+  }
   if (isList(spec)) return new Map(isArray(value) ? value.map((item) => [itemId(spec, item), item]) : []);
   return new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);
 }

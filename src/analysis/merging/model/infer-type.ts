@@ -2,9 +2,9 @@
 import { findIdentityField } from '../../../base/identity-field';
 import type { Json } from '../../../protocol/value';
 import { isDate, isHlc } from './clock';
-import { findClocks, findDeletedFlag, findFieldClocks, mayBeClock } from './designs';
+import { type Clock, findClocks, findDeletedFlag, findFieldClocks, looksLikeMap, mayBeClock } from './designs';
 import { inSameOrder } from './diff';
-import { compareFieldValues, distinct, entriesOf, isArray, isObject, isPresent, propertyAt, textOf } from './field';
+import { compareFieldValues, distinct, entriesOf, isArray, isObject, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
 import {
   baseSiblingPairs,
@@ -77,6 +77,7 @@ function inferScalarType(name: string, samples: readonly Json[], seen: Occurrenc
     const min = [1, 0].find((bound) => samples.every((value) => value >= bound));
     const counters: FieldSpec[] = [
       { type: 'counter', min: NAMES.quantity(name) ? min : undefined },
+      { type: 'counter', min },
       { type: 'counter', min, growOnly: !hasMovedInDirection(seen, -1) },
     ];
     if (NAMES.bound(name)) return { candidates: [...bounds, REGISTER, ...counters, ...stamp], isAmbiguous: true };
@@ -145,11 +146,11 @@ function inferObjectType(
   isRoot: boolean,
 ): Inference {
   const designs = recordTypeCandidates(seen, isRoot);
-  if (findClocks(seen).some(({ isLikely }) => isLikely)) return { candidates: designs };
+  // A map has no timestamp of its own, but one of its entries may be mistaken for it.
+  const isClock = ({ path, isLikely }: Clock) => isLikely && !(path.includes('.') && looksLikeMap(samples));
+  if (findClocks(seen).some(isClock)) return { candidates: designs };
   const values = samples.flatMap((sample) => Object.values(sample));
-  const shapes = values.filter(isPresent).map((value) => (isArray(value) ? 'array' : typeof value));
-  const keysVary = distinct(samples.map((sample) => Object.keys(sample).sort())).length > 1;
-  const isMap = values.length === 0 || (keysVary && new Set(shapes).size === 1);
+  const isMap = values.length === 0 || looksLikeMap(samples);
   const isPerClient =
     values.every(isNumber) &&
     !hasRemoval(RECORD, seen) &&
@@ -224,6 +225,7 @@ function inferArrayType(name: string, lists: readonly (readonly Json[])[], seen:
         { ...ordered, moves },
         ...specsIf(!moves && !inserts, { ...ordered, appendOnly: true, growOnly: !hasRemoval(ordered, seen) }),
       ),
+      ...specsIf(isOrdered && key === undefined, { ...ordered, moves, repeats: true }),
       // Clients that flag items as deleted do not also remove them, so keep only the grow-only variant, if any.
       ...unordered.flatMap((spec) => withGrowOnlyVariant(spec, seen).slice(hasFlags ? -1 : 0)),
       ...specsIf(lacksKey, { type: 'custom', unordered: true }),

@@ -13,10 +13,10 @@ const TYPE_OPTIONS = {
   min: ['values'],
   text: ['inPlace'],
   timestamp: ['offsets'],
-  version: ['offsets'],
+  version: ['offsets', 'stamped'],
   writer: ['unique'],
   set: ['values', 'growOnly', 'sorted', 'tombstones'],
-  'ordered-list': ['key', 'growOnly', 'appendOnly', 'moves', 'conflict', 'tombstones'],
+  'ordered-list': ['key', 'growOnly', 'appendOnly', 'moves', 'repeats', 'conflict', 'tombstones'],
   'keyed-list': ['key', 'growOnly', 'sorted', 'conflict', 'tombstones'],
   map: ['growOnly', 'conflict', 'tombstones'],
   tombstones: [],
@@ -52,6 +52,8 @@ export interface FieldSpec {
   readonly inPlace?: boolean | undefined;
   /** Clients write times with different UTC offsets. Default: true if the data has a non-zero offset. */
   readonly offsets?: boolean | undefined;
+  /** The merge function writes the current time, which may be earlier than a client's. */
+  readonly stamped?: boolean | undefined;
   /** One writer never uses the same timestamp twice. Default: true only for logical clocks. */
   readonly unique?: boolean | undefined;
   /** All allowed values; in ascending order for `max` and `min`. */
@@ -60,6 +62,8 @@ export interface FieldSpec {
   readonly growOnly?: boolean | undefined;
   readonly appendOnly?: boolean | undefined;
   readonly moves?: boolean | undefined;
+  /** An item may occur more than once in the list. */
+  readonly repeats?: boolean | undefined;
   readonly sorted?: boolean | undefined;
   readonly unordered?: boolean | undefined;
   /** The outcome when a removal conflicts with an update. Default: either outcome is accepted. */
@@ -90,6 +94,8 @@ export interface ModelSpec<Code = string> {
   readonly declines?: boolean | undefined;
   /** The function may add fields of its own to a record. */
   readonly extraFields?: boolean | undefined;
+  /** Titles of rows in the behaviour table whose losses are intended. */
+  readonly intended?: readonly string[] | undefined;
   /** The absolute tolerance for fractional numbers. */
   readonly tolerance?: number | undefined;
   /** Named operations, `(value, { client, id, time, random, pick }) => value`, that replace the built-in edits. */
@@ -117,6 +123,7 @@ const fieldSchema = z.preprocess(
     atomic: flag,
     inPlace: flag,
     offsets: flag,
+    stamped: flag,
     unique: flag,
     values: z.array(z.json()).min(2).optional(),
     min: z.number().optional(),
@@ -124,6 +131,7 @@ const fieldSchema = z.preprocess(
     growOnly: flag,
     appendOnly: flag,
     moves: flag,
+    repeats: flag,
     sorted: flag,
     unordered: flag,
     optional: flag,
@@ -144,6 +152,16 @@ export const modelSchema = exactObject('model property', {
   waive: z.array(z.enum(ALGEBRAIC_LAWS)).optional(),
   declines: flag,
   extraFields: flag,
+  intended: z
+    .array(
+      z
+        .string()
+        .regex(
+          /: (only )?(local|remote|both) [a-z]/,
+          'must be the title of a row, such as "tags: only local removes an item"',
+        ),
+    )
+    .optional(),
   tolerance: z.number().min(0).optional(),
   edits: z.record(z.string(), sourceSchema, 'must be an object that maps names to functions').optional(),
   invariant: sourceSchema.optional(),

@@ -64,6 +64,10 @@ export const normalisePath = (path: string): string =>
 
 const segmentsOf = (path: string): readonly string[] => normalisePath(path).split('.').filter(Boolean);
 
+/** True if the field has another type than its first candidate. */
+export const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean =>
+  specText(first) !== specText(spec);
+
 /** Builds the field tree for a conflict. Throws LabError `bad-config`. */
 export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: Assumptions = new Map()): Field {
   const rules = Object.entries(model.fields ?? {})

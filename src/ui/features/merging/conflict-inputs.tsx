@@ -9,6 +9,14 @@ import { formFromExample, importConflict, useConflictForm } from './conflict-for
 
 const MAX_FILE_MIB = 2;
 
+/** Makes a text box as high as its content. Call it from an inline ref, which runs on every render. */
+export function fitToContent(box: HTMLTextAreaElement | null): void {
+  if (box === null) return;
+  box.style.height = '';
+  if (box.scrollHeight > box.clientHeight)
+    box.style.height = `${box.scrollHeight + box.offsetHeight - box.clientHeight}px`;
+}
+
 /** Field 0 is the base; the siblings follow. */
 function setField(index: number, text: string): void {
   useConflictForm.setState(({ siblings }) =>
@@ -65,20 +73,21 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
   };
   const fields = [base, ...siblings].map((text, i) => ({ text, label: i === 0 ? 'Base' : `Sibling ${i}` }));
   return (
-    <div className="space-y-2">
-      <div className="grid gap-2 sm:grid-cols-3">
+    <div className="min-h-0 space-y-2 lg:overflow-y-auto">
+      <div className="space-y-1.5">
         {fields.map(({ text, label }, i) => (
-          <label key={label} className="text-xs text-ink-2">
+          <label key={label} className="grid grid-cols-[3.75rem_minmax(0,1fr)] items-baseline text-xs text-ink-2">
             {label}
             <TextArea
               aria-label={label}
               data-field={i}
-              rows={3}
+              ref={(box) => fitToContent(box)}
+              rows={1}
               spellCheck={false}
               value={text}
               placeholder={i === 0 ? 'The common ancestor as JSON, if known' : 'JSON, or the word deleted'}
               onChange={(typed) => onInput(i, typed)}
-              className="mt-1 block py-1.5"
+              className="block resize-none py-1.5"
             />
           </label>
         ))}

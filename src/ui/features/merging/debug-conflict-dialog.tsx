@@ -17,6 +17,9 @@ import { ModelEditor, useDataModel } from './model-editor';
 import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';
 
+const SIDE_BY_SIDE =
+  'lg:h-[calc(min(90dvh,52rem)-6.5rem)] lg:grid-cols-[minmax(0,2fr)_minmax(0,3fr)] lg:grid-rows-[fit-content(42%)_minmax(0,1fr)]';
+
 export function DebugConflictDialog({ onClose }: { readonly onClose: () => void }) {
   const { base, siblings } = useConflictForm();
   const { conflict, error } = useMemo(() => {
@@ -33,8 +36,11 @@ export function DebugConflictDialog({ onClose }: { readonly onClose: () => void 
       description="Paste or drop JSON values, CouchDB conflict leaves, Riak siblings or a check-merge file."
       onClose={onClose}
     >
-      <ConflictInputs error={error} />
-      {conflict !== undefined && <ConflictAnalysis conflict={conflict} />}
+      {/* On a wide screen the inputs and the result scroll separately, so that the code stays in view. */}
+      <div className={`grid grid-cols-1 gap-x-5 gap-y-3 ${conflict === undefined ? '' : SIDE_BY_SIDE}`}>
+        <ConflictInputs error={error} />
+        {conflict !== undefined && <ConflictAnalysis conflict={conflict} />}
+      </div>
     </DialogFrame>
   );
 }
@@ -51,8 +57,13 @@ function ConflictAnalysis({ conflict }: { readonly conflict: Conflict }) {
   const places = useMemo(() => editedPlaces(conflict, result?.ok ? result : undefined), [conflict, result]);
   const setCode = (code: string | undefined) => useConflictForm.setState({ code });
   return (
-    <div className="mt-4 grid grid-cols-1 gap-5 border-t border-line pt-4 lg:grid-cols-2">
-      <div className="space-y-3">
+    <>
+      <div className="space-y-2 lg:row-start-2 lg:overflow-y-auto">
+        <MergeEditor text={text} template={template} preview={preview} onRetry={retry} onChange={setCode} />
+      </div>
+      <div className="relative space-y-3 border-line lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-l lg:pl-5">
+        <MergeChecker text={text} state={state} preview={preview} onChange={setCode} />
+        <h3 className="font-semibold">Your conflict</h3>
         <ConflictGraph
           label="Version graph"
           conflict={conflict}
@@ -60,13 +71,9 @@ function ConflictAnalysis({ conflict }: { readonly conflict: Conflict }) {
           signature={declaredSignature(text)}
           noResult={result === undefined ? '…' : result.ok ? undefined : 'The function gave no result.'}
         />
+        <MergeResults results={[customMergeResult(preview, [])]} onTake={undefined} />
         <ModelEditor state={state} />
       </div>
-      <div className="space-y-2.5">
-        <MergeEditor text={text} template={template} preview={preview} onRetry={retry} onChange={setCode} />
-        <MergeResults results={[customMergeResult(preview, [])]} onTake={undefined} />
-        <MergeChecker text={text} state={state} preview={preview} onChange={setCode} />
-      </div>
-    </div>
+    </>
   );
 }

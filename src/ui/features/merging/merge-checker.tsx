@@ -68,7 +68,12 @@ export function MergeChecker({
       <div role="status" aria-label="Verdict">
         {status && 'error' in status && <p className="break-words text-bad">{status.error}</p>}
         {status && 'report' in status && (
-          <MergeVerdict report={reconcileWithPreview(status.report, preview)} onAccept={acceptSuggestion} />
+          <MergeVerdict
+            report={reconcileWithPreview(status.report, preview)}
+            model={model}
+            source={text}
+            onAccept={acceptSuggestion}
+          />
         )}
       </div>
     </div>

@@ -3,31 +3,41 @@ import { Fragment } from 'react';
 import {
   callLine,
   coverageLines,
+  excusedLines,
   inputRows,
   isUserConflict,
   type MergeReport,
   modelRows,
+  noteLines,
   otherViolationLines,
   type Suggestion,
+  tableRows,
   verdictHeadline,
 } from '../../../analysis/merging/checker/report';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { parseRun } from '../../../lab/runs/run-file';
 import { scrollIntoViewRef } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { usePage } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
+import { BehaviourTable } from './behaviour-table';
 import { ConflictGraph } from './conflict-graph';
 
 const COLOURS = { passed: 'text-ok', counterexample: 'text-bad', inconclusive: 'text-warn' } as const;
 
 interface MergeVerdictProps {
   readonly report: MergeReport;
+  /** The model and the function's source that were checked. */
+  readonly model: ModelSpec;
+  readonly source: string;
   readonly onAccept: (suggestion: Suggestion) => void;
 }
 
-export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
+export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictProps) {
   const { openRun } = usePage();
   const { verdict, questions, counterexample, suggestion, call } = report;
+  const rows = tableRows(report);
+  const hasLossRow = rows[0]?.status === 'lost';
   const openCounterexample = async (file: string) => {
     const run = parseRun(file);
     const { choose, select } = useUiStore.getState();
@@ -35,15 +45,33 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
     if (await openRun(run)) select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
   };
   return (
-    <div ref={scrollIntoViewRef} className="space-y-1.5 rounded-md border border-line p-2.5 text-xs break-words">
-      <p className={`text-sm font-medium ${COLOURS[verdict]}`}>{verdictHeadline(report)}</p>
-      {questions.map((question) => (
-        <p key={question}>{question}</p>
+    <div className="space-y-2 text-xs break-words">
+      <p ref={scrollIntoViewRef} className={`text-base font-semibold ${COLOURS[verdict]}`}>
+        {verdictHeadline(report)}
+      </p>
+      {rows.length > 0 && (
+        <BehaviourTable
+          rows={rows}
+          model={model}
+          source={source}
+          onChange={(changed) => onAccept({ model: changed })}
+        />
+      )}
+      {[...questions, ...excusedLines(report, rows)].map((line) => (
+        <p key={line}>{line}</p>
       ))}
       {suggestion !== undefined && <Button onClick={() => onAccept(suggestion)}>Accept and check again</Button>}
+      {otherViolationLines(report).map((line) => (
+        <p key={line} className="font-medium text-warn">
+          {line}
+        </p>
+      ))}
       {counterexample !== undefined && (
-        <>
-          {verdict === 'inconclusive' && <p>Possible counterexample. {counterexample.message}.</p>}
+        <details open={!hasLossRow} className="space-y-1.5">
+          <summary className="cursor-pointer py-1">
+            {verdict === 'inconclusive' && 'Possible counterexample. '}
+            {counterexample.message}.
+          </summary>
           <p className="text-ink-2">
             {isUserConflict(report, counterexample) ? 'In your own conflict:' : 'In this generated conflict:'}
           </p>
@@ -54,9 +82,6 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
             signature={call.signature}
             noResult={counterexample.error && `No result: ${counterexample.error}.`}
           />
-          {otherViolationLines(report).map((line) => (
-            <p key={line}>{line}</p>
-          ))}
           <details>
             <summary className="cursor-pointer py-1 text-ink-2">Full values</summary>
             <LabelledRows
@@ -67,12 +92,14 @@ export function MergeVerdict({ report, onAccept }: MergeVerdictProps) {
             />
           </details>
           {counterexample.logs.length > 0 && <LabelledRows rows={[['console', counterexample.logs.join('\n')]]} />}
-          <Button look="link" onClick={() => void openCounterexample(counterexample.runFile)}>
-            Open the run
-          </Button>
-        </>
+        </details>
       )}
-      {[callLine(report), ...coverageLines(report)].map((line) => (
+      {counterexample !== undefined && (
+        <Button look="link" onClick={() => void openCounterexample(counterexample.runFile)}>
+          Open the run
+        </Button>
+      )}
+      {[...noteLines(report), callLine(report), ...coverageLines(report)].map((line) => (
         <p key={line} className="text-ink-2">
           {line}
         </p>

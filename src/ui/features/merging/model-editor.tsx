@@ -3,12 +3,14 @@
 import { useMemo } from 'react';
 import { parseModel } from '../../../analysis/merging/checker/check-input';
 import { allFields, type Conflict, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
+import { findJsonStrings, mapConflict } from '../../../analysis/merging/model/json-strings';
 import { type FieldSpec, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
 import { normalisePath, resolveModel } from '../../../analysis/merging/model/resolve-model';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { Button } from '../../components/button';
 import { Checkbox, Select, TextArea } from '../../components/fields';
+import { fitToContent } from './conflict-inputs';
 
 const JSON_PLACEHOLDER = `{
   "waive": ["associativity"],
@@ -70,7 +72,8 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
         </summary>
         <TextArea
           aria-label="Data model as JSON"
-          rows={7}
+          ref={(box) => fitToContent(box)}
+          rows={5}
           spellCheck={false}
           value={text}
           placeholder={JSON_PLACEHOLDER}
@@ -158,7 +161,13 @@ export function useDataModel(conflict: Conflict, text: string, setText: (text: s
     let model: ModelSpec = {};
     try {
       if (text.trim() !== '') model = parseModel(parseJsonFile(text, 'bad-config', 'Cannot read the model').value);
-      return { model, root: resolveModel(conflict, model), error: undefined };
+      // The checker looks inside JSON text, so its suggestions may name paths that the text itself lacks.
+      const json = model.fields && findJsonStrings(conflict, model);
+      return {
+        model,
+        root: resolveModel(json ? mapConflict(conflict, json.parse) : conflict, model),
+        error: undefined,
+      };
     } catch (thrown) {
       return { model, root: resolveModel(conflict, {}), error: thrownMessage(thrown) };
     }

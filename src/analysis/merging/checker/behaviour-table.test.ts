@@ -1,0 +1,165 @@
+// Tests the behaviour table, what excuses its rows, and the evidence that a pass needs.
+import { describe, expect, it } from 'vitest';
+import type { MergeCheckInput } from './check-input';
+import { runMergeCheck } from './check-merge';
+
+type Trip = { readonly stops: readonly string[] };
+type Fields = Readonly<Record<string, string | number>>;
+
+const check = (input: MergeCheckInput, module?: object) => runMergeCheck({ conflicts: 100, ...input }, { module });
+const mergeSet = (o: readonly string[], a: readonly string[], b: readonly string[]) =>
+  [...new Set([...a, ...b])].filter((x) => !o.includes(x) || (a.includes(x) && b.includes(x))).sort();
+
+const TRIP = {
+  base: { stops: ['Lyon'] },
+  siblings: [{ stops: ['Lyon', 'Nice'] }, { stops: ['Lyon', 'Pau'] }],
+  model: { fields: { stops: 'set' } },
+} as const;
+const EMPTIED = 'stops: local empties it, remote adds an item';
+const mergeTrip = (base: Trip, local: Trip, remote: Trip) => ({
+  stops: base.stops.length > 0 && local.stops.length === 0 ? [] : mergeSet(base.stops, local.stops, remote.stops),
+});
+
+describe('a row marked as intended', () => {
+  it('leads the table until it is marked, and is then named by the pass', async () => {
+    const first = await check(TRIP, mergeTrip);
+    expect(first.text).toMatch(/^Counterexample\. mergeTrip loses data in 1 of \d+ situations\.\n/);
+    expect(first.table[0]).toMatchObject({
+      situation: EMPTIED,
+      outcomes: ['kept', 'lost'],
+      problem: '"Pau" is missing',
+      example: { base: ['Lyon', 'Nice'], siblings: [[], ['Lyon', 'Nice', 'Pau']], merged: [] },
+    });
+    const marked = await check({ ...TRIP, model: { ...TRIP.model, intended: [EMPTIED] } }, mergeTrip);
+    expect(marked.text).toMatch(
+      /^Passed.*excuses a loss in 1 of.*local empties it, remote adds an item +kept +lost +intended/s,
+    );
+  });
+
+  it('does not excuse the same loss on the other side', async () => {
+    const module = (base: Trip, local: Trip, remote: Trip) =>
+      remote.stops.length === 0 ? mergeTrip(base, remote, local) : mergeTrip(base, local, remote);
+    const { verdict, table } = await check({ ...TRIP, model: { ...TRIP.model, intended: [EMPTIED] } }, module);
+    expect([verdict, table[0]?.situation]).toEqual(['counterexample', 'stops: local adds an item, remote empties it']);
+  });
+
+  it('must be the title of a row', async () => {
+    await expect(check({ ...TRIP, model: { intended: ['stops'] } }, mergeTrip)).rejects.toThrow('title of a row');
+  });
+});
+
+it('an inferred last-write-wins design passes only after its losses are accepted, and every pass names them', async () => {
+  const note = (value: number, ts: number) => ({ value, ts: 1_770_000_000_000 + ts });
+  const input = { base: note(1, 0), siblings: [note(5, 1), note(7, 2)] };
+  type Note = typeof input.base;
+  const module = (a: Note, b: Note) => ((a.ts - b.ts || a.value - b.value) > 0 ? a : b);
+  const first = await check(input, module);
+  expect(first.text).toMatch(/^Inconclusive.*\nAccepting that "\$" is lww .* value: both change it \(remote later/s);
+  expect((await check({ ...input, ...first.suggestion }, module)).text).toMatch(
+    /^Passed.*value: both change it \(remote later/s,
+  );
+});
+
+it('the report on a wide record with many losses has at most 40 lines', async () => {
+  const fields = Array.from({ length: 12 }, (_, i) => [
+    `${'abcdefghijkl'[i]}Field`,
+    [['x'], 'text', 3, { k1: 'v' }][i % 4],
+  ]);
+  const base = Object.fromEntries(fields);
+  const { text, table } = await check({
+    base,
+    siblings: [
+      { ...base, bField: 'other' },
+      { ...base, aField: [] },
+    ],
+    mergeFunction: '(base, [a, b]) => { for (let i = 0; i < 20; i++) console.log("a\\nb"); return base; }',
+  });
+  expect(table.filter(({ status }) => status === 'lost').length).toBeGreaterThan(12);
+  expect(text.split('\n').length).toBeLessThan(40);
+});
+
+describe('a pass needs evidence', () => {
+  const STOCK = { base: 10, siblings: [7, 12], model: { fields: { $: 'counter' }, declines: true } } as const;
+
+  it('so a function that throws in most conflicts is inconclusive', async () => {
+    const module = (base: number, a: number, b: number) => {
+      if ((a + b) % 4 !== 0) throw new Error('cannot merge');
+      return a + b - base;
+    };
+    expect((await check(STOCK, module)).text).toMatch(/^Inconclusive.*declined or threw in \d+ of \d+ conflicts/s);
+  });
+
+  it('so a call without a required argument is inconclusive, unless the signature gives it', async () => {
+    const module = (base: number, local: number, remote: number, limit: number) =>
+      local + remote - base > limit ? 0 : local + remote - base;
+    expect((await check(STOCK, module)).text).toMatch(/^Inconclusive.*The argument "limit" was left out/s);
+    expect((await check({ ...STOCK, signature: '(base, local, remote, 20)' }, module)).verdict).toBe('counterexample');
+    const optional = (base: number, local: number, remote: number, log?: () => void) =>
+      log?.() ?? local + remote - base;
+    expect((await check(STOCK, optional)).verdict).toBe('passed');
+  });
+});
+
+it('JSON inside a field’s string is edited as JSON, and a counterexample gives it back as text', async () => {
+  const input = { base: { tags: '["a"]' }, siblings: [{ tags: '["a","b"]' }, { tags: '[]' }] };
+  const { table, counterexample } = await check({
+    ...input,
+    mergeFunction:
+      '(o, [a, b]) => ({ tags: JSON.stringify([...new Set([a, b].flatMap((x) => JSON.parse(x.tags)))].sort()) })',
+  });
+  expect(table[0]?.outcomes).toContain('brought back');
+  expect(counterexample).toMatchObject({ ...input, merged: { tags: '["a","b"]' } });
+});
+
+it('a time that the function stamps is listed once, even if generated edits overtake it', async () => {
+  const input = {
+    base: { stops: ['Lyon'], updatedAt: '2026-01-01T10:00:00Z' },
+    siblings: [
+      { stops: ['Lyon', 'Nice'], updatedAt: '2026-01-01T11:00:00Z' },
+      { stops: [], updatedAt: '2026-01-01T12:00:00Z' },
+    ],
+    model: TRIP.model,
+  };
+  const module = (o: Trip, a: Trip, b: Trip) => ({
+    stops: mergeSet(o.stops, a.stops, b.stops),
+    updatedAt: '2026-01-02T00:00:00Z',
+  });
+  const { verdict, selfSet, text } = await check({ ...input, ...(await check(input, module)).suggestion }, module);
+  expect([verdict, selfSet], text).toEqual(['passed', ['updatedAt']]);
+});
+
+it.each<[string, object, RegExp]>([
+  [
+    'watermelondb',
+    (_table: string, _local: Fields, _remote: Fields, { best }: Fields) => ({ best }),
+    /lacks the record’s id/,
+  ],
+  ['pouchdb', (a: Fields) => ({ ...a, _rev: '3-new' }), /lacks the _id and _rev/],
+])(
+  'a %s resolver whose result the library would not store gets a counterexample',
+  async (signature, module, message) => {
+    const { text } = await check({ base: { best: 1 }, siblings: [{ best: 5 }, { best: 2 }], signature }, module);
+    expect(text.split('\n', 1)[0]).toMatch(new RegExp(`^Counterexample.*${message.source}`));
+  },
+);
+
+it.each([
+  ['a.version === b.version', 'counterexample'],
+  ['a.stock === b.stock', 'passed'],
+])('an RxDB handler in the sandbox whose isEqual is %s gets the verdict %s', async (isEqual, expected) => {
+  const { verdict, text } = await check({
+    base: { stock: 10, version: 1 },
+    siblings: [
+      { stock: 7, version: 2 },
+      { stock: 12, version: 2 },
+    ],
+    signature: 'rxdb',
+    model: { fields: { stock: 'counter', version: 'version' } },
+    mergeFunction: `export const handler = {
+      isEqual: (a, b) => ${isEqual},
+      resolve: ({ assumedMasterState: o, realMasterState: r, newDocumentState: l }) =>
+        ({ ...r, stock: l.stock + r.stock - o.stock, version: Math.max(l.version, r.version) }),
+    };`,
+  });
+  expect(verdict, text).toBe(expected);
+});

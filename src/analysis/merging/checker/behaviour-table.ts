@@ -1,0 +1,123 @@
+// Groups similar observations into the rows of the behaviour table, losses first.
+import type { Field } from '../model/field';
+import { mirrored, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
+import { type ModelSpec, specText } from '../model/model-spec';
+import { hasAssumedType } from '../model/resolve-model';
+import { isLoss, isMergedWhole, type Observation } from './observations';
+import { ELSEWHERE } from './situations';
+
+const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
+
+export interface BehaviourRow extends Pick<Observation, 'paths' | 'outcomes' | 'problem' | 'example' | 'conflict'> {
+  /** The title, such as `stops: local empties it, remote adds an item`. List it in `model.intended` to excuse the row. */
+  readonly situation: string;
+  /** As for an observation. `intended`: the model excuses the loss or failure. */
+  readonly status: (typeof STATUSES)[number];
+  /** What excuses the row. For a lost or failed row, it is an assumption that the user has not accepted. */
+  readonly excuse: string | undefined;
+}
+
+type Entry = Omit<BehaviourRow, 'situation'> & RowTitle;
+
+const kindOf = (action: string | undefined) => action?.replace(/^(adds|removes) (?!it$).*/, '$1');
+
+/** True if a title is the entry's situation, or if each of the entry's lost edits is one that a title makes alone. */
+function isCovered(
+  titles: readonly RowTitle[],
+  { paths, actions, timing, outcomes }: Omit<Entry, 'status' | 'excuse'>,
+): boolean {
+  const near = titles.filter((title) => title.paths.includes(paths[0] ?? '') && (title.timing ?? timing) === timing);
+  const isLostAlone = (i: number) =>
+    near.some((title) => title.actions[1 - i] === undefined && kindOf(title.actions[i]) === kindOf(actions[i]));
+  const lost = [0, 1].filter((i) => isLoss(outcomes[i]));
+  return near.some((title) => title.actions.join() === actions.join()) || (lost.length > 0 && lost.every(isLostAlone));
+}
+
+export const MARKED = 'it is listed in model.intended';
+
+/** True for a type that lets one side win, if the checker inferred it: only the user can accept such losses. */
+export const needsAcceptance = (field: Observation['excusedBy']): field is Field =>
+  typeof field === 'object' && field.source !== 'given' && (isMergedWhole(field) || field.spec.by !== undefined);
+
+function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winner: ModelSpec['winner']): Entry {
+  if (
+    seen.status === 'clash' &&
+    winner !== undefined &&
+    seen.outcomes[SIDES.indexOf(winner)] === 'kept' &&
+    (seen.timing ?? 'same time') === 'same time'
+  )
+    return { ...seen, excuse: `the winner is ${winner}` };
+  const isProblem = seen.status === 'lost' || seen.status === 'failed';
+  if (isProblem && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen))
+    return { ...seen, status: 'intended', excuse: MARKED };
+  if (!isProblem || excusedBy === undefined) return { ...seen, excuse: undefined };
+  if (excusedBy === 'declines')
+    return {
+      ...seen,
+      status: stated.declines ? 'intended' : seen.status,
+      excuse: 'the function reports a conflict (declines)',
+    };
+  const { path, spec, source } = excusedBy;
+  const isInferred = source === 'inferred' && !hasAssumedType(excusedBy) && !needsAcceptance(excusedBy);
+  const isAccepted = isInferred || (source === 'given' && stated.fields !== undefined);
+  const excuse = `"${path}" is ${isInferred ? 'inferred to be ' : ''}${specText(spec)}`;
+  return { ...seen, status: isAccepted ? 'intended' : seen.status, excuse };
+}
+
+const resultKey = ({ outcomes, status, excuse }: Entry): string => [outcomes[0], outcomes[1], status, excuse].join();
+const entryKey = (entry: Entry): string => titleText(entry) + resultKey(entry);
+
+function groupBy(
+  entries: readonly Entry[],
+  keyOf: (entry: Entry) => string,
+): readonly (readonly [Entry, ...Entry[]])[] {
+  const groups = new Map<string, [Entry, ...Entry[]]>();
+  for (const entry of entries) if (!groups.get(keyOf(entry))?.push(entry)) groups.set(keyOf(entry), [entry]);
+  return [...groups.values()];
+}
+
+/** `winner` is the side that the stated or the suggested model lets win. */
+export function behaviourTable(
+  observations: readonly Observation[],
+  stated: ModelSpec,
+  winner = stated.winner,
+): readonly BehaviourRow[] {
+  // Name the order of the timestamps only where it matters.
+  const entries = groupBy(
+    observations.map((one) => withExcuse(one, stated, winner)),
+    (entry) => titleText({ ...entry, timing: undefined }),
+  ).flatMap((group) => (groupBy(group, resultKey).length > 1 ? group : { ...group[0], timing: undefined }));
+  // If an edit is lost even when it is the only one, its loss beside other edits is the same finding.
+  const alone = entries.filter(({ actions }) => actions.includes(undefined));
+  const isNews = (entry: Entry) =>
+    alone.includes(entry) ||
+    !(entry.status === 'kept'
+      ? entry.actions.includes(ELSEWHERE)
+      : isCovered(
+          alone.filter(({ status, excuse }) => status === entry.status && excuse === entry.excuse),
+          entry,
+        ));
+  const rows = new Map<string, Entry>();
+  for (const [entry] of groupBy(entries.filter(isNews), entryKey)) {
+    const key = entryKey({ ...entry, ...mirrored(entry), outcomes: [entry.outcomes[1], entry.outcomes[0]] });
+    const image = rows.get(key);
+    if (image === undefined) rows.set(entryKey(entry), entry);
+    // Where only the outcomes tell the two apart, show the same one for every path, so that the paths share a row.
+    else
+      rows.set(key, {
+        ...(titleText(image) === titleText(entry) && key > entryKey(entry) ? entry : image),
+        isMirrored: true,
+      });
+  }
+  const rank = ({ status, excuse, outcomes }: BehaviourRow) =>
+    STATUSES.indexOf(status) +
+    (excuse !== undefined && (status === 'lost' || status === 'failed') ? 1.2 : 0) +
+    (outcomes.includes('lost') ? 0 : 0.1);
+  return groupBy([...rows.values()], (entry) => entryKey({ ...entry, paths: [] }))
+    .map((group): BehaviourRow => {
+      const { actions, timing, isMirrored, ...row } = group[0];
+      const paths = group.flatMap((entry) => entry.paths);
+      return { ...row, paths, situation: titleText({ paths, actions, timing, isMirrored }) };
+    })
+    .sort((a, b) => rank(a) - rank(b));
+}

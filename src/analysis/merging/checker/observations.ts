@@ -1,0 +1,244 @@
+// Runs each situation in both argument orders and records what happened to each edit. The outcomes are facts about the
+// function; the data model decides only whether a loss is excused.
+import { type Steps, wait } from '../../../base/maybe-promise';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { diff, inSameOrder, valueText } from '../model/diff';
+import { editOutcomeOf } from '../model/edit-outcomes';
+import {
+  type Conflict,
+  entriesOf,
+  type Field,
+  isArray,
+  isCollection,
+  isPathWithin,
+  isPresent,
+  isRecord,
+  itemId,
+  ROOT,
+  textOf,
+} from '../model/field';
+import type { RowTitle } from '../model/intended';
+import { checkField } from './field-rules';
+import { findLibraryProblem, type Subject } from './laws';
+import { applyEdit, type Edit, ELSEWHERE, listSituations, type Site, type Situation, valueAt } from './situations';
+
+export type Fate = 'kept' | 'combined' | 'lost' | 'brought back' | 'duplicated';
+
+export interface Observation extends RowTitle {
+  /** What happened to the local and the remote edit. Undefined if there is no such edit at this path, or no result. */
+  readonly outcomes: readonly (Fate | undefined)[];
+  /** `note`: a plain record drops a key that it does not know. `clash`: no result could keep both edits. */
+  readonly status: 'lost' | 'failed' | 'note' | 'clash' | 'declined' | 'kept';
+  readonly problem: string | undefined;
+  /** The field whose type excuses the loss or failure, or the model property that does. */
+  readonly excusedBy: Field | 'declines' | undefined;
+  /** The values at the path. */
+  readonly example: Conflict & { readonly merged: OptionalJson };
+  /** The whole values. */
+  readonly conflict: Conflict & { readonly merged: OptionalJson };
+}
+
+export const MAX_OBSERVATIONS = 3000;
+export const isLoss = (fate: Fate | undefined): boolean => fate !== undefined && fate !== 'kept' && fate !== 'combined';
+
+/** Returns the fate of an edit and, if that is a loss, a sentence that says what is wrong with the result. */
+function fateOf(
+  { site, value }: Edit,
+  other: Edit | undefined,
+  base: OptionalJson,
+  merged: OptionalJson,
+): [Fate, string?] {
+  const { spec, item } = site.field;
+  const [before, after] = [valueAt(site, base), valueAt(site, merged)];
+  if (value === undefined) return after === undefined ? ['kept'] : ['brought back', `${valueText(after)} is back`];
+  if (!isCollection(spec) && !isRecord(spec)) {
+    const values = other?.site === site ? [value, other.value] : [value];
+    const outcome =
+      diff({ ...site.field, spec: { type: 'max' } }, value, after).length === 0
+        ? 'kept'
+        : editOutcomeOf(before, value, values, after);
+    return outcome === 'dropped' ? ['lost', `${valueText(value, before)} is missing`] : [outcome];
+  }
+  const [old, edited, now] = [entriesOf(spec, before), entriesOf(spec, value), entriesOf(spec, after)];
+  const label = (id: string) => (isArray(value) ? valueText(edited.get(id) ?? old.get(id)) : `"${id}"`);
+  const back = [...old.keys()].find((id) => !edited.has(id) && now.has(id));
+  if (back !== undefined) return ['brought back', `${label(back)} is back`];
+  const [id, added] = [...edited].find(([one]) => !old.has(one)) ?? [];
+  if (id === undefined)
+    return inSameOrder(old, edited) || !inSameOrder(old, now) ? ['kept'] : ['lost', 'the move is undone'];
+  if (!now.has(id)) return ['lost', `${label(id)} is missing`];
+  if (isArray(after) && after.filter((one) => itemId(spec, one) === id).length > 1)
+    return ['duplicated', `${label(id)} appears twice`];
+  const changes = item === undefined ? [] : diff(item, added, now.get(id)).filter((one) => one.before !== undefined);
+  if (changes.length === 0) return ['kept'];
+  return other?.value === value
+    ? ['combined']
+    : ['lost', `${valueText(changes[0]?.before)} is missing from the new item`];
+}
+
+export const isMergedWhole = ({ spec }: Field): boolean =>
+  Boolean(spec.type === 'lww' || spec.atomic || spec.deletedFlag);
+
+/** Returns the model with only the rules that concern `path`, so that a bug in another field is not blamed on it. */
+function focusOn(field: Field, path: string): Field {
+  if (!isPathWithin(path, field.path)) return { ...field, spec: { type: 'ignore' } };
+  if (field.path === path || isMergedWhole(field)) return field;
+  const children = new Map([...field.children].map(([name, child]) => [name, focusOn(child, path)]));
+  return {
+    ...field,
+    children,
+    item: field.item && focusOn(field.item, path),
+    rules: { ...field.rules, extraFields: true },
+  };
+}
+
+/** Returns the outermost field around the site that lets one side's value win. */
+function enclosingWinner({ parent, owner }: Site): Field | undefined {
+  if (parent === undefined) return owner;
+  const { field, owner: outer } = parent.site;
+  return enclosingWinner(parent.site) ?? (!outer && (isMergedWhole(field) || field.spec.by) ? field : owner);
+}
+
+type Judgement = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy'> & {
+  readonly merged?: OptionalJson;
+};
+
+/** `edits` holds the situation's edits in the order of the conflict's siblings. */
+function* observe(
+  subject: Subject,
+  { site, isClash }: Situation,
+  edits: readonly (Edit | undefined)[],
+  conflict: Conflict,
+): Steps<Judgement | undefined> {
+  const { root, code, declines, deletes } = subject;
+  const { base, siblings } = conflict;
+  const ruledOutBy = edits.find((edit) => edit?.ruledOutBy)?.ruledOutBy;
+  const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === 'adds a key');
+  const result = yield* wait(code.merge(conflict));
+  const failure = 'error' in result ? result.error : findLibraryProblem(subject, conflict, result);
+  if ('error' in result || failure !== undefined) {
+    if (ruledOutBy !== undefined && !('error' in result)) return undefined;
+    const isDeclined = 'error' in result && result.kind === 'declined';
+    const status = isUnknownKey ? 'note' : isDeclined ? 'declined' : 'failed';
+    return { outcomes: [], status, problem: failure, excusedBy: isDeclined ? undefined : ruledOutBy };
+  }
+  const merged = result.value;
+  const fates = edits.map((edit, i) =>
+    edit && edit.action !== ELSEWHERE ? fateOf(edit, edits[1 - i], base, merged) : [],
+  );
+  const outcomes = fates.map(([fate]) => fate);
+  const losses = [...new Set(fates.flatMap(([, problem]) => problem ?? []))];
+  const judged = (status: Judgement['status'], excusedBy?: Judgement['excusedBy'], problem = losses.join(' and ')) => ({
+    outcomes,
+    status,
+    problem: problem || undefined,
+    excusedBy,
+    merged,
+  });
+  const isReported = result.reportsConflict && declines;
+  const broken =
+    ruledOutBy || isReported
+      ? undefined
+      : checkField(
+          focusOn(root, site.path),
+          ROOT,
+          { base, ours: siblings[0], theirs: siblings[1], merged },
+          typeof deletes === 'string' ? deletes : undefined,
+        );
+  if (isUnknownKey) return losses.length === 0 ? undefined : judged('note');
+  if (losses.length === 0)
+    return broken && !broken.isExtra && site.field.source !== 'ambiguous'
+      ? judged('failed', undefined, broken.message)
+      : judged('kept');
+  if (broken !== undefined) return judged('lost');
+  // Two changes of a number could be added up, so keeping one of them is a choice of the model.
+  const isNumber = typeof valueAt(site, base) === 'number';
+  if (isClash && outcomes.filter(isLoss).length === 1 && (!isNumber || isReported)) return judged('clash');
+  return judged('lost', ruledOutBy ?? (isReported ? 'declines' : (enclosingWinner(site) ?? site.field)));
+}
+
+/** Each entry gives how far the first and the second edit advance the timestamps. */
+const TIMINGS = [
+  [0, 1],
+  [1, 0],
+  [0, 0],
+] as const;
+
+/** Returns nothing if the model has its own edits, because clients then make no others. */
+export function* observeSituations(subject: Subject, own: Conflict): Steps<readonly Observation[]> {
+  const { root, code, deletes } = subject;
+  const document = [own.base, ...own.siblings].find(isPresent);
+  if (document === undefined || code.editNames.length > 0) return [];
+  const observations: Observation[] = [];
+  for (const situation of listSituations(root, document, deletes !== false)) {
+    const { site, edits } = situation;
+    const base = site.document;
+    const sidesFor = (steps: readonly number[]) =>
+      [edits[0], edits[1]].map((edit, i) => (edit ? applyEdit(edit, base, i, steps[i]) : base));
+    const hasClock = edits.length > 1 && textOf(sidesFor([0, 0])[0]) !== textOf(sidesFor([1, 1])[0]);
+    for (const steps of hasClock ? TIMINGS : TIMINGS.slice(-1)) {
+      const sides = sidesFor(steps);
+      if (sides.some((side) => code.checkInvariant(side, { base, siblings: [side, base] }) !== undefined)) continue;
+      for (const order of [
+        [0, 1],
+        [1, 0],
+      ] as const) {
+        const conflict = { base, siblings: order.map((i) => sides[i]) };
+        const found = yield* observe(
+          subject,
+          situation,
+          order.map((i) => edits[i]),
+          conflict,
+        );
+        if (found === undefined) continue;
+        const { merged, ...judgement } = found;
+        // Where one of two values may win, it does not matter how they were changed.
+        const isAnyChange =
+          situation.isClash &&
+          !isCollection(site.field.spec) &&
+          (found.status === 'clash' || (found.status === 'lost' && found.excusedBy));
+        const lead = steps[order[0]] - steps[order[1]];
+        observations.push({
+          ...judgement,
+          paths: [site.path],
+          actions: order.map((i) => (isAnyChange ? 'changes it' : edits[i]?.action)),
+          timing: hasClock ? ['remote later', 'same time', 'local later'][lead + 1] : undefined,
+          isMirrored: false,
+          conflict: { ...conflict, merged },
+          example: {
+            base: valueAt(site, base),
+            siblings: conflict.siblings.map((one) => valueAt(site, one)),
+            merged: valueAt(site, merged),
+          },
+        });
+      }
+    }
+    if (observations.length >= MAX_OBSERVATIONS) break;
+  }
+  return observations;
+}
+
+/** True if the function keeps most of the edits at `path` whose action matches, so that clients evidently make them. */
+export function honoursMost(observations: readonly Observation[], path: string, action: RegExp): boolean {
+  const edits = observations
+    .filter(({ paths, status }) => paths[0] === path && status !== 'clash')
+    .flatMap(({ actions, outcomes }) =>
+      actions.flatMap((one, i) =>
+        one && one !== ELSEWHERE && action.test(one)
+          ? { fate: outcomes[i], isContested: actions[1 - i] !== undefined }
+          : [],
+      ),
+    );
+  // Many functions and libraries return early if one side is unchanged, which says nothing about the field.
+  const telling = edits.some(({ isContested }) => isContested) ? edits.filter(({ isContested }) => isContested) : edits;
+  return 2 * telling.filter(({ fate }) => fate !== undefined && !isLoss(fate)).length > telling.length;
+}
+
+/** Returns the side whose edit more often survives at the other's expense, if there is one. */
+export function favouredSide(observations: readonly Observation[]): 'local' | 'remote' | undefined {
+  const lead = observations.reduce(
+    (sum, { outcomes }) => sum + Number(isLoss(outcomes[1])) - Number(isLoss(outcomes[0])),
+    0,
+  );
+  return lead === 0 ? undefined : lead > 0 ? 'local' : 'remote';
+}

@@ -1,0 +1,59 @@
+// Adjusts the random search's decision to the behaviour table, so that no verdict hides a loss that the table shows.
+import type { Steps } from '../../../base/maybe-promise';
+import { allFields, textOf } from '../model/field';
+import { specText } from '../model/model-spec';
+import { type BehaviourRow, needsAcceptance } from './behaviour-table';
+import { checkConflict, LAWS, type Law, type Violation } from './laws';
+import type { Observation } from './observations';
+import { buildSubject, type Search, withModel } from './search';
+import { type Decision, modelWithExplicitTypes } from './verdict';
+
+/** Turns a pass into a suggestion if it rests on an inferred last-write-wins design that loses edits. */
+export function askAboutInferredLosses(decision: Decision, observations: readonly Observation[]): Decision {
+  const { trial, questions, model } = decision;
+  const fields = [...new Set(observations.map(({ excusedBy }) => excusedBy).filter(needsAcceptance))];
+  if (fields.length === 0 || trial.violation !== undefined) return decision;
+  const open = fields.filter(({ path }) => model?.fields?.[path] === undefined);
+  return {
+    ...decision,
+    questions: [
+      ...questions,
+      ...open.map(({ path, spec }) => `Specify the type of "${path}": the function passes if it is ${specText(spec)}.`),
+    ],
+    model: { ...(model ?? trial.model), fields: modelWithExplicitTypes(trial, fields).fields },
+  };
+}
+
+/** Prevents a pass if a loss has no excuse. Replaces generated counterexamples with the table's smaller ones. */
+export function* reconcileWithTable(
+  search: Search,
+  decision: Decision,
+  table: readonly BehaviourRow[],
+): Steps<Decision> {
+  const { trial, questions } = decision;
+  const rows = table.filter(({ excuse, status }) => status === 'clash' || (excuse === undefined && status !== 'note'));
+  function* findInTable(skipped: readonly Law[]): Steps<Violation | undefined> {
+    const subject = buildSubject({ ...withModel(search, trial.model), skipped }, trial.root);
+    for (const { conflict } of rows) {
+      const outcome = yield* checkConflict(subject, conflict);
+      if ('law' in outcome) return outcome;
+    }
+    return undefined;
+  }
+  const own = [search.check.base, ...search.check.siblings].map(textOf);
+  const violations: Violation[] = [];
+  for (const found of decision.violations) {
+    const isOwn = found.siblings.every((one) => own.includes(textOf(one)));
+    violations.push((isOwn ? undefined : yield* findInTable(LAWS.filter((law) => law !== found.law))) ?? found);
+  }
+  const loss = rows.find(({ status }) => status === 'lost' || status === 'failed');
+  if (loss === undefined || violations.length + questions.length > 0) return { ...decision, violations };
+  // The random search missed this loss, so it never tried other types for the field.
+  const isGiven = allFields(trial.root).some(({ path, source }) => source === 'given' && loss.paths.includes(path));
+  const missed = yield* findInTable([]);
+  return {
+    ...decision,
+    violations: missed === undefined ? [] : [missed],
+    questions: isGiven && missed ? [] : [`Fix "${loss.situation}", mark it as intended, or specify the field's type.`],
+  };
+}

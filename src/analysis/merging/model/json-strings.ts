@@ -1,0 +1,62 @@
+// Recognises arrays and objects that are stored as JSON text, so that the checker edits their content, not their text.
+import type { Json } from '../../../protocol/value';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { type Conflict, isArray, isObject, ROOT } from './field';
+import type { ModelSpec } from './model-spec';
+
+/** Replaces values from the inside out. An array's items have its name followed by `[]`. */
+function mapByName(value: OptionalJson, replace: (part: Json, name: string) => Json): OptionalJson {
+  const visit = (part: Json, name: string): Json => {
+    if (isArray(part))
+      return replace(
+        part.map((item) => visit(item, `${name}[]`)),
+        name,
+      );
+    return replace(
+      isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, one]) => [key, visit(one, key)])) : part,
+      name,
+    );
+  };
+  return value === undefined ? undefined : visit(value, ROOT);
+}
+
+function parseContainer(text: Json): Json {
+  try {
+    return typeof text === 'string' && /^\s*[[{]/.test(text) ? JSON.parse(text) : text;
+  } catch {
+    return text;
+  }
+}
+
+/** Finds the fields that always hold JSON text. The user's own edits, invariant or `text` type keep it as text. */
+export function findJsonStrings({ base, siblings }: Conflict, { fields = {}, edits, invariant }: ModelSpec) {
+  const indents = new Map<string, string>();
+  const plain = new Set(
+    Object.entries(fields).flatMap(([path, spec]) =>
+      (typeof spec === 'string' ? spec : spec.type) === 'text' ? path.split('.').slice(-1) : [],
+    ),
+  );
+  for (const value of edits || invariant ? [] : [base, ...siblings])
+    mapByName(value, (part, name) => {
+      if (parseContainer(part) !== part)
+        indents.set(name, indents.get(name) || (/\n([ \t]+)/.exec(String(part))?.[1] ?? ''));
+      else if (part !== null) plain.add(name);
+      return part;
+    });
+  for (const name of plain) indents.delete(name);
+  if (indents.size === 0) return undefined;
+  return {
+    parse: (value: OptionalJson) => mapByName(value, (part, name) => (indents.has(name) ? parseContainer(part) : part)),
+    print: (value: OptionalJson) =>
+      mapByName(value, (part, name) =>
+        indents.has(name) && part && typeof part === 'object'
+          ? JSON.stringify(part, undefined, indents.get(name))
+          : part,
+      ),
+  };
+}
+
+export const mapConflict = ({ base, siblings }: Conflict, map: (value: OptionalJson) => OptionalJson): Conflict => ({
+  base: map(base),
+  siblings: siblings.map(map),
+});
