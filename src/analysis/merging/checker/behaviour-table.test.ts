@@ -60,6 +60,17 @@ it('an inferred last-write-wins design passes only after its losses are accepted
   );
 });
 
+it('a loss that depends on the timestamps says so, for every field', async () => {
+  const task = (done: boolean, tag: string, age: number) => ({ done, tags: [tag], updatedAt: 1_770_000_000_000 + age });
+  const input = { base: task(false, 'a', 0), siblings: [task(true, 'a', 5), task(false, 'b', 9)] };
+  const { table } = await check(input, (local: typeof input.base, remote: typeof input.base) =>
+    local.updatedAt > remote.updatedAt ? local : remote,
+  );
+  const losses = table.filter(({ status }) => status === 'lost').map(({ situation }) => situation);
+  expect(losses).toContain('done, tags: local changes it, remote changes another field (remote later, or vice versa)');
+  expect(losses.filter((situation) => !/later|same time/.test(situation))).toEqual([]);
+});
+
 it('the report on a wide record with many losses has at most 40 lines', async () => {
   const fields = Array.from({ length: 12 }, (_, i) => [
     `${'abcdefghijkl'[i]}Field`,
@@ -126,6 +137,18 @@ it('a time that the function stamps is listed once, even if generated edits over
   });
   const { verdict, selfSet, text } = await check({ ...input, ...(await check(input, module)).suggestion }, module);
   expect([verdict, selfSet], text).toEqual(['passed', ['updatedAt']]);
+});
+
+it('last write wins with a new stamp passes after one suggestion, and the table shows every field', async () => {
+  const saved = (xp: number, name: string, age: number) => ({ xp, name, updatedAt: 1_770_000_000_000 + age });
+  const input = { base: saved(10, 'Al', 0), siblings: [saved(15, 'Al', 5), saved(12, 'Bo', 9)] };
+  const module = (local: typeof input.base, remote: typeof input.base) => ({
+    ...saved(Math.max(local.xp, remote.xp), (local.updatedAt >= remote.updatedAt ? local : remote).name, 100),
+  });
+  const { verdict, text } = await check({ ...input, ...(await check(input, module)).suggestion }, module);
+  expect([verdict, text]).toEqual(['passed', expect.stringMatching(/xp: only local lowers it/)]);
+  const asClock = await check({ ...input, model: { fields: { xp: 'timestamp' } } }, module);
+  expect(asClock.table.map(({ situation }) => situation).join()).toMatch(/xp: only local lowers it/);
 });
 
 it.each<[string, object, RegExp]>([

@@ -3,7 +3,7 @@ import type { Field } from '../model/field';
 import { mirrored, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
-import { isLoss, isMergedWhole, type Observation } from './observations';
+import { ANY_CHANGE, isLoss, isMergedWhole, type Observation, TIMINGS } from './observations';
 import { ELSEWHERE } from './situations';
 
 const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
@@ -30,7 +30,13 @@ function isCovered(
   const isLostAlone = (i: number) =>
     near.some((title) => title.actions[1 - i] === undefined && kindOf(title.actions[i]) === kindOf(actions[i]));
   const lost = [0, 1].filter((i) => isLoss(outcomes[i]));
-  return near.some((title) => title.actions.join() === actions.join()) || (lost.length > 0 && lost.every(isLostAlone));
+  const isSame = ({ actions: named }: RowTitle) =>
+    named.every(
+      (one, i) =>
+        one === actions[i] ||
+        (one === ANY_CHANGE && ![...named, ...actions].includes(undefined) && actions[i] !== ELSEWHERE),
+    );
+  return near.some(isSame) || (lost.length > 0 && lost.every(isLostAlone));
 }
 
 export const MARKED = 'it is listed in model.intended';
@@ -60,7 +66,7 @@ function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winn
   const { path, spec, source } = excusedBy;
   const isInferred = source === 'inferred' && !hasAssumedType(excusedBy) && !needsAcceptance(excusedBy);
   const isAccepted = isInferred || (source === 'given' && stated.fields !== undefined);
-  const excuse = `"${path}" is ${isInferred ? 'inferred to be ' : ''}${specText(spec)}`;
+  const excuse = `${path === seen.paths[0] ? 'the type' : `"${path}"`} is ${isInferred ? 'inferred to be ' : ''}${specText(spec)}`;
   return { ...seen, status: isAccepted ? 'intended' : seen.status, excuse };
 }
 
@@ -85,8 +91,10 @@ export function behaviourTable(
   // Name the order of the timestamps only where it matters.
   const entries = groupBy(
     observations.map((one) => withExcuse(one, stated, winner)),
-    (entry) => titleText({ ...entry, timing: undefined }),
-  ).flatMap((group) => (groupBy(group, resultKey).length > 1 ? group : { ...group[0], timing: undefined }));
+    (entry) => entryKey({ ...entry, timing: undefined }),
+  ).flatMap((group) =>
+    new Set(group.map(({ timing }) => timing)).size < TIMINGS.length ? group : { ...group[0], timing: undefined },
+  );
   // If an edit is lost even when it is the only one, its loss beside other edits is the same finding.
   const alone = entries.filter(({ actions }) => actions.includes(undefined));
   const isNews = (entry: Entry) =>

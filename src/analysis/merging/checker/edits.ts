@@ -209,6 +209,8 @@ export function replaceField(field: Field, value: Json, name: string, next: Opti
   return stampTimeAndWriter(field, edited, name, context);
 }
 
+export const isStamp = ({ spec }: Field): boolean => isTimeType(spec) || spec.type === 'writer';
+
 /** In one conflict out of this many, all clients share a writer id, as two tabs of a browser would. */
 const SHARED_WRITER_INTERVAL = 4;
 
@@ -221,7 +223,9 @@ function stampTimeAndWriter(field: Field, value: Json, name: string, context: Ed
     spec.type === 'record' &&
     [...children.keys()].some((one) => one !== name && meta.startsWith(one) && /[A-Z_]/.test(meta.charAt(one.length)));
   const own = spec.by?.includes('*') ? clockPath(field, name) : spec.by;
-  const followers = [...children.keys()].filter((meta) => meta !== name && !belongsToOtherField(meta));
+  const followers = [...children].flatMap(([meta, child]) =>
+    isStamp(child) && meta !== name && !belongsToOtherField(meta) ? meta : [],
+  );
   const hasWallClock = isWallTime(latestTime(field, value));
   let stamped: Json = value;
   for (const path of new Set([...followers, ...(own === undefined || own === name ? [] : [own])])) {

@@ -56,13 +56,15 @@ const fieldError = ({ path }: Field, at: string, problem: string): FieldError =>
   message: `${locationText(at)} ${problem}`,
 });
 
-function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson): boolean {
-  if (field.spec.type === 'version') return !field.spec.stamped && compareFieldValues(field.spec, merged, expected) < 0;
+/** With `stamps`, tests instead whether a time that the function stamped is no later than the expected one. */
+export function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson, stamps = false): boolean {
+  if (field.spec.type === 'version')
+    return Boolean(field.spec.stamped) === stamps && compareFieldValues(field.spec, merged, expected) < Number(stamps);
   if (field.item === undefined && field.children.size === 0) return false;
   const result = entriesOf(field.spec, merged);
   return [...entriesOf(field.spec, expected)].some(([id, part]) => {
     const child = entryField(field, id);
-    return child !== undefined && lowersVersion(child, part, result.get(id));
+    return child !== undefined && lowersVersion(child, part, result.get(id), stamps);
   });
 }
 

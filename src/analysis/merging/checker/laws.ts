@@ -6,7 +6,7 @@ import { type Change, diff, locationText, valueText } from '../model/diff';
 import { type Conflict, type Field, isPathWithin, isPresent, isTimeType, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
-import { checkField, fallsBelowMinimum } from './field-rules';
+import { checkField, fallsBelowMinimum, lowersVersion } from './field-rules';
 import type { UserCode } from './user-code';
 
 /** The kinds of violation, most serious first. Reports list violations in this order. */
@@ -145,7 +145,8 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
   if (swapped !== undefined) return lawViolation('commutativity', { base, siblings: [a, b] }, swapped);
   if (ab.underflowed || skipped.has('idempotence')) return ab;
   for (const included of [a, ab.merged]) {
-    if (included === undefined) continue;
+    // Generated edits can overtake the clock that the function reads, which real ones cannot.
+    if (included === undefined || (included === a && lowersVersion(root, a, ab.merged, true))) continue;
     // If the function favours one side, pass `a` first again. Passed second, `a` could win a tie that it lost before.
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));

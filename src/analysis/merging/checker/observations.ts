@@ -6,6 +6,7 @@ import { diff, inSameOrder, valueText } from '../model/diff';
 import { editOutcomeOf } from '../model/edit-outcomes';
 import {
   type Conflict,
+  clockPath,
   entriesOf,
   type Field,
   isArray,
@@ -38,6 +39,7 @@ export interface Observation extends RowTitle {
   readonly conflict: Conflict & { readonly merged: OptionalJson };
 }
 
+export const ANY_CHANGE = 'changes it';
 export const MAX_OBSERVATIONS = 3000;
 export const isLoss = (fate: Fate | undefined): boolean => fate !== undefined && fate !== 'kept' && fate !== 'combined';
 
@@ -96,7 +98,9 @@ function focusOn(field: Field, path: string): Field {
 function enclosingWinner({ parent, owner }: Site): Field | undefined {
   if (parent === undefined) return owner;
   const { field, owner: outer } = parent.site;
-  return enclosingWinner(parent.site) ?? (!outer && (isMergedWhole(field) || field.spec.by) ? field : owner);
+  return (
+    enclosingWinner(parent.site) ?? (!outer && (isMergedWhole(field) || clockPath(field, parent.id)) ? field : owner)
+  );
 }
 
 type Judgement = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy'> & {
@@ -151,14 +155,15 @@ function* observe(
       ? judged('failed', undefined, broken.message)
       : judged('kept');
   if (broken !== undefined) return judged('lost');
-  // Two changes of a number could be added up, so keeping one of them is a choice of the model.
-  const isNumber = typeof valueAt(site, base) === 'number';
-  if (isClash && outcomes.filter(isLoss).length === 1 && (!isNumber || isReported)) return judged('clash');
+  // Two changes of a number or of separate lines could be combined, so keeping one of them is a choice of the model.
+  const start = valueAt(site, base);
+  const isCombinable = typeof start === 'number' || (typeof start === 'string' && start.includes('\n'));
+  if (isClash && outcomes.filter(isLoss).length === 1 && (!isCombinable || isReported)) return judged('clash');
   return judged('lost', ruledOutBy ?? (isReported ? 'declines' : (enclosingWinner(site) ?? site.field)));
 }
 
 /** Each entry gives how far the first and the second edit advance the timestamps. */
-const TIMINGS = [
+export const TIMINGS = [
   [0, 1],
   [1, 0],
   [0, 0],
@@ -192,16 +197,18 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
         );
         if (found === undefined) continue;
         const { merged, ...judgement } = found;
-        // Where one of two values may win, it does not matter how they were changed.
-        const isAnyChange =
-          situation.isClash &&
-          !isCollection(site.field.spec) &&
-          (found.status === 'clash' || (found.status === 'lost' && found.excusedBy));
+        // Where one side's value may win, it does not matter how the sides changed it.
+        const mayWin =
+          found.status === 'lost' &&
+          found.excusedBy !== undefined &&
+          (situation.isClash || (edits.length > 1 && found.excusedBy === enclosingWinner(site)));
+        const isAnyChange = mayWin || (found.status === 'clash' && !isCollection(site.field.spec));
         const lead = steps[order[0]] - steps[order[1]];
         observations.push({
           ...judgement,
           paths: [site.path],
-          actions: order.map((i) => (isAnyChange ? 'changes it' : edits[i]?.action)),
+          actions: order.map((i) => (isAnyChange && edits[i]?.action !== ELSEWHERE ? ANY_CHANGE : edits[i]?.action)),
+          outcomes: found.outcomes.map((fate) => (isAnyChange && isLoss(fate) ? 'lost' : fate)),
           timing: hasClock ? ['remote later', 'same time', 'local later'][lead + 1] : undefined,
           isMirrored: false,
           conflict: { ...conflict, merged },

@@ -3,7 +3,7 @@
 import type { RandomStream } from '../../../base/random';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isDate } from '../model/clock';
+import { isDate, isHlc, isWallTime } from '../model/clock';
 import { looksLikeMap } from '../model/designs';
 import {
   childPath,
@@ -25,7 +25,7 @@ import {
 } from '../model/field';
 import { NAMES } from '../model/occurrences';
 import { resolveModel } from '../model/resolve-model';
-import { type EditContext, newEntry, replaceField } from './edits';
+import { type EditContext, isStamp, newEntry, replaceField } from './edits';
 import { decimalsOf, nthValue, roundTo, shiftDate } from './sample-values';
 
 /** One occurrence of a field in `document`. */
@@ -87,6 +87,9 @@ const startingAt = (site: Site, value: Json): Site =>
     ? site
     : { ...site, document: applyEdit({ site, value }, site.document) ?? value };
 
+/** Caches the inferred shapes, because every situation in a record looks at all of the record's fields. */
+const shapes = new WeakMap<Field, Field>();
+
 /** Gives a container that the model treats as one value the structure that its data has. */
 function opened(site: Site): Site {
   const { field } = site;
@@ -97,7 +100,9 @@ function opened(site: Site): Site {
   }
   const isWhole = ['register', 'constant', 'ignore', 'custom'].includes(spec.type) && spec.values === undefined;
   if (!isWhole || samples.length === 0 || samples.some((one) => typeof one !== 'object')) return site;
-  return { ...site, field: resolveModel({ base: samples[0], siblings: samples }, {}), owner: site.owner ?? field };
+  const shape = shapes.get(field) ?? resolveModel({ base: samples[0], siblings: samples }, {});
+  shapes.set(field, shape);
+  return { ...site, field: shape, owner: site.owner ?? field };
 }
 
 /** Returns the sites of a record's fields, except for ids and metadata, or those of a collection's items. */
@@ -113,7 +118,13 @@ function childSites(site: Site): readonly Site[] {
   const keys = [site.parent?.site.field.spec.key ?? []].flat().map((key) => key.split('.')[0]);
   return [...children].flatMap(([name, one]) => {
     const isId = keys.includes(name) || (one.spec.type === 'constant' && NAMES.id(name));
-    const isMetadata = isTimeType(one.spec) || ['writer', 'tombstones'].includes(one.spec.type);
+    // A model may call any field a timestamp or a writer. Unless it looks like one, the table shows what that excuses.
+    const isMetadata =
+      isStamp(one) &&
+      (NAMES.timestamp(name) ||
+        NAMES.clock(name) ||
+        NAMES.writer(name) ||
+        one.samples.every((time) => isWallTime(time) || isHlc(time)));
     const isClocks = spec.by === `${name}.*` || [...children.values()].some((list) => list.spec.tombstones === name);
     return isId || isMetadata || isClocks || /^_(rev|conflicts)/.test(name)
       ? []
@@ -123,7 +134,8 @@ function childSites(site: Site): readonly Site[] {
 
 function editOf(site: Site, action: string, value: OptionalJson, isRuledOut = false): Edit {
   const { field, owner } = site;
-  const isFixed = ['constant', 'ignore', 'custom'].includes((owner ?? field).spec.type);
+  const isFixed =
+    ['constant', 'ignore', 'custom', 'tombstones'].includes((owner ?? field).spec.type) || (!owner && isStamp(field));
   return { action, site, value, ruledOutBy: isFixed || (isRuledOut && !owner) ? (owner ?? field) : undefined };
 }
 
@@ -245,8 +257,8 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
       : [];
   return [
     ...[add, remove, empty, move].flatMap((one): Situation[] => (one ? [{ site, edits: [one] }] : [])),
-    ...[remove, empty, update, move].flatMap((one) => pair(one, add, one?.action, add?.action)),
     ...pair(add, addOther, `adds a different ${word}`),
+    ...[remove, empty, update, move].flatMap((one) => pair(one, add, one?.action, add?.action)),
     ...pair(add, add, `adds the same ${word}`),
     ...pair(addFirst, addOtherFirst),
     ...pair(remove, removeOther, `removes a different ${word}`),
@@ -326,7 +338,7 @@ export function* listSituations(root: Field, document: Json, deletes: boolean): 
   for (const situation of situationsAt(top)) {
     yield situation;
     const { site, edits } = situation;
-    const other = edits.length === 1 ? editElsewhere(site, site.document) : undefined;
+    const other = edits.length === 1 && !isStamp(site.field) ? editElsewhere(site, site.document) : undefined;
     if (other !== undefined) yield { site, edits: [edits[0], other] };
   }
 }

@@ -2,7 +2,7 @@
 
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
-import { allFields, type Field, isPathWithin, isRecord } from '../model/field';
+import { allFields, type Field, isPathWithin, isRecord, isTimeType } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
 import { type Assumptions, hasAssumedType } from '../model/resolve-model';
 import { distinguishesSides } from './calling';
@@ -196,8 +196,11 @@ interface Explored {
 }
 
 /** True for types that rule out some edits, such as `constant`. They are tried after all other candidates. */
-const isRestrictiveType = ({ type, values, growOnly, repeats }: FieldSpec): boolean =>
-  type === 'constant' || repeats === true || values !== undefined || growOnly === true;
+const isRestrictiveType = (spec: FieldSpec, { candidates: [first = spec] }: Field): boolean =>
+  spec.type === 'constant' ||
+  spec.values !== undefined ||
+  Boolean(spec.growOnly || spec.repeats) ||
+  (isTimeType(spec) && !isTimeType(first));
 
 /** True if the type rules out edits of the field that the function was evidently written to handle. */
 function isContradicted(observations: readonly Observation[], { path, spec }: Field, other: FieldSpec): boolean {
@@ -245,7 +248,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
   function* searchModels(
     trial: Trial,
     assumptions: Assumptions,
-    allows: (spec: FieldSpec) => boolean,
+    allows: (spec: FieldSpec, field: Field) => boolean,
   ): Steps<Explored | undefined> {
     const field = trial.guesses.find(({ path }) => !assumptions.has(path));
     if (field === undefined) return { trial, causes: new Set(trial.guesses.map(({ path }) => path)) };
@@ -255,7 +258,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
       const next = new Map(assumptions).set(field.path, candidate);
       const key =
         specText(candidate) === specText(field.spec) ||
-        (allows(candidate) && !isContradicted(observations, field, candidate))
+        (allows(candidate, field) && !isContradicted(observations, field, candidate))
           ? modelKey(search, next)
           : undefined;
       if (key === undefined) continue;
@@ -270,7 +273,7 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
     return { trial: best ?? trial, causes };
   }
 
-  const design = yield* searchModels(failed, new Map(), (spec) => !isRestrictiveType(spec));
+  const design = yield* searchModels(failed, new Map(), (spec, field) => !isRestrictiveType(spec, field));
   if (design !== undefined && design.trial.violation === undefined) return design.trial;
   budget = MAX_MODELS;
   return (yield* searchModels(failed, new Map(), () => true))?.trial;
