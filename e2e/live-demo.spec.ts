@@ -5,7 +5,7 @@ import { expect, test } from './support/test';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last(); // a node's first button is for screen readers
 const header = (page: Page) => page.getByRole('banner');
 const showView = (page: Page, name: string) =>
   page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name }).click();

@@ -38,10 +38,9 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(page.getByRole('treeitem', { name: /^bucket \d+: both have .*repaired$/ })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Cost' })).toContainText(/13 hashes, 1 key: .*Full copy/);
 
-  // A replay shows the old hashes and the moving value, and returns to the present by itself.
+  // A replay shows the old hashes, and returns to the present by itself.
   await page.getByRole('button', { name: 'Replay the round' }).click();
   await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}`));
-  await expect(view(page).locator('[data-moving]')).toHaveText('9 in stock');
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
 });
 

@@ -1,8 +1,5 @@
-// Draws a repaired key's value on its way from the replica that has it to the stale one.
-import { useRef } from 'react';
-import type { NodeId } from '../../../base/ids';
+// Draws a key's value on both replicas. When the stale one stores the newer value, that value slides over to it.
 import type { MerkleRoundView } from '../../../trace/views/views';
-import { useFrame } from '../../browser/frame-clock';
 import { useViewSelector } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { heldBy, type KeyRepair, valuesText } from './key-repair';
@@ -23,13 +20,6 @@ export function KeyTransfer({ round, repair: { key, from, to, sent, before } }: 
       : undefined,
   );
   const isStored = stored !== undefined;
-  const message = useViewSelector(({ view: { messages } }) => {
-    if (isStored) return undefined;
-    const type = from === round.node ? 'ExchangeCopies' : 'ReturnCopies';
-    return [...messages.ended.slice(-RECENT_MESSAGES), ...messages.inFlight.values()].findLast(
-      (each) => each.type === type && each.from === from && each.to === to && each.sentAt > round.startedAt,
-    );
-  });
   const others = round.keysDiffering - 1;
   return (
     <section
@@ -44,55 +34,32 @@ export function KeyTransfer({ round, repair: { key, from, to, sent, before } }: 
           {to} {isStored ? 'is repaired' : 'is stale'}
         </span>
       </h3>
-      <div className="relative grid grid-cols-[auto_minmax(0,1fr)] items-center gap-x-2 text-[1.15em]">
-        <Replica node={from} value={sent} look={CURRENT} />
-        <span aria-hidden className="flex h-[2.2em] flex-col items-center text-ink-2">
+      <div className="grid grid-cols-[auto_minmax(0,1fr)] items-center gap-x-2 text-[1.15em]">
+        <b className="font-semibold">{from}</b>
+        <span className={`w-fit ${PILL} ${CURRENT}`}>{sent}</span>
+        <span aria-hidden className="flex h-[2.6em] flex-col items-center text-ink-2">
           <span className="w-px grow bg-current" />
           <span className="border-x-4 border-t-6 border-x-transparent border-t-current" />
         </span>
-        <span className="truncate text-[0.87em] text-ink-2">{isStored && `${to} had ${before}`}</span>
-        <Replica node={to} value={stored ?? before} look={isStored ? CURRENT : STALE} />
-        {message !== undefined && <MovingValue value={sent} sentAt={message.sentAt} due={message.due} />}
+        <span className="truncate text-right text-[0.87em] text-ink-2">{isStored && `${to} had ${before}`}</span>
+        <b className="font-semibold">{to}</b>
+        <span className="grid justify-items-start *:col-start-1 *:row-start-1">
+          <span
+            aria-hidden={isStored}
+            className={`${PILL} ${STALE} ${isStored ? 'invisible motion-safe:transition-[visibility] motion-safe:duration-1500' : ''}`}
+          >
+            {before}
+          </span>
+          {isStored && (
+            <span
+              className={`${PILL} ${CURRENT} z-10 motion-safe:transition-transform motion-safe:duration-1500 motion-safe:ease-in-out motion-safe:starting:translate-y-[calc(-100%-2.6em)]`}
+            >
+              {stored}
+            </span>
+          )}
+        </span>
       </div>
       {others > 0 && <p className="mt-1 text-ink-2">and {countText(others, 'more differing key')}</p>}
     </section>
-  );
-}
-
-/** A delivered message stays on screen until its value is stored, which takes a few disk accesses. */
-const RECENT_MESSAGES = 50;
-
-const Replica = ({ node, value, look }: { readonly node: NodeId; readonly value: string; readonly look: string }) => (
-  <>
-    <b className="font-semibold">{node}</b>
-    <span className={`w-fit ${PILL} ${look}`}>{value}</span>
-  </>
-);
-
-function MovingValue({
-  value,
-  sentAt,
-  due,
-}: {
-  readonly value: string;
-  readonly sentAt: number;
-  readonly due: number;
-}) {
-  const ref = useRef<HTMLSpanElement>(null);
-  useFrame((at) => {
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const done = isStill ? 0.5 : Math.max(0, Math.min(1, (at - sentAt) / Math.max(1, due - sentAt)));
-    if (ref.current !== null)
-      Object.assign(ref.current.style, { top: `${100 * done}%`, translate: `0 ${-100 * done}%` });
-    return isStill || at >= due ? Number.POSITIVE_INFINITY : at;
-  });
-  return (
-    <span
-      ref={ref}
-      data-moving=""
-      className={`absolute col-start-2 border-accent bg-accent text-accent-ink shadow-md ${PILL}`}
-    >
-      {value}
-    </span>
   );
 }

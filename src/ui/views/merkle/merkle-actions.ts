@@ -36,15 +36,25 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): 
       name === key ? '10 in stock' : longValue(name),
       lab.view('versions').has(name) ? await contextOf(name) : {},
     );
-  if (lab.status().transport === 'paused') await lab.play();
-  await Promise.all(keys.map(writeSampleValue));
-  const options = await contextOf(key);
+  await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
+  const options = await withoutPlayback(lab, contextOf(key));
   // Partition off only these replicas. With no fallback node, no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   toast.dismiss('partition'); // its advice is for the client form
   useUiStore.getState().select({ selectedKey: key });
-  await lab.put(key, '9 in stock', { ...options, via: writers[0] ?? '' });
+  const update = lab.put(key, '9 in stock', { ...options, via: writers[0] ?? '' });
+  await Promise.all([update, lab.runFor(lab.config.requestTimeoutMs)]); // until the coordinator stops trying the others
+}
+
+/** Runs the clock at full speed until `work` ends, because the set-up is not worth watching. */
+async function withoutPlayback<T>(lab: ObservableLab, work: Promise<T>): Promise<T> {
+  let isDone = false;
+  const settled = Promise.allSettled([work]).then(() => {
+    isDone = true;
+  });
+  while (!isDone) await Promise.race([settled, lab.runFor(lab.config.replicaTimeoutMs)]);
+  return work;
 }
 
 /** Reconnects the two replicas, skips ahead to the round that repairs their range, and plays that round live. */
