@@ -61,7 +61,9 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
                 isActing={node === (actor ?? beat?.nodes[0])}
               />
             ))}
-            {round !== undefined && <RoundMessages {...{ round, state, layout, narrated }} />}
+            {round !== undefined && (
+              <RoundMessages {...{ round, state, layout }} isNarrated={beat?.onlyIn === 'gossip'} />
+            )}
           </svg>
         )}
       </div>

@@ -50,6 +50,14 @@ describe('rounds of gossip', () => {
     expect(asking && suspectsOf(stateOf(lab), asking)).toEqual(['n3']);
     const confirmers = asking?.flights.filter(({ confirms }) => confirms).map(({ from }) => from);
     expect(confirmers?.sort()).toEqual(decision.confirmers.toSorted());
+    const announcement = roundsAt(decision.at).at(-1)?.flights ?? [];
+    expect(announcement[0]?.type).toBe('Gossip');
+    expect(
+      roundToShow(
+        roundsAt(decision.at),
+        announcement.map(({ id }) => id),
+      ),
+    ).toEqual(asking);
     const later = roundsAt(learned.at + 20_000);
     expect(roundToShow(later, [])?.kind).toBe('gossip');
     expect(roundToShow(later, asking?.flights.map(({ id }) => id) ?? [])?.kind).toBe('confirmation');

@@ -96,14 +96,18 @@ function recordEffect(flight: Flight, event: LabEvent): void {
  * precedence until gossip that was sent after them arrives.
  */
 export function roundToShow(rounds: readonly Round[], narrated: readonly MessageId[]): Round | undefined {
-  const cited = rounds.findLast(({ flights }) => flights.some(({ id }) => narrated.includes(id)));
-  if (cited !== undefined) return cited;
-  const gossip = rounds.findLast(({ kind }) => kind === 'gossip');
-  const asking = rounds.findLast(({ kind }) => kind === 'confirmation');
+  const hasArrived = ({ flights }: Round) => flights.some(({ end }) => end?.how === 'delivered');
   const isOvertaken = (asked: Round) =>
     asked.flights.every(({ end }) => end !== undefined) &&
-    rounds.some(({ at, flights }) => at > asked.at && flights.some(({ end }) => end?.how === 'delivered'));
-  return asking === undefined || isOvertaken(asking) ? gossip : asking;
+    rounds.some((each) => each.at > asked.at && hasArrived(each));
+  const asking = rounds.findLast(({ kind }) => kind === 'confirmation');
+  const round =
+    rounds.findLast(({ flights }) => flights.some(({ id }) => narrated.includes(id))) ??
+    (asking === undefined || isOvertaken(asking) ? rounds.findLast(({ kind }) => kind === 'gossip') : asking);
+  if (round === undefined || hasArrived(round)) return round;
+  // A node gossips as soon as it marks a peer down, which would hide the confirmation that decided it.
+  const isDeciding = ({ confirms, to, end }: Flight) => confirms && to === round.sender && end?.at === round.at;
+  return rounds.find(({ flights }) => flights.some(isDeciding)) ?? round;
 }
 
 /** Returns the observer's entry for the subject before the trace index, or undefined if none is found. */

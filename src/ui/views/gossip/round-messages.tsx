@@ -13,8 +13,8 @@ interface RoundMessagesProps {
   readonly round: Round;
   readonly state: GossipState;
   readonly layout: NetworkLayout;
-  /** The messages of the current beat. */
-  readonly narrated: readonly MessageId[];
+  /** The caption describes a sample of gossip. */
+  readonly isNarrated: boolean;
 }
 
 /** A label starts this far from its sender, in px. */
@@ -22,7 +22,7 @@ const START_DISTANCE = 36;
 /** A flight shorter than this in wall time is not animated. */
 const MIN_ANIMATED_US = 100_000;
 
-export function RoundMessages({ round, state, layout, narrated }: RoundMessagesProps) {
+export function RoundMessages({ round, state, layout, isNarrated }: RoundMessagesProps) {
   const { trace } = useLab();
   const { flights } = round;
   // A response replaces the request on its link. Of several messages on one link, only the last is drawn.
@@ -33,10 +33,11 @@ export function RoundMessages({ round, state, layout, narrated }: RoundMessagesP
   });
   const canArrive = ({ from, to }: Flight) =>
     state.view.nodes.get(to)?.state === 'live' && !state.view.links.cut.has(`${from}>${to}`);
-  // All messages of a round carry the same table, so only one shows it, preferably on a long link.
-  const rankOf = ({ flight, path }: Link) =>
-    (narrated.includes(flight.id) ? 4000 : 0) + (canArrive(flight) ? 2000 : 0) + path.length;
-  const followed = links.toSorted((a, b) => rankOf(b) - rankOf(a))[0]?.flight;
+  // All messages of a round carry the same table, so only one shows it: the first that can arrive, which the caption
+  // also follows, or else the one on the longest link.
+  const reachable = links.filter(({ flight }) => canArrive(flight));
+  const preferred = isNarrated ? reachable : reachable.toSorted((a, b) => b.path.length - a.path.length);
+  const followed = (preferred[0] ?? links[0])?.flight;
   const suspects = round.kind === 'confirmation' ? suspectsOf(state, round) : [];
   const textOf = (flight: Flight) => (round.kind === 'gossip' ? 'lost' : confirmationText(flight, suspects));
   const drawn = withRestingPlaces(links, (flight) =>

@@ -9,7 +9,7 @@ type Cluster = Pick<ClusterView, 'nodes' | 'cluster' | 'requests'>;
 
 /** The story starts at most this many requests back, and has at most this many items. */
 export const MAX_REQUESTS = 6;
-export const MAX_ITEMS = 240;
+const MAX_ITEMS = 240;
 /** Faults of nodes that exchange no message get a lane only while there are fewer lanes than this. */
 const MAX_IDLE_LANES = 8;
 
