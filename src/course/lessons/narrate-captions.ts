@@ -1,18 +1,24 @@
 // Turns the beats of a lesson step into its captions, as the lesson's author has selected and reworded them.
-import { addTime, labTime } from '../../base/ids';
+import { addTime, labTime, type NodeId } from '../../base/ids';
 import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import { beatsOf } from '../../trace/story/story';
 import { wordCount } from '../../trace/story/wording';
 import type { FormulaScope } from '../formulas/scope';
-import type { NarratedShow } from './narrate-lesson';
 import type { Render } from './narrate-task';
 
 /** By kind of beat, or `*` for all other kinds: the author's text, or whether to show the generated one. */
 export type CaptionRules = Readonly<Record<string, string | boolean>>;
 
+interface Focus {
+  readonly key?: string | undefined;
+  readonly node?: NodeId | undefined;
+  readonly stage?: string | undefined;
+  readonly hide?: readonly string[] | undefined;
+}
+
 export function narrateCaptions(
   rules: CaptionRules,
-  show: NarratedShow | undefined,
+  show: Focus | undefined,
   scope: FormulaScope,
   render: Render,
 ): readonly TimedCaption[] {

@@ -45,6 +45,9 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // the inspector (`scene.tab`) gets its own column
+  // Feedback must not move the diagram while the learner is tapping it.
+  const cardHeight =
+    task !== undefined && isNarrow ? 'h-[36%]' : lesson.phase === 'asking' ? 'max-h-[55%]' : 'max-h-[45%]';
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
   return (
     <div ref={frame} className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'}`}>
@@ -55,7 +58,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
             : 'contents'
         }
       >
-        <CourseCard className={captionClass ?? (hasColumn ? 'course-column' : 'max-h-[45%] border-b border-line')} />
+        <CourseCard className={captionClass ?? (hasColumn ? 'course-column' : `${cardHeight} border-b border-line`)} />
         {isBelowText && panels}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">

@@ -12,9 +12,9 @@ import { useProgress } from '../../state/course-progress';
 import { paletteMatchScore } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
+import { EXERCISE_LINKS, exerciseLinks } from '../lessons/exercise-links';
 import { chapterRoute, handoutRoute, lessonRoute } from '../lessons/lesson-routes';
 import { ChapterPicture } from './chapter-picture';
-import { EXERCISE_LINKS, exerciseLinks } from './exercise-links';
 
 const lessonsNamed = (names: readonly string[]): readonly Lesson[] =>
   names.flatMap((name) => BUILT_IN_LESSONS.filter((lesson) => lesson.name === name));

@@ -2,24 +2,18 @@
 
 import { ChevronLeft } from 'lucide-react';
 import { IS_EMBED } from '../../browser/embedding';
+import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
-import { useActions } from '../../context/lab-context';
 import { assignmentRoute, readEnrolments } from '../../state/enrolments';
-import {
-  type ActiveLesson,
-  branchFromLesson,
-  endsInLaboratory,
-  goToPreviousStep,
-  isBuiltInLesson,
-} from '../../state/lesson-player';
-import { exerciseLinks } from '../course/exercise-links';
+import { type ActiveLesson, endsInLaboratory, goToPreviousStep, isBuiltInLesson } from '../../state/lesson-player';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
 import { LessonFooter } from './lesson-footer';
 import { COURSE_ROUTE, DEMO_ROUTE, lessonRoute } from './lesson-routes';
-import { Review } from './review';
+
+const LessonSummary = lazyComponent(async () => (await import('./lesson-summary')).LessonSummary);
 
 export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
   const { story } = lesson;
@@ -36,7 +30,7 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
           </p>
         </>
       ) : (
-        <Summary lesson={lesson} />
+        <LessonSummary lesson={lesson} />
       )}
       <LessonFooter>
         <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
@@ -51,33 +45,5 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
         )}
       </LessonFooter>
     </>
-  );
-}
-
-function Summary({ lesson }: { readonly lesson: ActiveLesson }) {
-  const { takeaway, ...story } = lesson.story;
-  const { branchHere } = useActions();
-  const exercises = IS_EMBED ? [] : exerciseLinks(chapterOf(lesson)?.exercises ?? []).slice(0, 3);
-  return (
-    <div>
-      <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
-      {isBuiltInLesson(lesson) && !IS_EMBED && <Review except={story.name} />}
-      <div className="mt-3 flex flex-col items-start gap-1.5 text-ink-2">
-        {exercises.map(({ href, title }) => (
-          <a key={href} href={href} className="underline decoration-line-strong underline-offset-2 hover:text-ink">
-            Exercise: {title}
-          </a>
-        ))}
-        <Button look="link" onClick={() => void branchFromLesson(branchHere)}>
-          Open this cluster in the full laboratory
-        </Button>
-        {(story.differences ?? story.reading) !== undefined && (
-          <details>
-            <summary className="cursor-pointer hover:text-ink">Other systems and further reading</summary>
-            <ClosingNotes summary={story} />
-          </details>
-        )}
-      </div>
-    </div>
   );
 }

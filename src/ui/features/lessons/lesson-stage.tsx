@@ -53,6 +53,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
       <style>{highlightAndHideCss(scene)}</style>
+      {task?.controls.some(isTapControl) && <TapTargets key={lesson.step} task={task} />}
       {[run, ...beside].map((id) => {
         const lab = labOf(id);
         const cluster = (
@@ -95,7 +96,6 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
           </LabProvider>
         );
       })}
-      {task?.controls.some(isTapControl) && <TapTargets key={lesson.step} task={task} />}
     </section>
   );
 }

@@ -41,7 +41,7 @@ export function TapTargets({ task }: { readonly task: NarratedTask }) {
   return (
     <div
       ref={overlay}
-      className="pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2"
+      className="pointer-events-none absolute inset-0 z-2 flex border-0 flex-wrap content-end justify-center gap-2"
     >
       {targets.map(({ control, value, label, box, isCut }) => {
         const key = `${control.name} ${value}`;
@@ -59,7 +59,7 @@ export function TapTargets({ task }: { readonly task: NarratedTask }) {
             title={label}
             onClick={tap}
             style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
+            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'not-focus-visible:mask-b-from-70% not-focus-visible:mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
           >
             {isCut !== undefined && <Icon aria-hidden size="1rem" />}
           </button>

@@ -1,6 +1,6 @@
 // The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
 import { Check } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NarratedTask } from '../../../course/lessons/narrate-task';
 import { Button } from '../../components/button';
 import { currentAttempt } from '../../state/lesson-attempt';
@@ -19,6 +19,11 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
   const { wasShown } = currentAttempt(lesson);
   const verdict = lesson.phase === 'finished' && !lesson.isLoading ? task.verdict : undefined;
   const state = verdict === undefined ? 'open' : !verdict.isMet ? 'missed' : wasShown ? 'shown' : 'solved';
+  const feedback = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const card = feedback.current?.closest('section');
+    if (verdict !== undefined || hintCount > 0) card?.scrollTo({ top: verdict?.isMet ? 0 : card.scrollHeight });
+  }, [verdict, hintCount]);
   return (
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
       <p className={verdict?.isMet ? 'text-[0.875em] text-ink-2 max-sm:hidden' : 'font-semibold'}>
@@ -27,7 +32,7 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
         )}
         {prompt}
       </p>
-      <div aria-live="polite">
+      <div ref={feedback} aria-live="polite">
         {verdict?.isMet === false && (
           <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em]">
             <strong className="font-semibold text-warn">Not yet.</strong> {verdict.text}

@@ -25,7 +25,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5`}
+      className={`${ROW} mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
@@ -46,7 +46,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
         </Button>
       )}
       {hasActions && (
-        <Button look="link" className="min-h-8 text-sm" disabled={moves.length === 0} onClick={startOver}>
+        <Button look="link" className="min-h-8 text-[0.9em]" disabled={moves.length === 0} onClick={startOver}>
           Start over
         </Button>
       )}
