@@ -98,6 +98,19 @@ describe('the ring during a request', () => {
     await lab.close();
   });
 
+  it('drops the timers of a coordinator that has restarted', async () => {
+    const lab = await create({ w: 3 }, { seed: 1 });
+    await lab.kill('n3');
+    await lab.pause();
+    void lab.put(KEY, 'pen', { via: 'n1' });
+    await lab.runFor(105);
+    expect(shownAt(lab, lab.now()).timers).toHaveLength(1);
+    await lab.kill('n1');
+    await lab.start('n1');
+    expect(shownAt(lab, lab.now()).timers).toEqual([]);
+    await lab.close();
+  });
+
   it('times a forwarded write, and fills no PW slot with a fallback', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.kill('n1');

@@ -5,7 +5,7 @@ import { countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { shortValueText } from '../../format/values';
 import { replicaStatus, summarizeKey, versionLabelsText } from '../../selectors/key-summary';
-import { ringRole } from '../../selectors/node-conditions';
+import { isRemoved, ringRole } from '../../selectors/node-conditions';
 import { nodeListText } from '../../selectors/node-summary';
 import type { NodeGroup } from './node-groups';
 import type { RingLayout } from './ring-geometry';
@@ -62,6 +62,7 @@ export function summarizeKeyReplicas(
   const labels = [...new Set([...home, ...(key?.holders.keys() ?? [])])].flatMap((node): ReplicaLabel[] => {
     const { status, holds } = replicaStatus(summary, node);
     if (key === undefined || status === 'empty' || (holds.length === 0 && !home.includes(node))) return [];
+    if (isRemoved(view, node) && view.nodes.get(node)?.state !== 'live') return []; // no longer drawn
     const versions = holds.flatMap((id) => key.versions.get(id) ?? []);
     const isByVersion = naming === 'version' && holds.length <= MAX_LISTED_VERSIONS;
     const held =

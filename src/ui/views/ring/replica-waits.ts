@@ -16,7 +16,9 @@ export function replicaWaits({ messages, nodes }: ClusterView, request: RequestV
   const own = sent.filter((each) => each.request === request.request && !each.copy).sort((a, b) => b.sentAt - a.sentAt);
   const waitFor = (from: string | undefined, to: NodeId, types: readonly string[], hasTimedOut: boolean) => {
     const message = own.find((each) => each.from === from && each.to === to && types.includes(each.type));
-    const isOver = message === undefined || nodes.get(message.from)?.state !== 'live';
+    // A sender that has stopped or restarted since then has lost its timer.
+    const sender = message && nodes.get(message.from);
+    const isOver = message === undefined || sender?.state !== 'live' || sender.since > message.sentAt;
     return isOver || (!hasTimedOut && closedAt !== undefined) ? [] : { message, hasTimedOut };
   };
   const isAccepted = own.some(({ type, from }) => type === 'AcceptWrite' && from === handedTo);
