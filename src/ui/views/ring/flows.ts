@@ -6,7 +6,7 @@ import type { Beat } from '../../../trace/story/beat';
 import type { ClusterView, MessageView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
-import { CUT_MARK, lossPosition } from '../common/loss-position';
+import { lossPosition } from '../common/loss-position';
 import { messageTone } from '../common/message-styles';
 import { messageLabel } from './message-labels';
 import { labelPosition, type MessageSprite } from './message-sprites';
@@ -85,12 +85,12 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
     return {
       from,
       to,
-      along: isLost && reach < 0.9 ? CUT_MARK / 2 : 0.45,
+      // The timer keeps clear of the cross, and of the other messages that leave the same sender.
+      along: isLost && reach < 0.9 ? 0.75 : 0.5,
       lines: isOver ? ['timed out', `after ${durationText(timeoutMs)}`] : ['waiting', left],
       tone: 'warn',
       remaining: isOver ? 0 : isStill ? 1 : Math.max(0, 1 - elapsed),
-      // A cut link has its own marker.
-      lostAt: isLost && end?.how !== 'cut' ? Math.min(reach, 0.94) : undefined,
+      lostAt: isLost ? (reach < 0.9 ? 0.5 : 0.94) : undefined,
     };
   });
 }

@@ -231,7 +231,8 @@ export function useRingScene(
     beat,
     request: followed,
     parts,
-    active: new Set(beat?.nodes ?? (followed && parts.keys())),
+    // Between a lesson's movements, emphasis could give away which node to choose.
+    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
     transfers: view.transfers.size === 0 ? undefined : transferStyle(view, beat, step),
     hidesUserText,
     hasNodeButtons:
