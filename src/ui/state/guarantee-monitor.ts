@@ -157,8 +157,9 @@ export class GuaranteeMonitor {
 
   #onResult(count: number, guarantees: readonly GuaranteeState[]): void {
     const nowMs = performance.now();
-    this.#cooldownUntilMs =
-      nowMs + Math.max(MIN_COOLDOWN_MS, COOLDOWN_FACTOR * (nowMs - (this.#requestedAtMs ?? nowMs)));
+    // The first check includes the worker's start-up, so its duration says nothing about the next one.
+    const tookMs = this.#checkedCount === 0 ? 0 : nowMs - (this.#requestedAtMs ?? nowMs);
+    this.#cooldownUntilMs = nowMs + Math.max(MIN_COOLDOWN_MS, COOLDOWN_FACTOR * tookMs);
     this.#requestedAtMs = undefined;
     this.#checkedCount = count;
     const stale = this.#isStale(count);

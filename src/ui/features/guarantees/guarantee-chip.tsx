@@ -17,6 +17,8 @@ const STYLES: Readonly<
 
 export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeState }) {
   const { icon: Icon, ink, word } = STYLES[guarantee.state];
+  // All chips start in this state. With the words on each, the row would wrap and move the ring.
+  const isUnchecked = guarantee.state === 'not-checked';
   return (
     <Popover
       label={guarantee.name}
@@ -25,11 +27,12 @@ export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeStat
         <button
           type="button"
           data-promise={guarantee.state}
+          title={isUnchecked ? 'Not checked' : undefined}
           className="inline-flex min-h-7 items-center gap-1.5 rounded-full border border-line bg-panel px-2.5 text-xs hover:bg-raised"
         >
           <Icon aria-hidden size="0.875rem" className={ink} />
-          {guarantee.name}
-          {word !== '' && <span className={`font-medium ${ink}`}>{word}</span>}
+          <span className={isUnchecked ? 'text-ink-2' : undefined}>{guarantee.name}</span>
+          {word !== '' && <span className={isUnchecked ? 'sr-only' : `font-medium ${ink}`}>{word}</span>}
         </button>
       }
     >
@@ -39,8 +42,8 @@ export function GuaranteeChip({ guarantee }: { readonly guarantee: GuaranteeStat
           {guarantee.because !== undefined && <p className={`mt-1 break-words ${ink}`}>{guarantee.because}</p>}
           {guarantee.state !== 'undecided' && (
             <p className="mt-1 text-xs text-ink-2">
-              {guarantee.state === 'not-checked'
-                ? 'No request since the page loaded has tested this guarantee.'
+              {isUnchecked
+                ? 'Not checked: no request since the page loaded has tested this guarantee.'
                 : `Checked ${guarantee.examined}.`}
             </p>
           )}
