@@ -5,7 +5,7 @@ import { truncateMiddle } from '../../base/text/truncate';
 import type { SiblingSummary, ValueSummary } from '../events/event';
 import { shortValueText } from '../text/short-value';
 
-export const MAX_WORDS = 20;
+const MAX_WORDS = 20;
 const MAX_CHARACTERS = 24;
 const MAX_NAMED_NODES = 4;
 

@@ -2,7 +2,7 @@
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import { severityOf } from '../../trace/events/event-class';
-import { withChunkRetry } from '../browser/chunk-retry';
+
 import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
 import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
@@ -24,24 +24,23 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
-  const loadNarrator = async () => (await withChunkRetry(() => import('../features/story/narrator'))).narratorOf(lab);
-  const nextBeat = () =>
-    withErrorToast(async () => {
-      toast.dismiss(PAUSED_TOAST);
-      const narrator = await loadNarrator();
-      const beat = narrator.neighbour(1);
-      if (currentViewPosition() === 'live') await narrator.showNext((hasBeat) => stepUntil(lab, hasBeat, NO_NEXT_BEAT));
-      else if (beat === undefined) goTo('live');
-      else narrator.goTo(beat);
+  /** Returns false if nothing is narrated, as in a comparison of runs. */
+  const moveByBeat = async (direction: -1 | 1): Promise<boolean> => {
+    const { navigator } = useStoryStore.getState();
+    if (navigator === undefined) return false;
+    toast.dismiss(PAUSED_TOAST);
+    const beat = navigator.neighbour(direction);
+    await withErrorToast(async () => {
+      if (direction === 1 && currentViewPosition() === 'live')
+        await navigator.showNext((hasBeat) => stepUntil(lab, hasBeat, NO_NEXT_BEAT));
+      else if (beat !== undefined) {
+        if (lab.status().transport === 'playing') await lab.pause();
+        navigator.goTo(beat);
+      } else if (direction === 1) goTo('live');
+      else toast('This is the start of the story.', { id: PAUSED_TOAST });
     });
-  const previousBeat = () =>
-    withErrorToast(async () => {
-      const narrator = await loadNarrator();
-      const beat = narrator.neighbour(-1);
-      if (beat === undefined) return void toast('This is the start of the story.', { id: PAUSED_TOAST });
-      if (lab.status().transport === 'playing') await lab.pause();
-      narrator.goTo(beat);
-    });
+    return true;
+  };
   /** Makes the caption describe the step that ends at the playhead: the event that ended it, or its main event. */
   const describeStep = (stride: StepMode, from?: number): void => {
     const end = traceIndexOf(lab, currentViewPosition());
@@ -53,9 +52,10 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       steppedTo: (stride === 'event' ? events.find(isMain) : events.findLast(isMain)) ?? events[0],
     });
   };
-  return {
-    nextBeat,
-    previousBeat,
+  const actions = {
+    nextBeat: async (): Promise<void> => void ((await moveByBeat(1)) || (await actions.step())),
+    previousBeat: async (): Promise<void> => void ((await moveByBeat(-1)) || (await actions.back())),
+
     /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
@@ -109,6 +109,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     toStart: () => seekToStart(),
     playFromStart: () => seekToStart(true),
   };
+  return actions;
 }
 
 const MAX_SILENT_STEPS = 50;

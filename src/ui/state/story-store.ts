@@ -4,7 +4,22 @@ import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
 
+/** Moves through the story. */
+export interface StoryNavigator {
+  /** Returns the beat before or after the current one. */
+  neighbour(direction: -1 | 1): Beat | undefined;
+  /** Moves the playhead to a still of the beat, with its messages on their way. */
+  goTo(beat: Beat): void;
+  /**
+   * Shows the live lab's next beat. If it has not happened yet, `advance` must step the lab until its argument returns
+   * true. At the `auto` speed, the beat's messages then travel while its caption is read.
+   */
+  showNext(advance: (hasBeat: () => boolean) => Promise<void>): Promise<void>;
+}
+
 interface StoryState {
+  /** Undefined while nothing is narrated. */
+  readonly navigator: StoryNavigator | undefined;
   /** The beats of the displayed run for the selected key and view, oldest first, including any after the playhead. */
   readonly beats: readonly Beat[];
   /** The beat whose sentence is the stage's caption. */
@@ -20,6 +35,7 @@ interface StoryState {
 }
 
 export const useStoryStore = create<StoryState>()(() => ({
+  navigator: undefined,
   beats: [],
   current: undefined,
   steppedTo: undefined,

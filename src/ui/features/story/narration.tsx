@@ -1,10 +1,10 @@
 // Narrates the displayed lab while mounted.
 import { useEffect } from 'react';
 import { useLab } from '../../context/lab-context';
-import { narratorOf } from './narrator';
+import { Narrator } from './narrator';
 
 export function Narration() {
   const lab = useLab();
-  useEffect(() => narratorOf(lab).connect(), [lab]);
+  useEffect(() => new Narrator(lab).connect(), [lab]);
   return null;
 }

@@ -4,7 +4,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { LabEvent } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
 import { currentNodes } from '../../context/nodes';
-import { useStoryStore } from '../../state/story-store';
+import { type StoryNavigator, useStoryStore } from '../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../state/ui-store';
 import { traceIndexOf } from '../../state/view-at';
 import { StoryFeed } from './story-feed';
@@ -32,7 +32,7 @@ const UNPACED_UPDATE_MS = 250;
 const PAUSE_MARGIN_MS = 300;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
-export class Narrator {
+export class Narrator implements StoryNavigator {
   private readonly feed: StoryFeed;
   private beats: readonly Beat[] = [];
   private current: Beat | undefined;
@@ -74,16 +74,22 @@ export class Narrator {
     ];
     this.skipToEnd();
     this.update();
+    useStoryStore.setState({ navigator: this });
     return () => {
       for (const stop of stops) stop();
       document.removeEventListener('visibilitychange', update);
       clearTimeout(this.timer);
       this.send(undefined);
-      useStoryStore.setState({ beats: [], current: undefined, steppedTo: undefined, tempo: undefined });
+      useStoryStore.setState({
+        navigator: undefined,
+        beats: [],
+        current: undefined,
+        steppedTo: undefined,
+        tempo: undefined,
+      });
     };
   }
 
-  /** Moves the playhead to a still of the beat, with its messages on their way. */
   goTo(beat: Beat): void {
     const next = this.beats.find(({ at }) => at > beat.at)?.at ?? this.lab.now();
     const flights = flightTimes(beat, this.lab.trace).filter((us) => us > 0);
@@ -93,16 +99,11 @@ export class Narrator {
     useUiStore.getState().goTo(position);
   }
 
-  /** Returns the beat before or after the current one. */
   neighbour(direction: -1 | 1): Beat | undefined {
     const position = this.beats.findIndex(({ id }) => id === this.current?.id);
     return this.beats[position + direction];
   }
 
-  /**
-   * Shows the live lab's next beat. If it has not happened yet, `advance` must step the lab until its argument returns
-   * true. At the `auto` speed, the beat's messages then travel while its caption is read.
-   */
   async showNext(advance: (hasBeat: () => boolean) => Promise<void>): Promise<void> {
     const hasBeat = () => {
       this.refresh();
@@ -323,12 +324,4 @@ export class Narrator {
     this.lastSent = id;
     this.lab.narrate?.(narration).catch(() => undefined); // a closed or failed lab reports that in its status
   }
-}
-
-const narrators = new WeakMap<ObservableLab, Narrator>();
-
-export function narratorOf(lab: ObservableLab): Narrator {
-  const narrator = narrators.get(lab) ?? new Narrator(lab);
-  narrators.set(lab, narrator);
-  return narrator;
 }

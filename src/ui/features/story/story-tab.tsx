@@ -2,10 +2,9 @@
 import { memo, useEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../trace/story/beat';
 import { Button } from '../../components/button';
-import { useLab, useViewSelector } from '../../context/lab-context';
+import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { useStoryStore } from '../../state/story-store';
-import { narratorOf } from './narrator';
 
 const ROWS = 60;
 const DOTS: Readonly<Record<Beat['tone'], string>> = {
@@ -53,7 +52,6 @@ export function StoryTab() {
 }
 
 const BeatRow = memo(function BeatRow({ beat, isCurrent }: { readonly beat: Beat; readonly isCurrent: boolean }) {
-  const lab = useLab();
   const startsStory = beat.kind === 'request-sent' || beat.topic === 'fault';
   return (
     <li className={startsStory ? 'not-first:mt-2' : undefined}>
@@ -62,7 +60,7 @@ const BeatRow = memo(function BeatRow({ beat, isCurrent }: { readonly beat: Beat
         data-beat={beat.kind}
         aria-current={isCurrent ? 'step' : undefined}
         title={`Go to ${clockText(beat.at)}`}
-        onClick={() => narratorOf(lab).goTo(beat)}
+        onClick={() => useStoryStore.getState().navigator?.goTo(beat)}
         className={`flex w-full items-baseline gap-2 rounded-lg px-2 py-1 text-left [overflow-wrap:anywhere] pointer-coarse:min-h-11 ${
           isCurrent ? 'bg-accent-soft text-ink' : 'text-ink-2 hover:bg-raised hover:text-ink'
         } ${startsStory ? 'font-medium' : ''}`}
