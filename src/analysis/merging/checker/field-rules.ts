@@ -273,9 +273,15 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
 }
 
 /** Checks one field of a record, which may depend on the record's timestamps or tombstones. */
-function checkRecordField(record: Field, at: string, merge: Merge, name: string, child: Field): FieldError | undefined {
+function checkRecordField(
+  record: Field,
+  at: string,
+  merge: Merge,
+  name: string,
+  child: Field,
+  parts: Merge,
+): FieldError | undefined {
   const mergeAtPath = (path: string) => mapMerge(merge, (value) => propertyAt(value, path));
-  const parts = mapMerge(merge, (value) => entriesOf(record.spec, value).get(name));
   const path = entryPath(record, at, name);
   const clock = clockPath(record, name);
   if (clock !== undefined) {
@@ -336,7 +342,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
     const found =
       spec.type === 'record'
-        ? checkRecordField(field, at, merge, id, child)
+        ? checkRecordField(field, at, merge, id, child, parts)
         : checkField(
             isUnchecked ? { ...child, spec: { ...child.spec, type: 'register' } } : child,
             path,
