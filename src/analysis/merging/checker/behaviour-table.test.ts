@@ -60,6 +60,29 @@ it('an inferred last-write-wins design passes only after its losses are accepted
   );
 });
 
+it.each([
+  [['ann', 'bob', 'cy', 'dee'], 'lost'],
+  [['wordsRead', 'quizzesTaken', 'tasksDone', 'daysActive'], 'note'],
+])('dropping a new key among the numbers %j has the status %s', async (keys, status) => {
+  const numbers = (n: number) => Object.fromEntries(keys.map((key) => [key, n]));
+  const module = (a: Fields, b: Fields) =>
+    Object.fromEntries(keys.map((key) => [key, Math.max(Number(a[key] ?? 0), Number(b[key] ?? 0))]));
+  const { table } = await check({ base: numbers(1), siblings: [numbers(2), numbers(3)] }, module);
+  expect(table.find(({ situation }) => situation.startsWith('$: only local adds a key'))?.status).toBe(status);
+});
+
+it('a counterexample does not ask a function that merges field by field to drop an edit', async () => {
+  const day = (wordCount: number, quizCount: number) => ({ day: { wordCount, quizCount } });
+  type Day = ReturnType<typeof day>;
+  const { model, table } = await check(
+    { base: day(10, 4), siblings: [day(15, 4), day(12, 5)] },
+    (one: Day, other: Day) =>
+      day(Math.max(one.day.wordCount, other.day.wordCount), Math.max(one.day.quizCount, other.day.quizCount)),
+  );
+  expect(model.find(({ path }) => path === 'day')?.spec).toEqual({ type: 'record' });
+  expect(table.map(({ status }) => status)).not.toContain('failed');
+});
+
 it('a loss that depends on the timestamps says so, for every field', async () => {
   const task = (done: boolean, tag: string, age: number) => ({ done, tags: [tag], updatedAt: 1_770_000_000_000 + age });
   const input = { base: task(false, 'a', 0), siblings: [task(true, 'a', 5), task(false, 'b', 9)] };
@@ -98,6 +121,23 @@ describe('a pass needs evidence', () => {
       return a + b - base;
     };
     expect((await check(STOCK, module)).text).toMatch(/^Inconclusive.*declined or threw in \d+ of \d+ conflicts/s);
+  });
+
+  it('which a text merge has if it declines only overlapping edits', async () => {
+    const module = (base: string, ours: string, theirs: string) => {
+      const [o = [], a = [], b = []] = [base, ours, theirs].map((text) => text.split('\n'));
+      if (ours === base || theirs === base) return ours === base ? theirs : ours;
+      const isClash =
+        a.length !== o.length || b.length !== o.length || o.some((line, i) => new Set([line, a[i], b[i]]).size > 2);
+      return isClash ? undefined : o.map((line, i) => (a[i] === line ? b[i] : a[i])).join('\n');
+    };
+    const model = { fields: { $: { type: 'text', inPlace: true } }, declines: true } as const;
+    const { verdict, situations, text } = await check(
+      { base: 'a\nb\nc\nd', siblings: ['A\nb\nc\nd', 'a\nb\nc\nD'], model },
+      module,
+    );
+    expect(situations['left unresolved']).toBeGreaterThan(50);
+    expect(verdict, text).toBe('passed');
   });
 
   it('so a call without a required argument is inconclusive, unless the signature gives it', async () => {

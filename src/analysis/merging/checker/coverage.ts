@@ -11,6 +11,7 @@ import {
   ROOT,
   textOf,
 } from '../model/field';
+import { editsOverlap } from '../model/text-edits';
 import { isEditable } from './edits';
 import type { Merged } from './laws';
 
@@ -62,11 +63,7 @@ export class Coverage {
         for (const change of changes) {
           if (change.field === other.field) this.#contested.add(change.field);
           if (other.after === undefined || !isPathWithin(other.at, change.at)) continue;
-          hasClash ||=
-            change.after === undefined ||
-            (change.field.spec.type !== 'counter' &&
-              !isTimeType(change.field.spec) &&
-              textOf(change.after) !== textOf(other.after));
+          hasClash ||= isClash(change, other);
           if (change.after === undefined) seen.add('removal against update');
           else if (other.at === change.at)
             seen.add(isPresent(change.before) ? 'same field changed twice' : 'same item added twice');
@@ -82,7 +79,10 @@ export class Coverage {
   /** Describes the cases that the generated conflicts failed to cover. `operations` names the user's edits. */
   describeGaps(operations: readonly string[]): readonly string[] {
     // Without edits in different places to judge by, the clashes count too.
-    const { total, declined } = this.#root.children.size > 1 || this.#root.item ? this.#mergeable : this.#concurrent;
+    const { total, declined } =
+      this.#root.children.size > 1 || this.#root.item || allFields(this.#root).some(({ spec }) => spec.type === 'text')
+        ? this.#mergeable
+        : this.#concurrent;
     if (2 * declined > total || this.#concurrent.declined > MAX_DECLINED * this.#concurrent.total)
       return [
         `The function declined or threw in ${this.#concurrent.declined} of ${this.#concurrent.total} conflicts, so too few merges were checked. Check its signature and the form of the data.`,
@@ -111,6 +111,13 @@ export class Coverage {
 /** True for versions and maps of timestamps, which change only as a side effect of other edits. */
 const isMetadata = ({ spec, item }: Field): boolean =>
   spec.type === 'version' || (spec.growOnly === true && item !== undefined && isTimeType(item.spec));
+
+/** REQUIRES: `other` changes the same place as the first change, or a place inside it. */
+function isClash({ field: { spec }, before, after }: Change, other: Change): boolean {
+  if (after === undefined) return true;
+  if (spec.type === 'counter' || isTimeType(spec) || textOf(after) === textOf(other.after)) return false;
+  return spec.type !== 'text' || editsOverlap(String(before), String(after), String(other.after));
+}
 
 function changeKind({ field, at, before, after, isReorder }: Change): string {
   if (isReorder) return 'move';

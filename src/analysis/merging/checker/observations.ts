@@ -201,7 +201,9 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
         const mayWin =
           found.status === 'lost' &&
           found.excusedBy !== undefined &&
-          (situation.isClash || (edits.length > 1 && found.excusedBy === enclosingWinner(site)));
+          (situation.isClash ||
+            (edits.length > 1 &&
+              (found.excusedBy === enclosingWinner(site) || ['constant', 'ignore'].includes(site.field.spec.type))));
         const isAnyChange = mayWin || (found.status === 'clash' && !isCollection(site.field.spec));
         const lead = steps[order[0]] - steps[order[1]];
         observations.push({

@@ -230,10 +230,13 @@ function ownConflictLine({ conflict: { places, error } }: Findings): string {
   return `Your own conflict: ${error === undefined ? `${countOf(edits.length, 'edit')}, ${lost.length} dropped${lost.length > 0 ? ` (${listed.join(', ')})` : ''}` : `no result (${error})`}.`;
 }
 
+/** True if the counterexample only shows that the first guess of the model was wrong. */
+export const isExplainedBySuggestion = ({ suggestion, counterexample, table }: Findings): boolean =>
+  suggestion !== undefined && (counterexample?.law === 'model' || table[0]?.status === 'lost');
+
 function counterexampleLines(findings: Findings): readonly string[] {
   const { counterexample, verdict, call, table } = findings;
-  // The table already shows the losses that a suggestion would excuse.
-  if (counterexample === undefined || (findings.suggestion !== undefined && table[0]?.status === 'lost')) return [];
+  if (counterexample === undefined || isExplainedBySuggestion(findings)) return [];
   const { message, siblings, logs, runFile, link } = counterexample;
   const isInTable =
     ['lost', 'failed'].includes(table[0]?.status ?? '') &&

@@ -238,6 +238,8 @@ function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined
 
   /** True if trial `other`, in which `field` has another type, gives a better counterexample than `best`. */
   function* isBetterModel(field: Field, other: Trial, best: Trial): Steps<boolean> {
+    // An atomic record demands that edits be dropped, so it must explain nearly all that the function does.
+    if (other.assumptions.get(field.path)?.atomic && (yield* cachedFitScore(other)) < 1 - FIT_MARGIN) return false;
     if (isRecord(field.spec) || other.assumptions.get(field.path)?.type === 'text')
       return (yield* cachedFitScore(other)) > (yield* cachedFitScore(best)) + FIT_MARGIN;
     // Prefer `other` if it no longer depends on the guessed type of `field`. Never do so for a collection: changing its

@@ -36,7 +36,9 @@ export function looksLikeMap(samples: readonly Json[]): boolean {
   const values = objects.flatMap((one) => Object.values(one)).filter(isPresent);
   if (new Set(values.map((value) => (isArray(value) ? 'array' : typeof value))).size !== 1) return false;
   if (objects.some((one) => Object.keys(one).length < entries.length)) return true;
-  if (!values.every(isObject)) return entries.length > 3 && /number|boolean/.test(typeof values[0]);
+  // Several numbers are a tally by name, unless the names are identifiers such as `wordsStudied`.
+  const isTally = entries.length > 3 && !entries.some(([key]) => /[a-z][A-Z_]/.test(key));
+  if (!values.every(isObject)) return isTally && /number|boolean/.test(typeof values[0]);
   return entries.length > 1 && new Set(values.map((value) => Object.keys(value).sort().join())).size === 1;
 }
 

@@ -33,6 +33,13 @@ export function containsEdit(base: string, edited: string, merged: string): bool
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
+/** As in diff3, edits of the same or adjacent lines conflict, and either may win. */
+export function editsOverlap(base: string, ours: string, theirs: string): boolean {
+  const separator = separatorOf([base, ours, theirs]);
+  const [a = [], b = []] = [ours, theirs].map((side) => diffText(base, side, separator).positions);
+  return a.length === 0 || b.length === 0 || a.some((i) => b.some((j) => Math.abs(i - j) <= 1));
+}
+
 /** Describes what is wrong with the merge of two edited texts. Returns undefined if the merge is acceptable. */
 export function findTextMergeProblem(base: string, ours: string, theirs: string, merged: string): string | undefined {
   if (ours === theirs) return merged === ours ? undefined : 'differs from the text that both siblings wrote';
@@ -42,9 +49,7 @@ export function findTextMergeProblem(base: string, ours: string, theirs: string,
   const separator = separatorOf([base, ours, theirs]);
   const [a, b] = [diffText(base, ours, separator), diffText(base, theirs, separator)];
   const result = splitLinesOrWords(merged, separator);
-  // As in diff3, edits of the same or adjacent lines conflict, and either may win.
-  const overlaps = a.positions.some((i) => b.positions.some((j) => Math.abs(i - j) <= 1));
-  if (overlaps || a.positions.length === 0 || b.positions.length === 0) {
+  if (editsOverlap(base, ours, theirs)) {
     const hasEdit =
       [ours, theirs].some((side) => merged === side || containsEdit(base, side, merged)) ||
       [...a.added, ...b.added].some((unit) => result.includes(unit)) ||

@@ -5,6 +5,7 @@ import {
   coverageLines,
   excusedLines,
   inputRows,
+  isExplainedBySuggestion,
   isUserConflict,
   type MergeReport,
   modelRows,
@@ -37,7 +38,6 @@ export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictPr
   const { openRun } = usePage();
   const { verdict, questions, counterexample, suggestion, call } = report;
   const rows = tableRows(report);
-  const hasLossRow = rows[0]?.status === 'lost';
   const openCounterexample = async (file: string) => {
     const run = parseRun(file);
     const { choose, select } = useUiStore.getState();
@@ -67,7 +67,7 @@ export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictPr
         </p>
       ))}
       {counterexample !== undefined && (
-        <details open={!hasLossRow} className="space-y-1.5">
+        <details open={rows[0]?.status !== 'lost' && !isExplainedBySuggestion(report)} className="space-y-1.5">
           <summary className="cursor-pointer py-1">
             {verdict === 'inconclusive' && 'Possible counterexample. '}
             {counterexample.message}.
