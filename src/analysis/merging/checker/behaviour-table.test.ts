@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';
+import { reportText } from './report';
 
 type Trip = { readonly stops: readonly string[] };
 type Fields = Readonly<Record<string, string | number>>;
@@ -100,7 +101,7 @@ it('the report on a wide record with many losses has at most 40 lines', async ()
     [['x'], 'text', 3, { k1: 'v' }][i % 4],
   ]);
   const base = Object.fromEntries(fields);
-  const { text, table } = await check({
+  const report = await check({
     base,
     siblings: [
       { ...base, bField: 'other' },
@@ -108,8 +109,8 @@ it('the report on a wide record with many losses has at most 40 lines', async ()
     ],
     mergeFunction: '(base, [a, b]) => { for (let i = 0; i < 20; i++) console.log("a\\nb"); return base; }',
   });
-  expect(table.filter(({ status }) => status === 'lost').length).toBeGreaterThan(12);
-  expect(text.split('\n').length).toBeLessThan(40);
+  expect(reportText(report, true).split('\n').length).toBeGreaterThan(60);
+  expect(report.text.split('\n').length).toBeLessThan(40);
 });
 
 describe('a pass needs evidence', () => {

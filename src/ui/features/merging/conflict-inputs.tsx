@@ -6,16 +6,9 @@ import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
 import { FileButton, TextArea } from '../../components/fields';
 import { formFromExample, importConflict, useConflictForm } from './conflict-form';
+import { fitToContent } from './fit-to-content';
 
 const MAX_FILE_MIB = 2;
-
-/** Makes a text box as high as its content. Call it from an inline ref, which runs on every render. */
-export function fitToContent(box: HTMLTextAreaElement | null): void {
-  if (box === null) return;
-  box.style.height = '';
-  if (box.scrollHeight > box.clientHeight)
-    box.style.height = `${box.scrollHeight + box.offsetHeight - box.clientHeight}px`;
-}
 
 /** Field 0 is the base; the siblings follow. */
 function setField(index: number, text: string): void {

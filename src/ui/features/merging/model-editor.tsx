@@ -10,7 +10,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { Button } from '../../components/button';
 import { Checkbox, Select, TextArea } from '../../components/fields';
-import { fitToContent } from './conflict-inputs';
+import { fitToContent } from './fit-to-content';
 
 const JSON_PLACEHOLDER = `{
   "waive": ["associativity"],
