@@ -190,6 +190,20 @@ describe('a conductor whose clock is playing', () => {
     expect(conductor.hash()).toBe(replayed(conductor.commandLog(), conductor.state().now));
   });
 
+  it('does not hold for a caption while a caller waits', async () => {
+    const { conductor, clock } = await openConductor();
+    await conductor.play('auto');
+    await conductor.submit([put(1, 'cart', 'milk')]);
+    const follow = { until: labTime(0), pace: 0 };
+    conductor.narrate({ seenAt: labTime(0), passes: [], holdMs: 60_000, glides: false, follow, minPace: 0 });
+    let isIdle = false;
+    void conductor.runUntilIdle(labTime(100 * SECOND)).then(() => {
+      isIdle = true;
+    });
+    await clock.pass(10_000);
+    expect(isIdle).toBe(true);
+  });
+
   it('does not jump ahead or make nodes suspect each other after the tab was frozen', async () => {
     const { conductor, clock, events } = await openConductor();
     await conductor.play(1);

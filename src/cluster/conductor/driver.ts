@@ -170,7 +170,7 @@ export class Driver {
     const { run } = this;
     const { now: from, closedRequests } = run;
     const startedMs = clock.nowMs();
-    const narrated = this.#speed === 'auto' ? this.narrated : undefined;
+    const narrated = this.#speed === 'auto' && this.#goals.count === 0 ? this.narrated : undefined; // never delays a caller
     const waitMs = narrated?.waitMs(startedMs) ?? 0;
     if (waitMs > 0) return this.#sleep(waitMs);
     const speedup = this.#speedup.updateMultiplier(startedMs, closedRequests - this.#seenRequests);

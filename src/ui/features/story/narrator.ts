@@ -32,6 +32,9 @@ const UNPACED_UPDATE_MS = 250;
 const PAUSE_MARGIN_MS = 300;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
+const passingKinds = (): readonly LabEvent['kind'][] =>
+  useUiStore.getState().stage === 'gossip' ? QUIET_KINDS : [...QUIET_KINDS, ...GOSSIP_KINDS];
+
 export class Narrator implements StoryNavigator {
   private readonly feed: StoryFeed;
   private beats: readonly Beat[] = [];
@@ -50,6 +53,8 @@ export class Narrator implements StoryNavigator {
   private pinned: { readonly position: ViewPosition; readonly id: number } | undefined;
   private programRequests: string[] = [];
   private isLoadRunning = false;
+  /** The end of the trace when it last gained an event for which the conductor stops. */
+  private seen = { at: labTime(0), length: 0 };
   private lastSent: string | undefined;
   private updatedAtMs = Number.NEGATIVE_INFINITY;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -131,11 +136,18 @@ export class Narrator implements StoryNavigator {
       else if (event.kind === 'LoadStarted' || event.kind === 'LoadEnded')
         this.isLoadRunning = event.kind === 'LoadStarted';
     }
+    const passes = passingKinds();
+    if (events.some(({ kind }) => !passes.includes(kind))) this.markSeen();
     if (useStoryStore.getState().steppedTo !== undefined) useStoryStore.setState({ steppedTo: undefined });
     this.updateSoon();
   }
 
+  private markSeen(): void {
+    this.seen = { at: this.lab.trace.lastAt, length: this.lab.trace.length };
+  }
+
   private onChoice(now: UiState, before: UiState): void {
+    if (now.stage !== before.stage) this.markSeen();
     if (now.waitsBetweenActions !== before.waitsBetweenActions)
       this.pauseAfter = now.waitsBetweenActions ? { what: 'action', since: -1 } : undefined;
     const [position, previous] = [now.viewPosition, before.viewPosition];
@@ -284,42 +296,42 @@ export class Narrator implements StoryNavigator {
     void this.lab.pause().catch(() => undefined); // a failure appears in the lab's status
   }
 
+  /** The least pace between two beats. It is 0 if the plain `auto` speed is fast enough. */
+  private quietPace(): number {
+    const { current } = this;
+    const now = this.lab.now();
+    if (this.feed.story.isInProgress(now) === 'request')
+      return current?.kind === 'timed-out' && current.messages.length === 0 ? DEADLINE_PACE : 0;
+    const change = this.beats.findLast(({ topic }) => topic === 'fault' || topic === 'ring');
+    const isAftermath = change !== undefined && now - change.at < AFTERMATH_US;
+    return isAftermath && this.pauseAfter === undefined ? QUIET_PACE : 0;
+  }
+
   private narration(): Narration {
-    const { lab, current, pauseAfter } = this;
-    const now = lab.now();
+    const { lab, pauseAfter } = this;
     const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
-    const progress = this.feed.story.isInProgress(now);
-    const isAftermath = this.beats
-      .slice(-40)
-      .some(({ topic, at }) => (topic === 'fault' || topic === 'ring') && now - at < AFTERMATH_US);
-    const isPastTimeout = current?.kind === 'timed-out' && current.messages.length === 0;
-    const quietPace =
-      progress === 'request'
-        ? isPastTimeout
-          ? DEADLINE_PACE
-          : 0
-        : isAftermath && pauseAfter === undefined
-          ? QUIET_PACE
-          : 0;
     const isQueued = this.unread().length > 0;
     const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
     const leftMs = Math.max(0, this.readAtMs - performance.now());
     return {
-      seenAt: lab.trace.lastAt,
-      passes: hasStops
-        ? [...QUIET_KINDS, ...(useUiStore.getState().stage === 'gossip' ? [] : GOSSIP_KINDS)]
-        : undefined,
+      seenAt: this.seen.at,
+      passes: hasStops ? passingKinds() : undefined,
       holdMs: leftMs + (isQueued || endsInPause ? PAUSE_MARGIN_MS : 0),
       glides: !isQueued,
       follow: this.follow,
-      minPace: hasStops ? quietPace : 0,
+      minPace: hasStops ? this.quietPace() : 0,
     };
   }
 
   /** Sends the narration if it has changed, or if the conductor is waiting for the page to see an event. */
   private send(narration: Narration | undefined): void {
     const id =
-      narration && JSON.stringify({ ...narration, holdMs: narration.holdMs > 0 && [this.readAtMs, this.pauseAfter] });
+      narration &&
+      JSON.stringify({
+        ...narration,
+        seen: this.seen,
+        holdMs: narration.holdMs > 0 && [this.readAtMs, this.pauseAfter],
+      });
     if (id === this.lastSent) return;
     this.lastSent = id;
     this.lab.narrate?.(narration).catch(() => undefined); // a closed or failed lab reports that in its status
