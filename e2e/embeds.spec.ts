@@ -87,8 +87,8 @@ test('five embeds work on one cross-origin page while browser storage is blocked
 
   await test.step('a lesson shows its caption and the whole version graph', async () => {
     await scrollToEmbed(clocks);
-    await expect(clocks.getByText(/descends from both/)).toBeInViewport({ ratio: 1 });
-    await expect(clocks.getByRole('button', { name: /^D5 / })).toBeInViewport({ ratio: 1 });
+    await expect(clocks.getByText(/A data type whose merge/)).toBeInViewport({ ratio: 1 });
+    await expect(clocks.getByRole('button', { name: /^D3 / })).toBeInViewport({ ratio: 1 });
   });
 
   await test.step('the wheel scrolls the page, also over a long panel and over the timeline', async () => {
