@@ -93,6 +93,17 @@ async function expectShared(page: Page): Promise<void> {
   await again.close();
 }
 
+/** Asserts that the stored ring can still change. */
+async function expectNodeToJoin(page: Page): Promise<void> {
+  const { added, members } = await inPage(page, async (lab) => {
+    await lab.pause();
+    const added = await lab.addNode();
+    await lab.runFor(10_000);
+    return { added, members: lab.view('ring').members.map(({ id }) => id) };
+  });
+  expect(members).toContain(added);
+}
+
 test('a cluster saved by the first release keeps its data, can be shared, and can restart its dead node', async ({
   baseURL,
 }) => {
@@ -114,6 +125,7 @@ test('a cluster saved by the first release keeps its data, can be shared, and ca
     });
     expect(healed).toEqual([{ n: 'hinted' }]);
     await expect(liveNodes(second.page)).toHaveCount(6);
+    await expectNodeToJoin(second.page);
     await second.close();
   });
 });
@@ -141,11 +153,32 @@ test('a browser profile from release b12e556 opens with its data, history and sa
     await page.getByRole('slider', { name: 'Playhead' }).press('Home');
     await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
     await page.getByRole('button', { name: 'Back to now' }).click();
+    await expectNodeToJoin(page);
 
     await page.getByRole('button', { name: 'Cluster' }).click();
     await page.getByRole('menuitem', { name: 'Open a run…' }).click();
     await page.getByRole('list', { name: 'Saved runs' }).getByRole('button', { name: 'Week 3' }).first().click();
     await expectMatchingRun(page);
+    await close();
+  });
+});
+
+test('a cluster from release 3992a629 keeps its data and its elected claimant, and can grow', async ({ baseURL }) => {
+  await withProfile('released/3992a629/profile.tgz', async (profile) => {
+    const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+    await expect(liveNodes(page)).toHaveCount(5);
+    const found = await inPage(page, async (lab) => {
+      await lab.speed(2);
+      const keys = ['cart', ...Array.from({ length: 20 }, (_, i) => `key:${i}`)];
+      const [cart, ...numbered] = await Promise.all(keys.map(async (key) => (await lab.get(key)).siblings));
+      return { cart: cart?.toSorted(), numbered, term: lab.view('ring').term };
+    });
+    expect(found).toEqual({
+      cart: ['left', 'right'],
+      numbered: Array.from({ length: 20 }, (_, n) => [{ n }]),
+      term: 1,
+    });
+    await expectNodeToJoin(page);
     await close();
   });
 });

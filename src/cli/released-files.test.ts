@@ -13,7 +13,7 @@ import { run as lab } from './lab';
 
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
-const runs = ['b12e556/runs', '00dde93/runs'].flatMap((folder) =>
+const runs = ['b12e556/runs', '00dde93/runs', '3992a629/runs'].flatMap((folder) =>
   readdirSync(released(folder)).map((name) => `${folder}/${name}`),
 );
 
