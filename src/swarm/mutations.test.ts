@@ -13,9 +13,10 @@ import type { Plan } from './plan';
 import type * as RunSeed from './run-seed';
 import { FORMER_BUGS } from './testing/former-bugs';
 import { MUTATIONS, type Mutation } from './testing/mutations';
+import { RING_BUGS } from './testing/ring-bugs';
 import { hasSavedPlan, savedPlan, savePlan } from './testing/saved-plans';
 
-const ALL = [...MUTATIONS, ...FORMER_BUGS];
+const ALL = [...MUTATIONS, ...FORMER_BUGS, ...RING_BUGS];
 
 /** Inserts all of the file's mutations. Each is active only while `globalThis.ringsideMutation` names it. */
 function withMutations(file: string, source: string): string {

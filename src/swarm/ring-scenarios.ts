@@ -80,3 +80,30 @@ export const truncatedClaimant: Scenario = {
     return { steps, mayLose: [node], isQuiet: random.chance(0.7) };
   },
 };
+
+/** In each of two partitions, both sides replace a node, so that claimants compete. Two disks may be wiped at once. */
+export const rivalClaimants: Scenario = {
+  // With W = N, a replacement needs data only from the node that it replaces, so either side could complete it.
+  configure: () => ({ nodes: 5, n: 3, r: 2, w: 3 }),
+  script({ random, nodes, start, suspectUs }) {
+    const mayLose = random.chance(0.5) ? nodes.slice(3) : [];
+    const steps = mayLose.map((node) => stepAt(start, { kind: 'Wipe', node }));
+    const hosts = [...nodes];
+    let time = start + random.integer(0, suspectUs);
+    for (const round of [0, 1]) {
+      const [first, second, ...others] = random.sample(hosts, hosts.length) as [NodeId, NodeId, ...NodeId[]];
+      const [minority, majority] = [[first, second], others];
+      for (const [i, side] of [minority, majority].entries()) {
+        const id = nodeId(`j${round}${i}`);
+        steps.push(...joinSteps(time, id, side, side[0]));
+        side.push(id);
+        hosts.push(id);
+      }
+      const links = twoWayLinks(minority, majority);
+      const healed = time + random.integer(suspectUs, 4 * suspectUs);
+      steps.push(stepAt(time, { kind: 'Cut', links }), stepAt(healed, { kind: 'Heal', links }));
+      time = healed + logUniform(random, 1, suspectUs);
+    }
+    return { steps, mayLose, isQuiet: random.chance(0.7) };
+  },
+};

@@ -4,7 +4,8 @@ import { type NodeId, nodeId, usFromMs } from '../base/ids';
 import { logUniform, pick } from '../base/random';
 import { toleratedDiskLosses } from '../protocol/loss-budget';
 import { twoWayLinks } from './generate-faults';
-import { lastSurvivor, splitRecovery, truncatedClaimant } from './ring-scenarios';
+import { missedDelete, unfinishedWrites } from './register-scenarios';
+import { lastSurvivor, rivalClaimants, splitRecovery, truncatedClaimant } from './ring-scenarios';
 import { joinSteps, requestStep, type Scenario, stepAt, tolerantClusterSettings } from './scenario-script';
 
 /** A minority of nodes fails permanently, before or during other ring changes, and is then removed or replaced. */
@@ -219,6 +220,9 @@ export const SCENARIOS = {
   'last-survivor': lastSurvivor,
   'split-recovery': splitRecovery,
   'truncated-claimant': truncatedClaimant,
+  'rival-claimants': rivalClaimants,
+  'missed-delete': missedDelete,
+  'unfinished-writes': unfinishedWrites,
 };
 
 export type ScenarioName = keyof typeof SCENARIOS;

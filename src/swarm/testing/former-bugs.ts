@@ -3,6 +3,24 @@ import type { Mutation } from './mutations';
 
 export const FORMER_BUGS: readonly Mutation[] = [
   {
+    name: 'writes a register below a tombstone that a replica has purged (rule 28)',
+    file: 'protocol/coordinator/write.ts',
+    from: 'open.purgedCounter',
+    to: '0',
+    kind: 'expression',
+    scenario: 'missed-delete',
+    operations: 15,
+  },
+  {
+    name: 'shows a conflicting value without writing it back (rule 18)',
+    file: 'protocol/coordinator/write.ts',
+    from: 'formQuorum(open, holdersOfNewest(core, open, newest))',
+    to: 'true',
+    kind: 'expression',
+    scenario: 'unfinished-writes',
+    operations: 15,
+  },
+  {
     name: 'purges a tombstone that it has yet to hand off (rule 28)',
     file: 'protocol/repair/tombstone-purge.ts',
     from: 'mustHandOff(core, key)',

@@ -1,7 +1,7 @@
 // A truncated log is a disk fault that only a swarm plan can inject.
 import { expect, it } from 'vitest';
-import { parsePlan } from '../../swarm/plan';
-import { runPlan } from '../../swarm/run-plan';
+import { parsePlan } from './plan';
+import { runPlan } from './run-plan';
 
 it('a claimant whose log was truncated wins a new term instead of reusing an epoch (rules 31, 33)', () => {
   const damage = { kind: 'Damage', store: 'wal', how: 'truncated', chunk: 0.9999, offset: 0.2 };
