@@ -64,7 +64,7 @@ export interface Core {
    * (rules 15, 28). It is persisted in the batch that drops the counter.
    */
   counterFloor: number;
-  /** `cp`: no tombstone that was purged here or on a previous owner, and is not in `purgedKeys`, has a higher counter. */
+  /** `cp`: bounds the counters of tombstones purged here or on a previous owner that `purgedKeys` does not list. */
   unlistedPurgeFloor: number;
   /**
    * How many actor IDs this node has created for writes that it coordinates as a fallback. Persisted with each actor's

@@ -1,5 +1,5 @@
 // Recovers the ring without a majority (rule 33). As with etcd's --force-new-cluster, that is the operator's decision,
-// so the lab makes it: it names a claimant for the newest ring that any node has adopted, in a term that was never used.
+// so the lab makes it: it names a claimant for the newest ring that any node has adopted, in an unused term.
 //
 // Every node gets that ring before it handles its next input, or when it next starts, and stops voting in earlier
 // terms. That has the effect of a promise from all nodes, so no earlier claimant or candidate can commit anything.
