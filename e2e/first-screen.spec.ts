@@ -60,6 +60,14 @@ test('the welcome card suggests cutting a link that the first put will use, and 
   await expect(welcome).toBeHidden();
 });
 
+test('the steppers appear after the first fault', async ({ page }) => {
+  await openQuiet(page);
+  await expect(page.getByRole('button', { name: 'Lower R' })).toBeHidden();
+  await page.getByLabel('Kill n3', { exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Lower R' })).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeHidden();
+});
+
 test('the Put and Kill buttons are each reachable within five presses of Tab and Enter', async ({ page }) => {
   await openQuiet(page);
   for (let i = 0; i < 4; i++) await page.keyboard.press('Tab');

@@ -25,8 +25,11 @@ test('the steppers set the quorum of every client’s next requests, within what
   await expect(operations(page).first()).toContainText('R=1');
   expect(await inPage(page, ({ config }) => [config.r, config.w])).toEqual([2, 2]);
 
-  await createLab(page, { consistency: 'cp' }, { executor: 'in-process' });
-  await expect(header(page)).toContainText('N3R2W2');
+  await button(page, 'Cluster').click();
+  await page.getByRole('menuitem', { name: 'New cluster…' }).click();
+  for (const name of ['Strict quorum (CP)', 'Create cluster']) await button(page, name).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(header(page)).toContainText(/CP strict.*N3R2W2/);
   await expect(button(page, 'Lower R')).toBeDisabled();
   await expect(button(page, 'Raise R')).toBeEnabled();
   await createLab(page, { consistency: 'ca' }, { executor: 'in-process' });
@@ -56,7 +59,7 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
       const to = lab.events({ kind: 'RequestReceived' }).at(-1)?.at ?? 0;
       return lab.events({ kind: 'VersionStored', node: 'n3', to }).map((event) => 'cause' in event && event.cause);
     });
-    expect(causes).toEqual(['replicated']);
+    expect(causes).toEqual(['replicated', 'recovered']);
   };
   await button(page, 'Rerun with R = W = 2').click();
   await expectCure();

@@ -3,7 +3,7 @@ import { useEffect, useInsertionEffect, useState } from 'react';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
-import { useEndFirstScreenOnRequest } from '../context/use-first-screen';
+import { useEndFirstScreenOnAction } from '../context/use-first-screen';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
 import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
@@ -34,7 +34,7 @@ export function LabPage() {
   useRemovePlaceholder();
   useShortcuts();
   useDialogRoute();
-  useEndFirstScreenOnRequest();
+  useEndFirstScreenOnAction();
   const lab = useLab();
   const [shownSince] = useState(() => lab.now());
   const screen = useScreen();

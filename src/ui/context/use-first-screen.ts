@@ -1,8 +1,9 @@
 // The simplified screen of a first visit: the welcome card replaces the inspector, and secondary controls are hidden.
 import { useEffect } from 'react';
+import { useLastFault } from '../state/fault-history';
 import { MAIN_RUN, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
-import { useViewSelector } from './lab-context';
+import { useLab, useViewSelector } from './lab-context';
 
 /** True until the user selects something, leaves the main cluster's ring, or dismisses the welcome card. */
 export function useIsFirstScreen(): boolean {
@@ -15,10 +16,15 @@ export function useIsFirstScreen(): boolean {
   return useRuns(({ shown }) => shown === MAIN_RUN) && isUntouched;
 }
 
-export function useEndFirstScreenOnRequest(): void {
+/** A single cut link does not count as an action, because the welcome card asks for a put after it. */
+export function useEndFirstScreenOnAction(): void {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
-  const hasRequests = useViewSelector(({ view }) => view.requests.recent.size > 0);
+  const hasFault = useLastFault(useLab()) !== undefined;
+  const hasActed = useViewSelector(
+    ({ view: { requests, ring, links } }) =>
+      requests.recent.size > 0 || ring.change !== undefined || (hasFault && links.cut.size !== 2),
+  );
   useEffect(() => {
-    if (isMainRun && hasRequests) useUiStore.getState().choose({ promptDismissed: true });
-  }, [isMainRun, hasRequests]);
+    if (isMainRun && hasActed) useUiStore.getState().choose({ promptDismissed: true });
+  }, [isMainRun, hasActed]);
 }

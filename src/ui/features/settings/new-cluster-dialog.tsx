@@ -44,7 +44,12 @@ const SEED: NumberSetting = {
 };
 const DEFAULT_SEED = '1';
 const MAX_CUSTOM_NODES = 128;
-const PRESETS = { 'One region': {}, 'Two regions': TWO_REGIONS, 'Three regions': THREE_REGIONS };
+const PRESETS: Readonly<Record<string, ConfigInput>> = {
+  'One region': {},
+  'Two regions': TWO_REGIONS,
+  'Three regions': THREE_REGIONS,
+  'Strict quorum (CP)': { consistency: 'cp' },
+};
 
 const validateSeed = (typed: string): string | undefined =>
   isInRange(SEED, typed)
