@@ -1,7 +1,6 @@
 // Resolves the theme's CSS variables for canvas drawing. Updates when the theme, projector mode or system colour scheme
 // changes.
 import { createContext, useContext, useMemo, useSyncExternalStore } from 'react';
-import { DISTINCT_NUMBERS as NODE_COLOURS } from '../../../trace/projections/cluster';
 
 export interface ResolvedTheme {
   /** Root font size relative to the default; above 1 in projector mode. */
@@ -20,8 +19,6 @@ export interface ResolvedTheme {
   readonly okSoft: string;
   readonly warnSoft: string;
   readonly badSoft: string;
-  /** Node colours, indexed by node index modulo the array length. */
-  readonly nodes: readonly string[];
   readonly sans: string;
 }
 
@@ -50,7 +47,6 @@ function readTheme(): ResolvedTheme {
     okSoft: cssVariable('--ok-soft'),
     warnSoft: cssVariable('--warn-soft'),
     badSoft: cssVariable('--bad-soft'),
-    nodes: Array.from({ length: NODE_COLOURS }, (_, i) => cssVariable(`--node-${i}`)),
     sans: cssVariable('--font-sans') || 'sans-serif',
   };
 }
@@ -106,6 +102,3 @@ export function useTheme(): ResolvedTheme {
   const least = useContext(LabelScale);
   return useMemo(() => (least > theme.scale ? { ...theme, scale: least } : theme), [theme, least]);
 }
-
-export const nodeFill = (theme: ResolvedTheme, index: number): string =>
-  theme.nodes[index % NODE_COLOURS] ?? theme.ink2;

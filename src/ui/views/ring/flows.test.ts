@@ -94,6 +94,11 @@ describe('the ring during a request', () => {
     expect(replies).toEqual(
       expect.arrayContaining(['n4>n3 read', 'n1>n4 reply: new', 'n3>n4 reply: old', 'n4>n3 read repair: new']),
     );
+    const repaired = lab.trace.latest();
+    const repair = repaired.messages.ended.filter(({ type }) => type === 'RepairReplica').map(({ id }) => id);
+    expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, FOLLOWED))).toEqual([
+      'n4>n3 read repair: new',
+    ]);
     expect(shownAt(lab, lab.now()).client).toMatchObject({ response: 'returns new', quorum: { nodes: ['n4'] } });
     await lab.close();
   });

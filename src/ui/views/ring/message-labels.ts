@@ -43,8 +43,7 @@ export function messageLabel(message: MessageView, view: ClusterView): MessageLa
           op === 'get' && key === message.key && coordinator === from && startedAt <= message.sentAt,
       );
       const sources = read?.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : [])) ?? [];
-      const others = sources.filter((node) => node !== to);
-      return { name: 'read repair', value: others.length > 0 ? valueHeldAtSend(message, view, others) : undefined };
+      return { name: 'read repair', value: sources.length > 0 ? valueHeldAtSend(message, view, sources) : undefined };
     }
     case 'DeliverHint':
       // "to", not "for": an expired hint goes to all home replicas, not only to its owner.
@@ -55,10 +54,14 @@ export function messageLabel(message: MessageView, view: ClusterView): MessageLa
 }
 
 /** The trace does not record a message's payload, so read it from the nodes, provided that they have not changed. */
-function valueHeldAtSend({ key, sentAt }: MessageView, view: ClusterView, nodes: readonly NodeId[]) {
+function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, nodes: readonly NodeId[]) {
   if (key === undefined) return undefined;
   const held = summarizeKey(view, key, (node) => nodes.includes(node));
-  const isUnchanged = (node: NodeId) => (held.key?.holders.get(node)?.since ?? 0) <= sentAt;
+  const isUnchanged = (node: NodeId) => {
+    const { since = 0, cause } = held.key?.holders.get(node) ?? {};
+    // A replica that has already been repaired holds what the repair carries.
+    return since <= sentAt || (type === 'RepairReplica' && cause === 'read-repair');
+  };
   if (!nodes.every(isUnchanged) || held.hints.some(({ storedAt }) => storedAt > sentAt)) return undefined;
   if (held.siblings.length > 0) return siblingValuesText(held.siblings);
   return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : 'no value';
