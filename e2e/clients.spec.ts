@@ -11,7 +11,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   const value = client(page).getByLabel('Value');
   const chooseVia = async (node: string) => {
     await client(page).getByRole('button', { name: /^via/ }).click();
-    await page.getByRole('menuitemcheckbox', { name: node, exact: true }).click();
+    await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${node}`) }).click();
   };
   const graph = page.getByRole('group', { name: /^History of cart:alice/ });
   await expect(client(page)).toContainText('phone has no context for this key: a put is blind');

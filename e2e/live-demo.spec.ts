@@ -103,13 +103,13 @@ test('projector mode enlarges the ring, and every view keeps Put in place and th
       .evaluateAll((nodes) => nodes.map((node) => node.getBoundingClientRect().left));
     return Math.max(...lefts) - Math.min(...lefts);
   };
-  const expectFixedControls = async () => {
+  const expectFixedControls = async (...others: readonly string[]) => {
     const put = await button(page, 'Put').boundingBox();
     for (const view of ['Versions', 'Gossip', 'Storage', 'Merkle']) {
       await showView(page, view);
       expect(await button(page, 'Put').boundingBox(), view).toEqual(put);
     }
-    for (const name of ['Lower R', 'Raise W', 'Kill n1', 'Kill n5', 'Make two replicas differ'])
+    for (const name of ['Lower R', 'Raise W', 'Make two replicas differ', ...others])
       await expect(button(page, name), name).toBeInViewport({ ratio: 1 });
     await showView(page, 'Ring');
   };
@@ -119,7 +119,7 @@ test('projector mode enlarges the ring, and every view keeps Put in place and th
   await page.getByRole('menuitemcheckbox', { name: /^Projector/ }).click();
   await expect.poll(ringWidth).toBeGreaterThan(1.15 * normalWidth);
   await expect(header(page)).toContainText('N3R2W2');
-  await expectFixedControls();
+  await expectFixedControls('Kill n1', 'Kill n5');
   await button(page, 'Show the timeline').click();
   await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
 });

@@ -84,7 +84,7 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
   });
   const [first, second] = list;
   await page.getByRole('button', { name: 'via auto' }).click();
-  await page.getByRole('menuitemcheckbox', { name: first ?? '', exact: true }).click();
+  await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${first}`) }).click();
   await putByHand(page, 'cart:alice', 'two');
   const refused = operations(page).first();
   const advice = `or retry via ${second}, which can reach enough replicas.`;

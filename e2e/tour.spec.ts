@@ -60,7 +60,7 @@ test('every step of the documented tour works', async ({ page }) => {
   ] as const) {
     await openClient(name);
     await client(page).getByRole('button', { name: /^via/ }).click();
-    await page.getByRole('menuitemcheckbox', { name: via, exact: true }).click();
+    await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${via}`) }).click();
     await put(text);
   }
   expect(TOUR).toContain('*replicas agree* says *pending*');

@@ -1,5 +1,5 @@
 // The Ringside logo and name.
-export function Logo({ hidesName = false }: { readonly hidesName?: boolean }) {
+export function Logo({ nameClass }: { readonly nameClass?: string }) {
   return (
     <span className="flex shrink-0 items-center gap-2 text-base font-semibold">
       <svg
@@ -14,7 +14,7 @@ export function Logo({ hidesName = false }: { readonly hidesName?: boolean }) {
         <circle cx="9" cy="9" r="7" strokeDasharray="12.5 2.16" />
         <circle cx="9" cy="9" r="2" fill="currentColor" stroke="none" />
       </svg>
-      <span className={hidesName ? 'sr-only' : ''}>Ringside</span>
+      <span className={nameClass}>Ringside</span>
     </span>
   );
 }

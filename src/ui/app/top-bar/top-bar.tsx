@@ -38,7 +38,7 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
       className={`@container flex min-h-13 shrink-0 ${isOneLine ? '' : 'flex-wrap'} items-center ${isOneLine ? 'gap-x-2' : 'gap-x-3'} gap-y-1.5 border-b border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3`}
     >
       <h1 className={screen === 'phone' ? 'sr-only' : ''}>
-        <Logo hidesName={isSmallProjector} />
+        <Logo nameClass={isOneLine && !isFirstScreen ? '@max-[82rem]:sr-only' : ''} />
       </h1>
       {screen === 'tablet' && !hasClient && <DrawerButton drawer="client" />}
       {(isOneLine || hasSteppers) && (
