@@ -19,6 +19,7 @@ import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { SideBySide } from '../features/branching/side-by-side';
 import { ClientPanel } from '../features/client-panel/client-panel';
 import { InspectorPanel } from '../features/inspector-panel/inspector-panel';
+import { chapterOf } from '../features/lessons/chapter-progress';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
 import { LabClock } from '../features/playback/lab-clock';
 import { PlaybackControls } from '../features/playback/playback-controls';
@@ -83,7 +84,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
       </main>
       <footer className="embed-bar">
         {lesson !== undefined ? (
-          <SettingsChip />
+          chapterOf(lesson) === undefined && <SettingsChip /> // a chapter introduces the settings one at a time
         ) : (
           <>
             <EmbedControls />

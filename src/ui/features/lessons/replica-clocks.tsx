@@ -14,12 +14,12 @@ export function ReplicaClocks() {
   const nodes = [...view.nodes.keys()].slice(0, MAX_NODES);
   const splitsDot = hasMisleadingClockOrder([...(key?.versions.values() ?? [])].slice(-MAX_VERSIONS));
   return (
-    <div className="flex shrink-0 justify-center gap-2 px-2 pt-2 sm:gap-6 sm:pt-4">
+    <div className="flex shrink-0 justify-center gap-2 px-2 pt-2 sm:gap-6">
       {nodes.map((node) => (
         <section
           key={node}
           aria-label={`Versions on ${node}`}
-          className="min-h-20 max-w-96 min-w-0 flex-1 rounded-xl border border-line bg-panel px-2 py-1 sm:min-h-30 sm:px-3 sm:py-2 sm:text-lg"
+          className="min-h-[min(7.5rem,14vh)] max-w-96 min-w-0 flex-1 rounded-xl border border-line bg-panel px-2 py-1 sm:px-3 sm:text-[clamp(0.8125rem,2.3vh,1.125rem)]"
         >
           <h3 className="text-[0.85em] text-ink-2">
             <strong className="font-semibold text-ink">{node}</strong> stores
