@@ -42,6 +42,7 @@ test('a guarantee shows “pending” while replicas differ, and “violated” 
     .first()
     .click();
   await expect(page.getByText('You are viewing the past')).toBeVisible();
+  await page.getByRole('tab', { name: 'Versions' }).last().click();
   await expect(page.getByRole('region', { name: 'Siblings' })).toContainText('"ink"');
   await expect(chip('nothing acknowledged is lost')).not.toContainText('violated'); // not yet violated at the viewed time
   await page.keyboard.press('Escape');
