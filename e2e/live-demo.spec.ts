@@ -123,3 +123,11 @@ test('projector mode enlarges the ring, and every view keeps Put in place and th
   await button(page, 'Show the timeline').click();
   await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
 });
+
+test('an exercise has the steppers only if it allows other quorums', async ({ page }) => {
+  await page.goto('/#exercise=read-quorums');
+  await expect(button(page, 'Raise R')).toBeVisible();
+  await page.goto('/#exercise=two-truths');
+  await expect(header(page)).toContainText('N3 R2 W2');
+  await expect(button(page, 'Raise R')).toBeHidden();
+});
