@@ -92,7 +92,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   await expect(client(page)).toContainText(/phone has context n\d:1 from its last put/);
 });
 
-test('clients are added, renamed and removed by keyboard; a reload keeps their names but not their contexts', async ({
+test('clients are added, renamed and removed by keyboard; a reload keeps their names and contexts', async ({
   page,
 }) => {
   await openPage(page);
@@ -112,7 +112,7 @@ test('clients are added, renamed and removed by keyboard; a reload keeps their n
   await expect(tabs).toHaveText(['phone', 'laptop', '<b>Bob</b>']);
   await expect(clientTab(page, '<b>Bob</b>')).toBeFocused();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(operations(page).first()).toContainText('<b>Bob</b>');
+  await expect(operations(page).first()).toContainText(/ok.*<b>Bob<\/b>/);
   await expect(toast(page)).toHaveCount(0);
 
   await clientTab(page, 'phone').click();
@@ -121,5 +121,7 @@ test('clients are added, renamed and removed by keyboard; a reload keeps their n
   await expect(tabs).toHaveText(['laptop', '<b>Bob</b>']);
   await page.reload();
   await expect(tabs).toHaveText(['laptop', '<b>Bob</b>']);
-  await expect(client(page)).toContainText('laptop has no context for this key since the reload');
+  await expect(client(page)).toContainText('laptop has no context for this key:');
+  await clientTab(page, '<b>Bob</b>').click();
+  await expect(client(page)).toContainText('<b>Bob</b> has context');
 });

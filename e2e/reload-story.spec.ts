@@ -118,7 +118,6 @@ for (const seed of [1, 2])
     await openPaused(page, seed);
     for (const round of [1, 2]) {
       await actRandomly(page, random);
-      const before = await storyText(page);
       // In a branch, restart the nodes by hand. This shows what a restart really changes.
       await runCommand(page, 'Branch from here');
       await expect(strip(page)).toBeVisible();
@@ -128,6 +127,8 @@ for (const seed of [1, 2])
         await Promise.all(live.map(({ node }) => lab.start(node)));
       });
       await page.getByRole('button', { name: 'Back to my cluster' }).click();
+      await expect(strip(page)).toBeHidden();
+      const before = await storyText(page);
 
       await reload(page);
       await expect(tracks(page), `round ${round}`).toHaveCount(2);
