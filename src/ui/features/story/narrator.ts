@@ -1,6 +1,7 @@
 // Chooses the caption, and at the `auto` speed holds the live clock until each caption has been read.
 import { labTime } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { Tempo } from '../../../lab/playback/lesson-tempo';
 import type { LabEvent } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
 import { currentNodes } from '../../context/nodes';
@@ -31,6 +32,8 @@ const UNPACED_UPDATE_MS = 250;
 /** Extends a hold that ends in a pause, so that the lab cannot run on before the pause reaches it. */
 const PAUSE_MARGIN_MS = 300;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
+
+const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
 
 const passingKinds = (): readonly LabEvent['kind'][] =>
   useUiStore.getState().stage === 'gossip' ? QUIET_KINDS : [...QUIET_KINDS, ...GOSSIP_KINDS];
@@ -79,7 +82,7 @@ export class Narrator implements StoryNavigator {
     ];
     this.skipToEnd();
     this.update();
-    useStoryStore.setState({ navigator: this });
+    useStoryStore.setState({ navigator: this, tempo: this.tempoFrom(useUiStore.getState().viewPosition) });
     return () => {
       for (const stop of stops) stop();
       document.removeEventListener('visibilitychange', update);
@@ -152,10 +155,8 @@ export class Narrator implements StoryNavigator {
       this.pauseAfter = now.waitsBetweenActions ? { what: 'action', since: -1 } : undefined;
     const [position, previous] = [now.viewPosition, before.viewPosition];
     if (position !== previous) {
-      const isReplay = position !== 'live' && position.playing === true;
-      const wasReplay = previous !== 'live' && previous.playing === true;
-      const tempo = isReplay && !wasReplay ? storyTempo(this.beats, position.at, this.lab.now()) : undefined;
-      if (!(isReplay && wasReplay)) useStoryStore.setState({ steppedTo: undefined, tempo });
+      if (!(isReplaying(position) && isReplaying(previous)))
+        useStoryStore.setState({ steppedTo: undefined, tempo: this.tempoFrom(position) });
       if (position === 'live') this.skipToEnd();
     } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
       // Background beats of the new view that are already past must not be narrated now.
@@ -164,6 +165,12 @@ export class Narrator implements StoryNavigator {
       this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
     } else if (now.selectedKey === before.selectedKey && now.waitsBetweenActions === before.waitsBetweenActions) return;
     this.update();
+  }
+
+  private tempoFrom(position: ViewPosition): Tempo | undefined {
+    return position !== 'live' && isReplaying(position)
+      ? storyTempo(this.beats, position.at, this.lab.now())
+      : undefined;
   }
 
   private onAction(): void {
