@@ -26,7 +26,7 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
   ],
   'consistent-hashing': [
     [[{ count: 256 }], 'n5 owns 21 % of the ring, which is 1.88 times its fair share'],
-    [[{ first: 4, fourth: 2 }], 'n5 owns 14 % of the ring, which is 1.24 times its fair share'],
+    [[{ first: 4, fourth: 2 }], 'n1 owns 52 % of the ring, which is 1.17 times its fair share'],
   ],
   replication: [
     [[{ copies: 2 }], 'the cart was only on paris and tokyo'],

@@ -3,6 +3,7 @@
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
 import { summarizeSettings } from '../../format/settings-summary';
+import { currentAttempt } from '../../state/lesson-attempt';
 import { type ActiveLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../state/runs';
@@ -53,7 +54,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
       <style>{highlightAndHideCss(scene)}</style>
-      {task?.controls.some(isTapControl) && <TapTargets key={lesson.step} task={task} />}
+      {task?.controls.some(isTapControl) && (
+        <TapTargets key={lesson.step} task={task} latest={currentAttempt(lesson).moves.at(-1)} />
+      )}
       {[run, ...beside].map((id) => {
         const lab = labOf(id);
         const cluster = (

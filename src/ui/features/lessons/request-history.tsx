@@ -48,7 +48,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const { view } = useView();
   const selected = useUiStore((ui) => ui.selectedRequest);
   const lesson = useShownLesson();
-  const step = lesson?.story.steps[lesson.step];
+  const step = lesson?.story.steps[lesson.step] ?? lesson?.story.steps.at(-1);
   const from = step?.task?.playFrom ?? step?.from ?? 0;
   const isPlain = useIsHidden('quorum');
   const hasBars = useIsHighlighted('latency');

@@ -19,7 +19,8 @@ export function StoredKeys() {
   const { config } = useLab();
   const { view } = useView();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  const showsHashes = !useContext(HiddenParts)?.includes('hash');
+  const hidden = useContext(HiddenParts) ?? [];
+  const showsHashes = !hidden.includes('hash');
   const [frame, size] = useSize<HTMLDivElement>();
   const { changes, change } = view.ring;
   const ring = ringOf(config, change === undefined ? changes.slice(0, -1) : changes); // before the latest change
@@ -85,7 +86,7 @@ export function StoredKeys() {
                 width: column - GAP_PX - (isWide ? 24 : 14),
                 height: row - 5,
               }}
-              className={`absolute flex items-center justify-center gap-x-1.5 overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
+              className={`absolute flex items-center justify-center gap-x-1.5 overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && !hidden.includes('moved') ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
             >
               <span className="font-medium">{key}</span>
               {showsHashes && (

@@ -3,7 +3,7 @@
 import { Link2, Scissors } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../course/lessons/narrate-task';
-import type { ControlValue } from '../../../course/lessons/task-schema';
+import type { ControlValue, Move } from '../../../course/lessons/task-schema';
 import type { ClusterView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useView } from '../../context/lab-context';
@@ -29,7 +29,7 @@ interface TapTarget {
 
 const LINK_BUTTON_PX = 36;
 
-export function TapTargets({ task }: { readonly task: NarratedTask }) {
+export function TapTargets({ task, latest }: { readonly task: NarratedTask; readonly latest: Move | undefined }) {
   const [overlay, boxes] = useNodeBoxes();
   const { view } = useView();
   const targets = task.controls
@@ -58,8 +58,9 @@ export function TapTargets({ task }: { readonly task: NarratedTask }) {
             aria-label={label}
             title={label}
             onClick={tap}
+            data-latest={control.type === 'node' && latest?.[control.name] === value ? '' : undefined}
             style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'not-focus-visible:mask-b-from-70% not-focus-visible:mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
+            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'not-focus-visible:mask-b-from-70% not-focus-visible:mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
           >
             {isCut !== undefined && <Icon aria-hidden size="1rem" />}
           </button>

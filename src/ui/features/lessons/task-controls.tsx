@@ -1,5 +1,5 @@
 // The controls of a lesson's task, below its diagram. Nodes and links are tapped on the diagram itself.
-import { Minus, Plus } from 'lucide-react';
+import { Loader, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue } from '../../../course/lessons/task-schema';
@@ -25,7 +25,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
+      className={`${ROW} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
@@ -39,6 +39,13 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
           disabled={isLocked(control, task)}
         />
       ))}
+      {lesson.isLoading && (
+        <Loader
+          aria-label="Running"
+          size="1.25rem"
+          className="absolute -top-2.5 -right-2.5 rounded-full bg-panel text-accent motion-safe:animate-spin"
+        />
+      )}
       {task.note !== undefined && <strong className="font-semibold tabular-nums">{task.note}</strong>}
       {needsRunButton && (
         <Button look={moves.length === 0 ? 'primary' : 'plain'} className={BUTTON} onClick={() => makeMove({})}>
@@ -101,7 +108,7 @@ function Control(props: ControlProps) {
     case 'crash':
     case 'cut':
     case 'node':
-      return <span className="text-ink-2">{label}</span>;
+      return <span className={props.disabled ? 'hidden' : 'text-ink-2'}>{label}</span>;
   }
 }
 
