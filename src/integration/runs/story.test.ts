@@ -108,6 +108,14 @@ it('tells an unknown outcome from a rejection', async () => {
   `);
 });
 
+it('explains a request through a node that is down', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.kill('n4');
+    await lab.client('phone').get('cart', { via: 'n4' });
+  });
+  expect(story).toEqual(['n4 crashes.', 'phone tries to get cart.', 'phone’s get fails: n4 is down.']);
+});
+
 it('gives a third routine request one beat, and a request after a fault all of them', async () => {
   const story = await narrate(async (lab) => {
     await lab.client('phone').put('cart', 'ink');

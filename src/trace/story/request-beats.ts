@@ -8,7 +8,7 @@ import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { describeResponse, describeRoutineRequest } from './response-text';
-import { operationText, type StoryRequest } from './story-request';
+import { entryNodes, operationText, type StoryRequest } from './story-request';
 import { agree, keyText, nodesText, quoted, versionsText } from './wording';
 
 /** At most this many unanswered requests are followed at once. */
@@ -49,10 +49,7 @@ export class RequestBeats {
     else if ('request' in event && event.request !== undefined) {
       const request =
         this.open.get(event.request) ?? this.followed.find((each) => each.received.request === event.request);
-      if (request === undefined) {
-        if (event.kind === 'RequestAnswered' && event.node === LAB) this.rejectUnreceived(event);
-        return;
-      }
+      if (request === undefined) return;
       this.track(request, event);
       if (event.kind === 'RequestAnswered') this.answer(request, event);
       else if (request.opening !== undefined) this.narrate(request, event);
@@ -60,7 +57,7 @@ export class RequestBeats {
   }
 
   private receive(received: NodeEvent<'RequestReceived'>): void {
-    const { key, node } = received;
+    const { key } = received;
     if (this.open.has(received.request)) return;
     const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
     const isFollowed =
@@ -90,8 +87,9 @@ export class RequestBeats {
     setBounded(this.open, received.request, request, MAX_OPEN);
     if (!isFollowed) return;
     pushBounded(this.followed, request, MAX_KEPT);
-    const text = `${request.client} asks ${node} to ${operationText(request)}.`;
-    request.opening = this.list.add(draftOf(request, { kind: 'request-sent', text, nodes: [node] }));
+    const nodes = entryNodes(request);
+    const text = `${request.client} ${nodes.length === 0 ? 'tries' : `asks ${nodes[0]}`} to ${operationText(request)}.`;
+    request.opening = this.list.add(draftOf(request, { kind: 'request-sent', text, nodes }));
   }
 
   /** Records what the response's beat needs, for summarised requests too. */
@@ -321,17 +319,6 @@ export class RequestBeats {
     );
     this.list.extend(last, draftOf(request, response));
     for (const cause of causes) this.list.add(draftOf(request, cause));
-  }
-
-  /** The lab responds itself if the request's node is down. */
-  private rejectUnreceived(event: NodeEvent<'RequestAnswered'>): void {
-    const { request, op, key, reason = 'no node received it' } = event;
-    if (this.open.size > 0 || !this.list.follows('unreceived', request)) {
-      this.summarise(event);
-      return;
-    }
-    const text = [`The ${op} of ${keyText(key)} fails: ${reason}.`, `The ${op} fails: ${reason}.`];
-    this.list.add({ kind: 'request-failed', topic: 'request', tone: 'failure', text, nodes: [], key, request });
   }
 
   private summarise({ outcome }: NodeEvent<'RequestAnswered'>): void {

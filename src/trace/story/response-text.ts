@@ -6,7 +6,7 @@ import { LAB, type SiblingSummary } from '../events/event';
 import { newestMissedWrite } from '../views/acknowledged-writes';
 import type { Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent, Write } from './cluster-facts';
-import { operationText, type StoryRequest } from './story-request';
+import { entryNodes, operationText, type StoryRequest } from './story-request';
 import { agree, keyText, nodesText, quoted, shortReason, versionsText } from './wording';
 
 type Response = NodeEvent<'RequestAnswered'>;
@@ -140,10 +140,12 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
 }
 
 function describeFailure(request: StoryRequest, response: Response): Sentence {
-  const { client, refusal, received } = request;
+  const { client, refusal } = request;
   const { op, outcome, answered, needed, reason = 'no reason is given', reasonData } = response;
   const nodes =
-    response.node === LAB ? [received.node] : [...new Set([...nodesOf(request), ...(refusal ? [refusal.node] : [])])];
+    response.node === LAB
+      ? entryNodes(request)
+      : [...new Set([...nodesOf(request), ...(refusal ? [refusal.node] : [])])];
   const own = `${client}’s ${op}`;
   const code = reasonData?.code;
   const result = outcome === 'unknown' ? `${own} may or may not take effect` : `${own} fails`;

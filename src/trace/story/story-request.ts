@@ -1,6 +1,6 @@
 // What the story knows about one request while it is in progress.
 import type { LabTime, NodeId } from '../../base/ids';
-import type { Target } from '../events/event';
+import { LAB, type Target } from '../events/event';
 import type { AcknowledgedWrite } from '../views/acknowledged-writes';
 import type { Beat } from './beat';
 import type { NodeEvent, Write } from './cluster-facts';
@@ -32,6 +32,10 @@ export interface StoryRequest {
   isAnswered: boolean;
   isClosed: boolean;
 }
+
+/** Returns the node that received the request. There is none if it was down, and the lab responded in its place. */
+export const entryNodes = ({ received: { node } }: StoryRequest): readonly NodeId[] =>
+  String(node) === LAB ? [] : [node];
 
 /** Describes the operation, as in `put cart = “pen”`. */
 export function operationText({ received: { op, key, value } }: StoryRequest): string {

@@ -1,14 +1,13 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
-import { severityOf } from '../../trace/events/event-class';
 
 import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
 import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
-import { nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
+import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';
@@ -40,17 +39,6 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       else toast('This is the start of the story.', { id: PAUSED_TOAST });
     });
     return true;
-  };
-  /** Makes the caption describe the step that ends at the playhead: the event that ended it, or its main event. */
-  const describeStep = (stride: StepMode, from?: number): void => {
-    const end = traceIndexOf(lab, currentViewPosition());
-    const start = from ?? previousStepIndex(lab, end);
-    const events = Array.from({ length: end - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
-    const isMain =
-      stride === 'event' ? (event: LabEvent) => severityOf(event) !== 'noise' : createStepEndPredicate(stride);
-    useStoryStore.setState({
-      steppedTo: (stride === 'event' ? events.find(isMain) : events.findLast(isMain)) ?? events[0],
-    });
   };
   const actions = {
     nextBeat: async (): Promise<void> => void ((await moveByBeat(1)) || (await actions.step())),
@@ -85,7 +73,11 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
           stepUntil(lab, (from) => findNextStep(lab.trace, from, ends) !== undefined, NO_NEXT_EVENT),
         );
       }
-      describeStep(stride, index);
+      if (shown === 'live' && lab.trace.length > index) {
+        const events = lab.trace.events({ from: lab.trace.lastAt });
+        const matched = stride === 'event' ? undefined : events.findLast(createStepEndPredicate(stride));
+        useStoryStore.setState({ steppedTo: matched ?? mainEventBefore(lab, lab.trace.length) });
+      }
     },
     /** Pauses the lab and steps back by the selected step size. */
     back: async () => {
@@ -98,10 +90,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
           ? previousStepIndex(lab, index)
           : findPreviousStep(lab.trace, index, createStepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
-      else {
-        goTo(positionAfter(lab, before));
-        describeStep(stride);
-      }
+      else goTo(positionAfter(lab, before));
     },
     setSpeed: (speed: Speed) => withErrorToast(() => lab.speed(speed)),
     backToNow: () => player.backToNow(),

@@ -12,6 +12,7 @@ const [n1, n2, n3, n4] = ['n1', 'n2', 'n3', 'n4'].map(nodeId) as [
 
 const request = (over: Partial<RequestView>): RequestView => ({
   request: requestId('r1'),
+  counted: [],
   op: 'put',
   key: 'cart:alice',
   client: undefined,

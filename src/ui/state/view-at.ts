@@ -1,6 +1,7 @@
 // Converts between playhead positions, trace indexes and views. The view at index i reflects the first i events.
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
+import { severityOf } from '../../trace/events/event-class';
 import type { ClusterView } from '../../trace/views/views';
 import type { ViewPosition } from './ui-store';
 
@@ -35,6 +36,13 @@ export function nextStepIndex({ trace }: ObservableLab, index: number): number {
   let end = index + 1;
   while (end < trace.length && isSameStep(trace.eventAt(end), first)) end++;
   return end;
+}
+
+/** Returns the event that best describes the step that ends at `index`: its last notable one, or else its first. */
+export function mainEventBefore(lab: ObservableLab, index: number): LabEvent | undefined {
+  const start = previousStepIndex(lab, index);
+  const events = Array.from({ length: index - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
+  return events.findLast((event) => severityOf(event) !== 'noise') ?? events[0];
 }
 
 const isSameStep = (a: LabEvent | undefined, b: LabEvent | undefined): boolean =>

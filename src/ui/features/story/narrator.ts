@@ -7,7 +7,7 @@ import type { Beat } from '../../../trace/story/beat';
 import { currentNodes } from '../../context/nodes';
 import { type StoryNavigator, useStoryStore } from '../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../state/ui-store';
-import { traceIndexOf } from '../../state/view-at';
+import { mainEventBefore, traceIndexOf } from '../../state/view-at';
 import { StoryFeed } from './story-feed';
 import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
 
@@ -162,6 +162,8 @@ export class Narrator implements StoryNavigator {
       // Background beats of the new view that are already past must not be narrated now.
       const unread = this.unread()[0];
       this.refresh();
+      if (!this.beats.some(({ id }) => id === this.current?.id))
+        this.current = this.beats.findLast(({ id }) => id <= this.shownId);
       this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
     } else if (now.selectedKey === before.selectedKey && now.waitsBetweenActions === before.waitsBetweenActions) return;
     this.update();
@@ -280,6 +282,10 @@ export class Narrator implements StoryNavigator {
     const { beats, current, pinned } = this;
     const index = traceIndexOf(this.lab, position);
     const latest = beats.findLast((beat) => beat.index <= index);
+    // A position with an index was reached by stepping, unless it is that of a beat.
+    const isStep = position.index !== undefined && !beats.some((beat) => beat.index === index);
+    const steppedTo = isStep ? mainEventBefore(this.lab, index) : undefined;
+    if (useStoryStore.getState().steppedTo !== steppedTo) useStoryStore.setState({ steppedTo });
     if (pinned?.position === position) this.current = beats.find(({ id }) => id === pinned.id);
     else if (position.playing !== true || latest === undefined) this.current = latest;
     else if (current?.at !== latest.at) this.show(beats.find(({ at }) => at === latest.at) ?? latest);

@@ -20,10 +20,11 @@ export function StoryTab() {
   const live = useViewSelector((shown) => shown.live);
   const [rows, setRows] = useState(ROWS);
   const list = useRef<HTMLDivElement>(null);
-  const position = beats.findIndex(({ id }) => id === current?.id);
+  const found = beats.findIndex(({ id }) => id === current?.id);
+  const position = found === -1 && live ? beats.length - 1 : found; // the caption may be a beat of another view
   // The live list ends at the caption, so that it does not give away the beats that wait to be read.
-  const end = live && position !== -1 ? position + 1 : Math.min(beats.length, Math.max(0, position) + ROWS);
-  const start = Math.max(0, (position === -1 ? (live ? end : 0) : position) - rows);
+  const end = live ? position + 1 : Math.min(beats.length, Math.max(0, position) + ROWS);
+  const start = Math.max(0, position - rows);
   useEffect(() => {
     const row = current && list.current?.querySelector<HTMLElement>('[aria-current=step]');
     if (!row || list.current === null) return;
