@@ -212,7 +212,7 @@ export function useRingScene(
   const isFirstScreen = useIsFirstScreen();
   const beat = useCurrentBeat();
   if (frame === undefined) return undefined;
-  const followedKey = selectedKey ?? (hidesUserText ? undefined : beat?.key);
+  const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
   const inFocus = requestInFocus(view, beat?.request ?? selectedRequest, followedKey);
   const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
   // Ignore a request from an earlier lesson step, unless it is selected.
@@ -290,9 +290,10 @@ function selectedKeyScene(
     ...[...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder),
   ]);
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
-  // While a lesson asks a question about a key that is not stored yet, hide its replicas, which may be the answer.
+  // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
+  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
   const stops =
-    lesson?.phase === 'asking' && frame.hasBand && !view.versions.has(name)
+    isOpen && frame.hasBand && !view.versions.has(name)
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
   const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
