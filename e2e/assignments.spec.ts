@@ -295,11 +295,13 @@ test.describe(() => {
     const frame = page.frameLocator('iframe');
     const progress = frame.getByRole('region', { name: 'Progress' });
     await page.addInitScript('navigator.storage.persist = async () => !(document.body.dataset.persist = "asked")');
+    let commands = 0;
     const workOnExercise = async (value: string) => {
       await progress.locator('a[href^="#exercise="]').first().click();
+      await expect(frame.getByRole('complementary', { name: 'Exercise' })).toBeVisible(); // until then, the main cluster is shown
       await frame.getByRole('textbox', { name: 'Value' }).fill(value);
       await frame.getByRole('button', { name: 'Put', exact: true }).click();
-      await expect(frame.locator('body')).toContainText(new RegExp(`put.*${value}`));
+      await expect(frame.getByRole('complementary', { name: 'Exercise' })).toContainText(`${++commands} command`);
       await expect(frame.locator('body[data-persist]')).toBeAttached();
       await frame.locator('body').evaluate(() => history.back());
     };
