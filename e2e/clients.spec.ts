@@ -32,6 +32,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await clientTab(page, 'phone').click();
   await expect(value).toHaveValue('["pen"]'); // each client has its own form fields
   await chooseVia('n4');
+  await page.getByRole('tab', { name: 'Versions' }).click();
   for (const text of ['["pen","cup"]', '["pen","mug"]']) {
     await value.fill(text); // a client's second put supersedes its first
     await press('Put');
@@ -82,6 +83,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   );
   await client(page).getByLabel('Value').fill('beside it');
   await put.click();
+  await page.getByRole('tab', { name: 'Versions' }).click();
   await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await expect(client(page)).toContainText('phone has the context of 2 siblings');

@@ -31,8 +31,8 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
   await page.keyboard.type('conflict');
   await press('Enter');
   await expect(dialog.getByRole('listitem')).toHaveCount(2);
-  await expect(dialog).toContainText(/D1, written at [\d:.]+ via n1/);
-  await expect(dialog).toContainText(/D2, written at [\d:.]+ via n4/);
+  await expect(dialog).toContainText(/D1, written at [\d.]+ s via n1/);
+  await expect(dialog).toContainText(/D2, written at [\d.]+ s via n4/);
   await dialog.getByRole('button', { name: 'Put merged value' }).press('Enter');
   await expect(dialog).toBeHidden();
   await expect.poll(hasPlace).toBe(true);
@@ -144,7 +144,7 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   await expect(comparison).toContainText('D2 and D3 are concurrent');
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 
-  const picks = [/^D1 is write/, /^D3 is write/].map((name) => view.getByRole('button', { name }));
+  const picks = [/^D1 has the context/, /^D3 has the context/].map((name) => view.getByRole('button', { name }));
   for (const pick of picks) await pick.press('Enter');
   await expect(comparison).toContainText('D3 descends from D1');
   for (const pick of picks) await pick.press('Enter');

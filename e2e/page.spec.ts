@@ -245,6 +245,7 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await inPage(page, (lab) => lab.runFor(20_000)); // wait for hinted handoff
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(operations(page).first()).toContainText(/^getcart:alice2 siblings/);
+  await page.getByRole('tab', { name: 'Versions' }).click();
   await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
 
   await operations(page).first().getByRole('button', { name: 'Resolve…' }).click();
