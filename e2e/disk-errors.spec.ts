@@ -74,7 +74,7 @@ test('a node with a corrupt log is rebuilt from other replicas, and its damaged 
   await page.getByLabel('Node', { exact: true }).selectOption('n1');
   await page.getByRole('button', { name: 'Disk', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();
-  await expect(page.getByText(/Disk corruption was detected at [\d:.]+: log \d+ is damaged/)).toBeVisible();
+  await expect(page.getByText(/Disk corruption was detected at [\d.]+ s: log \d+ is damaged/)).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys)).toBe(before);
   // The export must include the damaged disk even after a reload, although the corruption happened before it.

@@ -15,6 +15,7 @@ import {
   putByHand,
   ringLink,
   ringNode,
+  showVersions,
   toast,
 } from './support/lab-page';
 import { expect, test } from './support/test';
@@ -35,6 +36,7 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await expect(page.locator('[data-ring] [data-selected-key]')).toContainText('cart:bob');
   for (const [i, node] of preference.entries())
     await expect(page.locator(`[data-rank="${i + 1}"] title`)).toHaveText(`${node}: replica ${i + 1} of 3`);
+  await showVersions(page);
   const holders = page.getByRole('region', { name: 'Versions by node' }).getByRole('listitem');
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} homeD1 .*current$`)));
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1["pen"]');
@@ -60,6 +62,7 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await client(page).getByLabel('Key').focus();
   await page.keyboard.press('Enter');
   await expect(operations(page).first()).toContainText(/^putkeysok · 2 acks \(W=2\)/);
+  await showVersions(page);
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1"only k? and 1 c"');
 
   await client(page).getByRole('button', { name: 'Put' }).focus();

@@ -9,6 +9,7 @@ import {
   operations,
   putByHand,
   ringNode,
+  showVersions,
   toast,
 } from './support/lab-page';
 import { expect, test } from './support/test';
@@ -129,6 +130,7 @@ test('a deletion appears as a tombstone with a grace period countdown (rule 28)'
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByRole('button', { name: 'Delete' }).click();
+  await showVersions(page);
   const tombstone = page.locator('[data-version][data-status=current]');
   await expect(tombstone).toContainText(/✝ deleted · (19|20)\.\d s left/);
   await inPage(page, (lab) => lab.runFor(5000));

@@ -69,9 +69,7 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
     const after = await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }));
     expect(after.now).toBeGreaterThanOrEqual(before.now);
     await expect(events.last()).not.toHaveText(shown ?? '');
-    await expect(clock).toHaveText(
-      new RegExp(`^00:0\\d\\.${String(Math.floor(after.now / 1000) % 1000).padStart(3, '0')}$`),
-    );
+    await expect(clock).toHaveText(clockText(after.now));
   }
 });
 

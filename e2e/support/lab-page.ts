@@ -84,6 +84,10 @@ export async function openInspectorTab(page: Page, name: string): Promise<void> 
   await inspectorTab(page, name).click();
   await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
 }
+/** Opens the inspector's Versions tab without moving the focus. */
+export const showVersions = (page: Page): Promise<void> =>
+  inspectorTab(page, 'Versions').dispatchEvent('mousedown', { button: 0 });
+
 export const toast = (page: Page): Locator => page.locator('[data-sonner-toast]');
 
 export async function putByHand(page: Page, key: string, value: string): Promise<void> {
