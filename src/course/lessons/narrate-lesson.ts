@@ -94,7 +94,7 @@ export async function narrateAttempt(
   for (let seedOffset = 1; seedOffset < seeds; seedOffset++) {
     const [step] = await play({ seedOffset });
     if (step?.task === undefined || step.task.verdict?.isMet) continue;
-    const text = `${step.task.verdict?.text ?? ''} This is run ${seedOffset + 1} of ${seeds}, each with different network delays. The earlier ones passed by luck.`;
+    const text = `${step.task.verdict?.text ?? ''} This is run ${seedOffset + 1} of ${seeds} with random delays. The earlier ones passed by luck.`;
     return [{ ...step, task: { ...step.task, verdict: { isMet: false, text } } }];
   }
   if (last === index) return attempt;

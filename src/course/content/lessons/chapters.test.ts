@@ -39,6 +39,10 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
     [[{ r: 3 }], 'heard from only 2 of its R = 3 replicas'],
   ],
   'cap-theorem': [
+    [
+      [{ policy: 'CP' }, { write: true }, cut('n1', 'n3'), cut('n2', 'n3'), { write: true }, { read: true }],
+      'An earlier put of Bob’s was stored',
+    ],
     [[cut('n1', 'n3'), cut('n2', 'n3'), { write: true }], 'Under AP one replica is enough'],
     [[{ policy: 'CP' }, cut('n1', 'n3'), { write: true }], 'it could still reach a majority'],
     [

@@ -55,7 +55,12 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
     >
       <style>{highlightAndHideCss(scene)}</style>
       {task?.controls.some(isTapControl) && (
-        <TapTargets key={lesson.step} task={task} latest={currentAttempt(lesson).moves.at(-1)} />
+        <TapTargets
+          key={lesson.step}
+          task={task}
+          latest={currentAttempt(lesson).moves.at(-1)}
+          isPlaying={phase === 'playing'}
+        />
       )}
       {[run, ...beside].map((id) => {
         const lab = labOf(id);

@@ -29,7 +29,15 @@ interface TapTarget {
 
 const LINK_BUTTON_PX = 36;
 
-export function TapTargets({ task, latest }: { readonly task: NarratedTask; readonly latest: Move | undefined }) {
+interface TapTargetsProps {
+  readonly task: NarratedTask;
+  /** The learner's latest move, which may not have run yet. */
+  readonly latest: Move | undefined;
+  /** Fades the buttons, so that messages can be read beneath them. */
+  readonly isPlaying: boolean;
+}
+
+export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
   const [overlay, boxes] = useNodeBoxes();
   const { view } = useView();
   const targets = task.controls
@@ -41,7 +49,7 @@ export function TapTargets({ task, latest }: { readonly task: NarratedTask; read
   return (
     <div
       ref={overlay}
-      className="pointer-events-none absolute inset-0 z-2 flex border-0 flex-wrap content-end justify-center gap-2"
+      className={`pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2 border-0 ${isPlaying ? 'opacity-35' : ''}`}
     >
       {targets.map(({ control, value, label, box, isCut }) => {
         const key = `${control.name} ${value}`;
