@@ -14,6 +14,8 @@ export function makeMove(move: Move): void {
   if (active === undefined || task === undefined) return;
   const isAction = task.controls.some(({ name, isAction }) => isAction && Object.hasOwn(move, name));
   const attempt = currentAttempt(active);
+  // One action solves this step, so a second click while it loads is impatience. It would only restart the wait.
+  if (isAction && active.isLoading && task.solution.length === 1) return;
   const isReplaced = (earlier: Move) => !isAction && Object.keys(earlier).every((name) => Object.hasOwn(move, name));
   const moves = [...attempt.moves.filter((earlier) => !isReplaced(earlier)), move];
   if (moves.length > MAX_MOVES) toast(`An attempt can have at most ${MAX_MOVES} actions. Choose “Start over”.`);

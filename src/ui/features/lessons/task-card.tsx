@@ -55,7 +55,9 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
           </div>
           <div className="flex gap-2 text-sm">
             {hintCount < hints.length && <Button onClick={() => setHintCount(hintCount + 1)}>Give a hint</Button>}
-            <Button onClick={showSolution}>Show me</Button>
+            <Button disabled={lesson.isLoading} onClick={showSolution}>
+              Show me
+            </Button>
           </div>
         </>
       )}
