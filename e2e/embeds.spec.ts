@@ -37,7 +37,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
   const hashes = [
     '#exercise=two-truths',
     '#exercise=two-truths',
-    '#lesson=crdt-counter/4',
+    '#lesson=crdt-counter/2',
     '#lesson=consistent-hashing',
   ];
   const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
@@ -87,7 +87,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
 
   await test.step('a lesson shows its caption and the whole version graph', async () => {
     await scrollToEmbed(clocks);
-    await expect(clocks.getByText(/A data type whose merge/)).toBeInViewport({ ratio: 1 });
+    await expect(clocks.getByText(/each client adds one like/)).toBeInViewport({ ratio: 1 });
     await expect(clocks.getByRole('button', { name: /^D3 / })).toBeInViewport({ ratio: 1 });
   });
 
