@@ -241,7 +241,7 @@ test('selected options remain visible in forced-colours mode', async ({ page }) 
   await page.keyboard.press('2');
   const nodes = page.getByRole('region', { name: 'Nodes' });
   const chosen = {
-    tab: [inspectorTab(page, 'Versions'), inspectorTab(page, 'Gossip')],
+    tab: [inspectorTab(page, 'Story'), inspectorTab(page, 'Gossip')],
     client: [clientTab(page, 'phone'), clientTab(page, 'laptop')],
     node: [nodes.getByRole('button', { name: /^n2 / }), nodes.getByRole('button', { name: /^n3 / })],
     format: [client(page).getByRole('radio', { name: 'auto' }), client(page).getByRole('radio', { name: 'JSON' })],

@@ -59,13 +59,13 @@ export function Announcer({ since }: { readonly since?: LabTime }) {
       waiting.push(...messages);
       if (waiting.length > 0) timer ??= setTimeout(announceQueued, INTERVAL_MS);
     };
-    const announce = (events: readonly LabEvent[]) => {
-      if (useStoryStore.getState().captions === 0)
-        enqueue(events.filter(({ kind }) => ANNOUNCED_EVENTS.has(kind)).map(describeEvent));
-    };
+    const announce = (events: readonly LabEvent[]) =>
+      enqueue(events.filter(({ kind }) => ANNOUNCED_EVENTS.has(kind)).map(describeEvent));
     if (since !== undefined) announce(lab.events({ from: since }));
     const stops = [
-      lab.on('events', announce),
+      lab.on('events', (events) => {
+        if (useStoryStore.getState().captions === 0) announce(events);
+      }),
       useUiStore.subscribe(({ viewPosition: now }, { viewPosition: before }) => {
         if ((now === 'live') !== (before === 'live')) enqueue([now === 'live' ? BACK : viewingHistoryMessage(now.at)]);
       }),
