@@ -11,7 +11,7 @@ import { test as base, expect, ownOrigins } from './support/test';
 const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
 // Text that identifies each chunk. File names cannot be used, because the bundler chooses them.
 const PALETTE = 'cmdk-input';
-const LESSONS = 'crdt-counter';
+const LESSONS = 'Weighted nodes';
 
 interface Host {
   readonly address: string;
