@@ -33,12 +33,13 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
   const isOneLine = isDesk || isSmallProjector; // the settings summary is truncated to fit
   const isCompact = screen === 'phone' || isSmallProjector;
   const hasSteppers = useHasSteppers(screen);
+  const crowdedClass = showsExecutor ? '@max-[94rem]:sr-only' : '@max-[82rem]:sr-only';
   return (
     <header
       className={`@container flex min-h-13 shrink-0 ${isOneLine ? '' : 'flex-wrap'} items-center ${isOneLine ? 'gap-x-2' : 'gap-x-3'} gap-y-1.5 border-b border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3`}
     >
       <h1 className={screen === 'phone' ? 'sr-only' : ''}>
-        <Logo nameClass={isOneLine && !isFirstScreen ? '@max-[82rem]:sr-only' : ''} />
+        <Logo nameClass={isOneLine && !isFirstScreen ? crowdedClass : ''} />
       </h1>
       {screen === 'tablet' && !hasClient && <DrawerButton drawer="client" />}
       {(isOneLine || hasSteppers) && (
@@ -58,7 +59,7 @@ export function TopBar({ screen }: { readonly screen: Screen }) {
         <LabClock compact={isCompact} />
       </div>
       {isDesk && showsExecutor && (
-        <span className="@max-[92rem]:hidden">
+        <span className="@max-[84rem]:hidden">
           <ExecutorSwitch />
         </span>
       )}
