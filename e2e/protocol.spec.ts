@@ -153,6 +153,7 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
     (globalThis as { away?: string }).away = away;
   });
   await operations(page).first().getByRole('button').first().click();
+  await showVersions(page);
   const story = page.getByRole('region', { name: 'Key history' });
   await expect(story).toContainText(/n\d purged the tombstone D2: its grace period had expired/);
   await expect(page.locator('[data-status=reaped]')).toContainText('✝ deleted · purged');
@@ -183,6 +184,7 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
     );
   await write(['a', 'a']);
   await operations(page).first().getByRole('button').first().click();
+  await showVersions(page);
   await expect(operations(page).first()).toContainText(/^getcartok · merged 2/);
   await expect(page.locator('[data-merge=merged]')).toContainText('merged by n');
   await expect(page.locator('[data-version]', { hasText: 'ancestor' })).toContainText('D1');
@@ -191,6 +193,7 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
   await openQuiet(page, { conflicts: 'merge' });
   await write(['b', 'c']);
   await operations(page).first().getByRole('button').first().click();
+  await showVersions(page);
   await expect(page.locator('[data-merge=conflict]')).toContainText('note differs');
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/note: "[bc]" or "[bc]"/);
 });
@@ -217,6 +220,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
     await lab.whenIdle();
   });
   await operations(page).first().getByRole('button').first().click();
+  await showVersions(page);
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('"late');
   await expect(lost).toHaveAttribute('aria-label', /discarded: written 1\.\d+ s; D\d was written 3\.\d+ s/);
