@@ -1,4 +1,5 @@
 // Groups similar observations into the rows of the behaviour table, losses first.
+import { groupBy } from '../../../base/collections';
 import type { Field } from '../model/field';
 import { mirrored, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
@@ -39,6 +40,9 @@ function isCovered(
   return near.some(isSame) || (lost.length > 0 && lost.every(isLostAlone));
 }
 
+export const isProblem = (row: Pick<BehaviourRow, 'status'> | undefined): boolean =>
+  row?.status === 'lost' || row?.status === 'failed';
+
 export const MARKED = 'it is listed in model.intended';
 
 /** True for a type that lets one side win, if the checker inferred it: only the user can accept such losses. */
@@ -46,41 +50,26 @@ export const needsAcceptance = (field: Observation['excusedBy']): field is Field
   typeof field === 'object' && field.source !== 'given' && (isMergedWhole(field) || field.spec.by !== undefined);
 
 function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winner: ModelSpec['winner']): Entry {
-  if (
-    seen.status === 'clash' &&
-    winner !== undefined &&
-    seen.outcomes[SIDES.indexOf(winner)] === 'kept' &&
-    (seen.timing ?? 'same time') === 'same time'
-  )
+  const { status, outcomes, timing = 'same time' } = seen;
+  if (status === 'clash' && winner && outcomes[SIDES.indexOf(winner)] === 'kept' && timing === 'same time')
     return { ...seen, excuse: `the winner is ${winner}` };
-  const isProblem = seen.status === 'lost' || seen.status === 'failed';
-  if (isProblem && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen))
-    return { ...seen, status: 'intended', excuse: MARKED };
-  if (!isProblem || excusedBy === undefined) return { ...seen, excuse: undefined };
-  if (excusedBy === 'declines')
-    return {
-      ...seen,
-      status: stated.declines ? 'intended' : seen.status,
-      excuse: 'the function reports a conflict (declines)',
-    };
+  const excusing = (excuse: string, isAccepted = false) =>
+    ({ ...seen, status: isAccepted ? 'intended' : status, excuse }) as const;
+  if (isProblem(seen) && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen)) return excusing(MARKED, true);
+  if (!isProblem(seen) || excusedBy === undefined) return { ...seen, excuse: undefined };
+  if (excusedBy === 'declines') return excusing('the function reports a conflict (declines)', stated.declines);
   const { path, spec, source } = excusedBy;
   const isInferred = source === 'inferred' && !hasAssumedType(excusedBy) && !needsAcceptance(excusedBy);
-  const isAccepted = isInferred || (source === 'given' && stated.fields !== undefined);
   const excuse = `${path === seen.paths[0] ? 'the type' : `"${path}"`} is ${isInferred ? 'inferred to be ' : ''}${specText(spec)}`;
-  return { ...seen, status: isAccepted ? 'intended' : seen.status, excuse };
+  return excusing(excuse, isInferred || (source === 'given' && stated.fields !== undefined));
 }
 
 const resultKey = ({ outcomes, status, excuse }: Entry): string => [outcomes[0], outcomes[1], status, excuse].join();
 const entryKey = (entry: Entry): string => titleText(entry) + resultKey(entry);
 
-function groupBy(
-  entries: readonly Entry[],
-  keyOf: (entry: Entry) => string,
-): readonly (readonly [Entry, ...Entry[]])[] {
-  const groups = new Map<string, [Entry, ...Entry[]]>();
-  for (const entry of entries) if (!groups.get(keyOf(entry))?.push(entry)) groups.set(keyOf(entry), [entry]);
-  return [...groups.values()];
-}
+/** Every group has at least one entry. */
+const groupsOf = (entries: Iterable<Entry>, keyOf: (entry: Entry) => string) =>
+  [...groupBy(entries, keyOf).values()] as [Entry, ...Entry[]][];
 
 /** `winner` is the side that the stated or the suggested model lets win. */
 export function behaviourTable(
@@ -89,10 +78,8 @@ export function behaviourTable(
   winner = stated.winner,
 ): readonly BehaviourRow[] {
   // Name the order of the timestamps only where it matters.
-  const entries = groupBy(
-    observations.map((one) => withExcuse(one, stated, winner)),
-    (entry) => entryKey({ ...entry, timing: undefined }),
-  ).flatMap((group) =>
+  const excused = observations.map((one) => withExcuse(one, stated, winner));
+  const entries = groupsOf(excused, (entry) => entryKey({ ...entry, timing: undefined })).flatMap((group) =>
     new Set(group.map(({ timing }) => timing)).size < TIMINGS.length ? group : { ...group[0], timing: undefined },
   );
   // If an edit is lost even when it is the only one, its loss beside other edits is the same finding.
@@ -106,7 +93,7 @@ export function behaviourTable(
           entry,
         ));
   const rows = new Map<string, Entry>();
-  for (const [entry] of groupBy(entries.filter(isNews), entryKey)) {
+  for (const [entry] of groupsOf(entries.filter(isNews), entryKey)) {
     const key = entryKey({ ...entry, ...mirrored(entry), outcomes: [entry.outcomes[1], entry.outcomes[0]] });
     const image = rows.get(key);
     if (image === undefined) rows.set(entryKey(entry), entry);
@@ -119,9 +106,9 @@ export function behaviourTable(
   }
   const rank = ({ status, excuse, outcomes }: BehaviourRow) =>
     STATUSES.indexOf(status) +
-    (excuse !== undefined && (status === 'lost' || status === 'failed') ? 1.2 : 0) +
+    (excuse !== undefined && isProblem({ status }) ? 1.2 : 0) +
     (outcomes.includes('lost') ? 0 : 0.1);
-  return groupBy([...rows.values()], (entry) => entryKey({ ...entry, paths: [] }))
+  return groupsOf(rows.values(), (entry) => entryKey({ ...entry, paths: [] }))
     .map((group): BehaviourRow => {
       const { actions, timing, isMirrored, ...row } = group[0];
       const paths = group.flatMap((entry) => entry.paths);

@@ -16,13 +16,20 @@ import { type Conflict, isArray, isObject, isPresent, propertyOf, textOf } from 
 import type { MergeCheck } from './check-input';
 import type { LoadedCode, MergeResult } from './user-code';
 
+/** The user's function and data, and one way to call the function. */
+export interface Call {
+  readonly check: MergeCheck;
+  readonly code: LoadedCode;
+  readonly signature: string;
+}
+
+export const callMerge = ({ code, signature }: Call, conflict: Conflict): Steps<MergeResult> =>
+  wait(code.calledAs(signature).merge(conflict));
+
 /** Returns the user's signature if given, the inferred one for a module's function, or else the default. */
-export function initialSignature(
-  { signature, siblings }: MergeCheck,
-  { isDirect, isHandler, parameters, source }: LoadedCode,
-): string {
-  if (signature !== undefined || !isDirect) return signature ?? SIGNATURES[0];
-  const likely = isHandler ? 'rxdb' : likelySignature(parameters, source);
+export function initialSignature({ signature, siblings }: MergeCheck, code: LoadedCode): string {
+  if (signature !== undefined || !code.isDirect) return signature ?? SIGNATURES[0];
+  const likely = code.isHandler ? 'rxdb' : likelySignature(code.parameters, code.source);
   return ['(a, b)', '(local, remote)'].includes(likely) &&
     siblings.every((one) => propertyOf(one, '_rev') !== undefined)
     ? 'pouchdb'
@@ -57,7 +64,7 @@ export function otherArgumentOrders(signature: string, { parameters }: LoadedCod
 }
 
 /** True if the function treats its two siblings differently, such as a client's and a server's version. */
-export function distinguishesSides(signature: string, { parameters }: LoadedCode): boolean {
+export function distinguishesSides({ signature, code: { parameters } }: Call): boolean {
   const { framework, args = [] } = parseSignature(signature) ?? {};
   if (framework !== undefined) return framework !== 'pouchdb';
   return rolesIn(args).includes('local') && (parameters.some(isSideName) || /local|remote|server/.test(signature));
@@ -94,35 +101,35 @@ function probeConflicts({ base, siblings }: Conflict): readonly [Conflict, Confl
 }
 
 /** Adds `with dates` to the signature if a module's function crashes on date strings but accepts Date objects. */
-export function* detectDateArguments(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
+export function* detectDateArguments(call: Call): Steps<string> {
+  const { check, code, signature } = call;
   if (!code.isDirect || signature.endsWith(WITH_DATES)) return signature;
-  const [, own] = probeConflicts(conflict);
-  const asText = yield* wait(code.in(code.sandbox, signature).merge(own));
+  const [, own] = probeConflicts(check);
+  const asText = yield* callMerge(call, own);
   if (!('error' in asText) || asText.kind !== 'crashed') return signature;
-  const asDates = yield* wait(code.in(code.sandbox, signature + WITH_DATES).merge(own));
+  const asDates = yield* callMerge({ ...call, signature: signature + WITH_DATES }, own);
   return 'error' in asDates ? signature : signature + WITH_DATES;
 }
 
 const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|winner|state)/;
 
 /** Adds `=> { merged }` to the signature if the function returns the merged value inside an object. */
-export function* detectResultWrapper(signature: string, conflict: Conflict, code: LoadedCode): Steps<string> {
+export function* detectResultWrapper(call: Call): Steps<string> {
+  const { check, signature } = call;
   if (signature.includes('=>')) return signature;
-  const known = new Set(
-    [conflict.base, ...conflict.siblings].flatMap((one) => (isObject(one) ? Object.keys(one) : [])),
-  );
-  for (const probe of probeConflicts(conflict)) {
-    const result = yield* wait(code.in(code.sandbox, signature).merge(probe));
+  const known = new Set([check.base, ...check.siblings].filter(isObject).flatMap(Object.keys));
+  for (const probe of probeConflicts(check)) {
+    const result = yield* callMerge(call, probe);
     if ('error' in result || typeof result.value !== 'object' || result.value === null) continue;
     if (textOf(result.value) === textOf(probe.siblings[0])) return signature;
     const parts = Object.entries(result.value).filter(
-      ([name, part]) => !known.has(name) && resemblesUserData(part, conflict),
+      ([name, part]) => !known.has(name) && resemblesUserData(part, check),
     );
     const named = parts.filter(([name]) => WRAPPER_NAMES.test(name));
     const [name] =
       named[0] ??
       parts.find(([, part]) => textOf(part) === textOf(probe.siblings[0])) ??
-      (resemblesUserData(result.value, conflict)
+      (resemblesUserData(result.value, check)
         ? undefined
         : parts.find(([, part]) => Object.keys(part ?? {}).length > 0)) ??
       [];
@@ -133,20 +140,16 @@ export function* detectResultWrapper(signature: string, conflict: Conflict, code
 }
 
 /** Returns why the function cannot be checked with this signature, or undefined if the call works. */
-export function* findSignatureProblem(
-  signature: string,
-  check: MergeCheck,
-  code: LoadedCode,
-): Steps<string | undefined> {
-  const { merge } = code.in(code.sandbox, signature);
+export function* findSignatureProblem(call: Call): Steps<string | undefined> {
+  const { check } = call;
   const [same, own] = probeConflicts(check);
-  const results: MergeResult[] = [yield* wait(merge(same)), yield* wait(merge(own))];
+  const results = [yield* callMerge(call, same), yield* callMerge(call, own)];
   const [trivial, real] = results.map((result) => {
     if (!('error' in result))
       return result.value === undefined || resemblesUserData(result.value, check)
         ? undefined
         : `it returned ${valueText(result.value)}, which does not look like your data`;
-    return result.kind === 'declined' && mayDecline(signature, check) ? undefined : `it failed (${result.error})`;
+    return result.kind === 'declined' && mayDecline(call) ? undefined : `it failed (${result.error})`;
   });
   if (trivial !== undefined && real !== undefined)
     return `The function seems to expect other arguments: even for two equal siblings, ${trivial}. Check the export, the signature and the form of the data.`;
@@ -158,11 +161,8 @@ export function* findSignatureProblem(
 }
 
 /** Names a parameter that the signature leaves undefined, although the function uses it without a default or a test. */
-export function findOmittedArgument(
-  signature: string,
-  check: MergeCheck,
-  { parameters, functionSource }: LoadedCode,
-): string | undefined {
+export function findOmittedArgument({ check, code, signature }: Call): string | undefined {
+  const { parameters, functionSource } = code;
   if (parseSignature(signature)?.framework !== undefined) return undefined;
   const roles = argumentRoles(signature);
   const omitted = parameters.find((name, i) => {
@@ -182,5 +182,5 @@ export function findOmittedArgument(
 }
 
 /** Whether the function may leave a conflict unresolved. PouchDB resolvers do so by returning nothing. */
-export const mayDecline = (signature: string, { model }: MergeCheck): boolean =>
-  model.declines ?? parseSignature(signature)?.framework === 'pouchdb';
+export const mayDecline = ({ check, signature }: Call): boolean =>
+  check.model.declines ?? parseSignature(signature)?.framework === 'pouchdb';

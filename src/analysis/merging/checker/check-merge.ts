@@ -2,7 +2,7 @@
 
 import { labTime, requestId, usFromMs } from '../../../base/ids';
 import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
-import { runSteps, type Steps, wait } from '../../../base/maybe-promise';
+import { runSteps, type Steps } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
 import type { Command } from '../../../cluster/conductor/commands/command';
 import { type Run, serialiseRun } from '../../../lab/runs/run-file';
@@ -16,9 +16,9 @@ import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS } from '../model/model-spec';
-import { resolveModel } from '../model/resolve-model';
 import { behaviourTable } from './behaviour-table';
 import {
+  callMerge,
   detectDateArguments,
   detectResultWrapper,
   findOmittedArgument,
@@ -28,7 +28,6 @@ import {
   signatureFromParameterNames,
 } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
-import { Coverage } from './coverage';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
 import { MAX_OBSERVATIONS } from './observations';
@@ -37,6 +36,7 @@ import {
   baseMayBeMissing,
   clientsMayDeleteKey,
   findSelfSetFields,
+  newTrial,
   observeTrial,
   runTrialRelaxingModel,
   type Search,
@@ -71,24 +71,18 @@ export async function runMergeCheck(
   if (module === undefined ? exportName !== undefined : Object(module) !== module)
     throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
   const code = await loadUserCode(given, module && findModuleFunction(module, exportName, onCall));
-  const check = code.json === undefined ? given : { ...given, ...mapConflict(given, code.json.parse) };
-  const stated: Search = {
-    check,
-    code,
-    signature: initialSignature(check, code),
-    skipped: [],
-    selfSet: new Set(),
-    onProgress,
-  };
-  const { signature, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
-  const search = { ...stated, signature };
+  const check = mapConflict(given, code.json?.parse);
+  const initial = initialSignature(check, code);
+  const stated: Search = { check, code, signature: initial, skipped: [], selfSet: new Set(), onProgress };
+  const { search, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
+  const { signature } = search;
   const { trial } = decision;
   const { root, coverage } = trial;
   const observations = decision.isUncallable ? [] : await runSteps(observeTrial(search, trial));
   const table = behaviourTable(observations, check.model, decision.model?.winner);
   const reconciled = await runSteps(reconcileWithTable(search, askAboutInferredLosses(decision, observations), table));
   const { model = isCallSuggested ? check.model : undefined } = reconciled;
-  const omitted = findOmittedArgument(signature, check, code);
+  const omitted = findOmittedArgument(search);
   const questions = [...(omitted === undefined ? [] : [omitted]), ...reconciled.questions];
   const violations: Finding[] = [];
   for (const { law, message, ...conflict } of reconciled.violations)
@@ -126,14 +120,12 @@ export async function runMergeCheck(
 
 /** Turns parsed JSON strings back into text. */
 const asGiven = <T extends Conflict & { readonly merged: OptionalJson }>({ json }: LoadedCode, conflict: T): T =>
-  json === undefined
-    ? conflict
-    : { ...conflict, ...mapConflict(conflict, json.print), merged: json.print(conflict.merged) };
+  json === undefined ? conflict : { ...mapConflict(conflict, json.print), merged: json.print(conflict.merged) };
 
 interface CallDecision {
-  readonly signature: string;
+  readonly search: Search;
   readonly decision: Decision;
-  /** True if the checker suggests `signature` instead of the user's or the default signature. */
+  /** True if the checker suggests the signature of `search` instead of the user's or the default signature. */
   readonly isCallSuggested: boolean;
 }
 
@@ -143,57 +135,42 @@ interface CallDecision {
  */
 function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   const { check, code } = search;
-  const root = resolveModel(check, check.model);
-  function* trySignature(signature: string): Steps<Decision> {
-    const problem = yield* findSignatureProblem(signature, check, code);
-    const selfSet = yield* findSelfSetFields({ ...search, signature });
-    const decision = problem === undefined ? yield* decideVerdict({ ...search, signature, selfSet }) : undefined;
-    const question = decision === undefined ? problem : code.missingFeature();
+  const calledAs = (signature: string): Search => ({ ...search, signature });
+  function* trySignature(call: Search): Steps<Decision> {
+    const problem = yield* findSignatureProblem(call);
+    const selfSet = yield* findSelfSetFields(call);
+    const decision = problem === undefined ? yield* decideVerdict({ ...call, selfSet }) : undefined;
+    const question = code.missingFeature() ?? problem;
     if (question === undefined && decision !== undefined) return decision;
-    const trial = {
-      model: check.model,
-      assumptions: new Map(),
-      root,
-      coverage: new Coverage(root),
-      violation: undefined,
-      guesses: [],
-    };
-    return { trial, violations: [], questions: [code.missingFeature() ?? question ?? ''], isUncallable: true };
+    return { trial: newTrial(search), violations: [], questions: [question ?? ''], isUncallable: true };
   }
-  const withSignatureSuggestion = (signature: string, decision: Decision): CallDecision => {
-    const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${signature}.`;
-    return {
-      signature,
-      decision: { ...decision, questions: [question, ...decision.questions] },
-      isCallSuggested: true,
-    };
+  const suggestCall = (call: Search, { questions, ...decision }: Decision): CallDecision => {
+    const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${call.signature}.`;
+    return { search: call, decision: { ...decision, questions: [question, ...questions] }, isCallSuggested: true };
   };
 
   const named = signatureFromParameterNames(check, code);
   const fails = named !== undefined && (yield* runTrialRelaxingModel(search)).violation !== undefined;
-  const signature = yield* detectResultWrapper(
-    yield* detectDateArguments(fails ? named : search.signature, check, code),
-    check,
-    code,
-  );
-  const decision = yield* trySignature(signature);
-  if (fails || (signature !== search.signature && !code.isDirect)) return withSignatureSuggestion(signature, decision);
+  const withDates = calledAs(yield* detectDateArguments(fails ? calledAs(named) : search));
+  const call = calledAs(yield* detectResultWrapper(withDates));
+  const decision = yield* trySignature(call);
+  if (fails || (call.signature !== search.signature && !code.isDirect)) return suggestCall(call, decision);
   const hasFailed =
     decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
-  for (const order of hasFailed ? otherArgumentOrders(signature, code) : []) {
+  for (const order of hasFailed ? otherArgumentOrders(call.signature, code).map(calledAs) : []) {
     const other = yield* trySignature(order);
-    if (other.trial.violation === undefined && other.trial.coverage.valid > 0)
-      return withSignatureSuggestion(order, other);
+    if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestCall(order, other);
   }
-  return { signature, decision, isCallSuggested: false };
+  return { search: call, decision, isCallSuggested: false };
 }
 
 /** Merges the siblings from left to right. */
-function* mergeConflict({ code, signature }: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
+function* mergeConflict(search: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
+  const { code } = search;
   const conflict = { base, siblings };
   let [merged] = siblings;
   for (const sibling of siblings.slice(1)) {
-    const result = yield* wait(code.in(code.sandbox, signature).merge({ base, siblings: [merged, sibling] }));
+    const result = yield* callMerge(search, { base, siblings: [merged, sibling] });
     if ('error' in result)
       return asGiven(code, { ...conflict, merged: undefined, error: result.error, places: editedPlaces(conflict) });
     merged = result.value;

@@ -5,11 +5,13 @@ import { hasTombstone, tombstoneIdOf } from '../model/designs';
 import { diff, hasEntries, inSameOrder, isEquivalent, locationText, valueText } from '../model/diff';
 import {
   allFields,
+  type Conflict,
   clockPath,
   compareFieldValues,
   emptyValueOf,
   entriesOf,
   entryField,
+  entryParts,
   entryPath,
   type Field,
   fieldAt,
@@ -36,7 +38,7 @@ interface Merge<T = OptionalJson> {
   readonly merged: T;
 }
 
-export interface FieldError {
+interface FieldError {
   /** The model path of the field whose rule was broken. */
   readonly path: string;
   readonly message: string;
@@ -60,12 +62,9 @@ const fieldError = ({ path }: Field, at: string, problem: string): FieldError =>
 export function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson, stamps = false): boolean {
   if (field.spec.type === 'version')
     return Boolean(field.spec.stamped) === stamps && compareFieldValues(field.spec, merged, expected) < Number(stamps);
-  if (field.item === undefined && field.children.size === 0) return false;
-  const result = entriesOf(field.spec, merged);
-  return [...entriesOf(field.spec, expected)].some(([id, part]) => {
-    const child = entryField(field, id);
-    return child !== undefined && lowersVersion(child, part, result.get(id), stamps);
-  });
+  return entryParts(field, [expected, merged]).some(
+    ([child, [part, result]]) => part !== undefined && lowersVersion(child, part, result, stamps),
+  );
 }
 
 /** True if `merged` equals `expected`, except that its version fields may be higher. */
@@ -86,8 +85,15 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
 }
 
+/** Checks the result of merging two siblings. `deletes` is the model property of that name. */
+export function checkResult(root: Field, conflict: Conflict, merged: OptionalJson, deletes: boolean | RemovalPolicy) {
+  const [ours, theirs] = conflict.siblings;
+  const policy = typeof deletes === 'string' ? deletes : undefined;
+  return checkField(root, ROOT, { base: conflict.base, ours, theirs, merged }, policy);
+}
+
 /** Checks one field of a merge result. `policy` says whether a removal or a concurrent update wins. */
-export function checkField(field: Field, at: string, merge: Merge, policy?: RemovalPolicy): FieldError | undefined {
+function checkField(field: Field, at: string, merge: Merge, policy?: RemovalPolicy): FieldError | undefined {
   const { base, ours, theirs, merged } = merge;
   const { type } = field.spec;
   if (type === 'ignore' || type === 'tombstones') return undefined;
@@ -123,7 +129,7 @@ export function checkField(field: Field, at: string, merge: Merge, policy?: Remo
   return expectAllowed([absent, kept], 'one sibling removed it and the other updated it');
 }
 
-const counterSum = ({ base, ours, theirs }: Merge): number =>
+const counterSum = ({ base, ours, theirs }: Omit<Merge, 'merged'>): number =>
   Number(ours ?? 0) + Number(theirs ?? 0) - Number(base ?? 0);
 
 function checkValues(field: Field, at: string, merge: Merge): FieldError | undefined {
@@ -138,13 +144,8 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     if (spec.conflict !== undefined) {
       const isDeleted = spec.conflict === 'remove-wins' || !isContested;
       if (Boolean(propertyAt(merged, flag)) === isDeleted) return undefined;
-      return fieldError(
-        field,
-        at,
-        isDeleted
-          ? 'is not marked as deleted, although a sibling deleted it'
-          : 'is marked as deleted, although an update wins',
-      );
+      if (isDeleted) return fieldError(field, at, 'is not marked as deleted, although a sibling deleted it');
+      return fieldError(field, at, 'is marked as deleted, although an update wins');
     }
     if (isContested && spec.by === undefined && expectAllowed([ours, theirs], '') === undefined) return undefined;
   }
@@ -229,16 +230,10 @@ function lastWriteWinners(field: Field, merge: Merge, times: Merge): readonly Op
 function checkRegister(field: Field, at: string, merge: Merge): FieldError | undefined {
   const { base, ours, theirs, merged } = merge;
   const changed = [ours, theirs].filter((value) => !isEquivalent(field, base, value));
-  const { winner } = field.rules;
-  const both = `both siblings changed this register${winner === undefined ? '' : `, and the ${winner} one wins`}`;
-  const reason = ['neither sibling changed this register', 'one sibling changed this register', both][changed.length];
-  return expectOneOf(
-    field,
-    at,
-    merged,
-    [[base], changed, tieWinners(field, merge)][changed.length] ?? [],
-    reason ?? '',
-  );
+  if (changed.length === 0) return expectOneOf(field, at, merged, [base], 'neither sibling changed this register');
+  if (changed.length === 1) return expectOneOf(field, at, merged, changed, 'one sibling changed this register');
+  const winner = field.rules.winner === undefined ? '' : `, and the ${field.rules.winner} one wins`;
+  return expectOneOf(field, at, merged, tieWinners(field, merge), `both siblings changed this register${winner}`);
 }
 
 /** Drops items that are absent from the base but have a tombstone in a sibling: they may be either new or removed. */
@@ -273,29 +268,15 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
 }
 
 /** Checks one field of a record, which may depend on the record's timestamps or tombstones. */
-function checkRecordField(
-  record: Field,
-  at: string,
-  merge: Merge,
-  name: string,
-  child: Field,
-  parts: Merge,
-): FieldError | undefined {
+function checkRecordField(record: Field, at: string, merge: Merge, name: string, child: Field, parts: Merge) {
   const mergeAtPath = (path: string) => mapMerge(merge, (value) => propertyAt(value, path));
   const path = entryPath(record, at, name);
   const clock = clockPath(record, name);
   if (clock !== undefined) {
-    const wrong = expectOneOf(
-      child,
-      path,
-      parts.merged,
-      lastWriteWinners(child, parts, mergeAtPath(clock)),
-      `the later ${clock} wins`,
-    );
     // If the whole record has one timestamp, also accept a three-way merge, which keeps more edits than LWW.
-    return wrong !== undefined && !record.spec.by?.includes('*') && checkField(child, path, parts) === undefined
-      ? undefined
-      : wrong;
+    const winners = lastWriteWinners(child, parts, mergeAtPath(clock));
+    const wrong = expectOneOf(child, path, parts.merged, winners, `the later ${clock} wins`);
+    return wrong && (record.spec.by?.includes('*') || checkField(child, path, parts)) ? wrong : undefined;
   }
   const { tombstones } = child.spec;
   if (tombstones === undefined) return checkField(child, path, parts);
@@ -384,20 +365,9 @@ function keepsOrder({ base, ours, theirs, merged }: Merge<ReadonlyMap<string, Js
 }
 
 /** True if concurrent decrements take a counter below its `min`. The model does not define that result. */
-export function fallsBelowMinimum(field: Field, merge: Merge): boolean {
-  const { spec } = field;
-  if (!isPresent(merge.ours) || !isPresent(merge.theirs)) return false;
-  if (spec.type === 'counter') return counterSum(merge) < (spec.min ?? -Infinity);
-  if (spec.type !== 'record' && field.item === undefined) return false;
-  const entries = mapMerge(merge, (value) => entriesOf(spec, value));
-  return [...entries.ours.keys()].some((id) => {
-    const child = entryField(field, id);
-    return (
-      child !== undefined &&
-      fallsBelowMinimum(
-        child,
-        mapMerge(entries, (side) => side.get(id)),
-      )
-    );
-  });
+export function fallsBelowMinimum(field: Field, [base, ours, theirs]: readonly OptionalJson[]): boolean {
+  const { type, min = -Infinity } = field.spec;
+  if (!isPresent(ours) || !isPresent(theirs) || type === 'lww') return false;
+  if (type === 'counter') return counterSum({ base, ours, theirs }) < min;
+  return entryParts(field, [base, ours, theirs]).some(([child, parts]) => fallsBelowMinimum(child, parts));
 }

@@ -6,7 +6,7 @@ import { type Change, diff, locationText, valueText } from '../model/diff';
 import { type Conflict, type Field, isPathWithin, isPresent, isTimeType, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
-import { checkField, fallsBelowMinimum, lowersVersion } from './field-rules';
+import { checkResult, fallsBelowMinimum, lowersVersion } from './field-rules';
 import type { UserCode } from './user-code';
 
 /** The kinds of violation, most serious first. Reports list violations in this order. */
@@ -17,7 +17,7 @@ export interface Violation extends Conflict {
   readonly law: Law;
   readonly message: string;
   /** The path of the field that violates the law, if there is one. */
-  readonly path: string | undefined;
+  readonly path?: string;
   /** The model option that the user could set to allow this result. */
   readonly allowedBy?: 'declines' | 'extraFields' | undefined;
 }
@@ -90,47 +90,34 @@ function* checkSiblings(subject: Subject, { base, siblings }: Conflict): Steps<O
   const ab = yield* checkPair(subject, base, a, b);
   if ('law' in ab || !isUsableResult(ab) || rest.length === 0) return ab;
   return (
-    (yield* checkAssociativity(subject, base, [a, b, rest[0]], ab.merged)) ??
+    (yield* checkAssociativity(subject, { base, siblings: [a, b, rest[0]] }, ab.merged)) ??
     (yield* checkSiblings(subject, { base, siblings: [ab.merged, ...rest] }))
   );
 }
 
-function* checkMergeCall(
-  subject: Subject,
-  base: OptionalJson,
-  ours: OptionalJson,
-  theirs: OptionalJson,
-): Steps<Outcome> {
+function* checkMergeCall(subject: Subject, base: OptionalJson, ...siblings: readonly OptionalJson[]): Steps<Outcome> {
   const { root, code, deletes, declines, skipped } = subject;
-  const conflict = { base, siblings: [ours, theirs] };
+  const conflict = { base, siblings };
   const result = yield* wait(code.merge(conflict));
   const isDeclined = 'error' in result ? result.kind === 'declined' : result.reportsConflict;
   if (isDeclined && declines) return { merged: undefined, declined: true };
   const allowedBy = isDeclined ? 'declines' : undefined;
   if ('error' in result) {
     if (skipped.has('error')) return { merged: undefined, declined: true };
-    return { ...conflict, law: 'error', path: undefined, allowedBy, message: `The function failed: ${result.error}` };
+    return { ...conflict, law: 'error', allowedBy, message: `The function failed: ${result.error}` };
   }
   const problem = skipped.has('error') ? undefined : findLibraryProblem(subject, conflict, result);
-  if (problem !== undefined)
-    return { ...conflict, law: 'error', path: undefined, message: `The merge is lost: ${problem}` };
-  const merge = { base, ours, theirs, merged: result.value };
-  const underflowed = fallsBelowMinimum(root, merge);
-  const policy = typeof deletes === 'string' ? deletes : undefined;
-  const broken = underflowed ? undefined : checkField(root, ROOT, merge, policy);
+  if (problem !== undefined) return { ...conflict, law: 'error', message: `The merge is lost: ${problem}` };
+  const underflowed = fallsBelowMinimum(root, [base, ...siblings]);
+  const broken = underflowed ? undefined : checkResult(root, conflict, result.value, deletes);
   if (broken !== undefined && !skipped.has('model')) {
     const message = `After the merge, ${broken.message}`;
-    return {
-      ...conflict,
-      law: 'model',
-      path: broken.path,
-      message,
-      allowedBy: broken.isExtra ? 'extraFields' : allowedBy,
-    };
+    const { path, isExtra } = broken;
+    return { ...conflict, law: 'model', path, message, allowedBy: isExtra ? 'extraFields' : allowedBy };
   }
   const rejection = code.checkInvariant(result.value, conflict);
   if (rejection !== undefined && !skipped.has('invariant'))
-    return { ...conflict, law: 'invariant', path: undefined, message: `The invariant is violated: ${rejection}` };
+    return { ...conflict, law: 'invariant', message: `The invariant is violated: ${rejection}` };
   return { merged: result.value, underflowed, isInvalid: broken !== undefined || rejection !== undefined };
 }
 
@@ -151,7 +138,7 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
     const siblings = subject.hasSides ? [included, ab.merged] : [ab.merged, included];
     const again = yield* wait(code.merge({ base: included, siblings }));
     if ('error' in again) {
-      const failure = yield* checkMergeCall(subject, included, siblings[0], siblings[1]);
+      const failure = yield* checkMergeCall(subject, included, ...siblings);
       return 'law' in failure ? failure : ab;
     }
     const [change] = again.reportsConflict ? [] : diff(root, ab.merged, again.value);
@@ -160,23 +147,17 @@ function* checkPair(subject: Subject, base: OptionalJson, a: OptionalJson, b: Op
   return ab;
 }
 
-function* checkAssociativity(
-  subject: Subject,
-  base: OptionalJson,
-  siblings: readonly OptionalJson[],
-  ab: OptionalJson,
-): Steps<Violation | undefined> {
+function* checkAssociativity(subject: Subject, conflict: Conflict, ab: OptionalJson): Steps<Violation | undefined> {
   const { root, skipped } = subject;
   if (skipped.has('associativity')) return undefined;
+  const { base, siblings } = conflict;
   const [a, b, c] = siblings;
   const bc = yield* checkMergeCall(subject, base, b, c);
   if ('law' in bc) return bc;
   if (!isUsableResult(bc)) return undefined;
-  const [left, right] = [
-    yield* checkMergeCall(subject, base, ab, c),
-    yield* checkMergeCall(subject, base, a, bc.merged),
-  ];
+  const left = yield* checkMergeCall(subject, base, ab, c);
   if ('law' in left) return left;
+  const right = yield* checkMergeCall(subject, base, a, bc.merged);
   if ('law' in right) return right;
   // Without position identifiers, three concurrent insertions at one place of a list or text have no defined order.
   const change = diff(root, left.merged, right.merged).find(
@@ -189,7 +170,7 @@ function* checkAssociativity(
     diff(root, base, value).some(({ at }) => isPathWithin(at, change.at));
   const isRemoval = !isPresent(change.before) || !isPresent(change.after);
   if (isRemoval && changesSamePath(b) && !(changesSamePath(ab) && changesSamePath(bc.merged))) return undefined;
-  return lawViolation('associativity', { base, siblings }, change);
+  return lawViolation('associativity', conflict, change);
 }
 
 const LAW_TEXT = {

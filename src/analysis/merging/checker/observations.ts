@@ -15,11 +15,11 @@ import {
   isPresent,
   isRecord,
   itemId,
-  ROOT,
   textOf,
 } from '../model/field';
 import type { RowTitle } from '../model/intended';
-import { checkField } from './field-rules';
+import { mapConflict } from '../model/json-strings';
+import { checkResult } from './field-rules';
 import { findLibraryProblem, type Subject } from './laws';
 import { applyEdit, type Edit, ELSEWHERE, listSituations, type Site, type Situation, valueAt } from './situations';
 
@@ -44,12 +44,8 @@ export const MAX_OBSERVATIONS = 3000;
 export const isLoss = (fate: Fate | undefined): boolean => fate !== undefined && fate !== 'kept' && fate !== 'combined';
 
 /** Returns the fate of an edit and, if that is a loss, a sentence that says what is wrong with the result. */
-function fateOf(
-  { site, value }: Edit,
-  other: Edit | undefined,
-  base: OptionalJson,
-  merged: OptionalJson,
-): [Fate, string?] {
+function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged: OptionalJson): [Fate, string?] {
+  const { site, value } = edit;
   const { spec, item } = site.field;
   const [before, after] = [valueAt(site, base), valueAt(site, merged)];
   if (value === undefined) return after === undefined ? ['kept'] : ['brought back', `${valueText(after)} is back`];
@@ -115,7 +111,7 @@ function* observe(
   conflict: Conflict,
 ): Steps<Judgement | undefined> {
   const { root, code, declines, deletes } = subject;
-  const { base, siblings } = conflict;
+  const { base } = conflict;
   const ruledOutBy = edits.find((edit) => edit?.ruledOutBy)?.ruledOutBy;
   const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === 'adds a key');
   const result = yield* wait(code.merge(conflict));
@@ -141,14 +137,7 @@ function* observe(
   });
   const isReported = result.reportsConflict && declines;
   const broken =
-    ruledOutBy || isReported
-      ? undefined
-      : checkField(
-          focusOn(root, site.path),
-          ROOT,
-          { base, ours: siblings[0], theirs: siblings[1], merged },
-          typeof deletes === 'string' ? deletes : undefined,
-        );
+    ruledOutBy || isReported ? undefined : checkResult(focusOn(root, site.path), conflict, merged, deletes);
   if (isUnknownKey) return losses.length === 0 ? undefined : judged('note');
   if (losses.length === 0)
     return broken && !broken.isExtra && site.field.source !== 'ambiguous'
@@ -184,17 +173,10 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
     for (const steps of hasClock ? TIMINGS : TIMINGS.slice(-1)) {
       const sides = sidesFor(steps);
       if (sides.some((side) => code.checkInvariant(side, { base, siblings: [side, base] }) !== undefined)) continue;
-      for (const order of [
-        [0, 1],
-        [1, 0],
-      ] as const) {
-        const conflict = { base, siblings: order.map((i) => sides[i]) };
-        const found = yield* observe(
-          subject,
-          situation,
-          order.map((i) => edits[i]),
-          conflict,
-        );
+      for (const isSwapped of [false, true]) {
+        const inOrder = <T>([a, b]: readonly T[]) => (isSwapped ? [b, a] : [a, b]);
+        const conflict = { base, siblings: inOrder(sides) };
+        const found = yield* observe(subject, situation, inOrder(edits), conflict);
         if (found === undefined) continue;
         const { merged, ...judgement } = found;
         // Where one side's value may win, it does not matter how the sides changed it.
@@ -205,20 +187,18 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
             (edits.length > 1 &&
               (found.excusedBy === enclosingWinner(site) || ['constant', 'ignore'].includes(site.field.spec.type))));
         const isAnyChange = mayWin || (found.status === 'clash' && !isCollection(site.field.spec));
-        const lead = steps[order[0]] - steps[order[1]];
+        const lead = (steps[0] - steps[1]) * (isSwapped ? -1 : 1);
         observations.push({
           ...judgement,
           paths: [site.path],
-          actions: order.map((i) => (isAnyChange && edits[i]?.action !== ELSEWHERE ? ANY_CHANGE : edits[i]?.action)),
+          actions: inOrder(edits).map((edit) =>
+            isAnyChange && edit?.action !== ELSEWHERE ? ANY_CHANGE : edit?.action,
+          ),
           outcomes: found.outcomes.map((fate) => (isAnyChange && isLoss(fate) ? 'lost' : fate)),
           timing: hasClock ? ['remote later', 'same time', 'local later'][lead + 1] : undefined,
           isMirrored: false,
           conflict: { ...conflict, merged },
-          example: {
-            base: valueAt(site, base),
-            siblings: conflict.siblings.map((one) => valueAt(site, one)),
-            merged: valueAt(site, merged),
-          },
+          example: { ...mapConflict(conflict, (one) => valueAt(site, one)), merged: valueAt(site, merged) },
         });
       }
     }

@@ -7,7 +7,7 @@ import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
 import { SIDES } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
-import type { BehaviourRow } from './behaviour-table';
+import { type BehaviourRow, isProblem } from './behaviour-table';
 import type { Law } from './laws';
 import { isLoss } from './observations';
 
@@ -180,18 +180,13 @@ function exampleLines(
   names: readonly string[],
   remark = '',
 ): readonly string[] {
-  const format = (value: OptionalJson, other: OptionalJson, absent: string) =>
-    value === undefined ? absent : valueText(value, other);
   const edited = siblings.find((one) => textOf(one) !== textOf(base));
+  const format = (value: OptionalJson, absent: string) =>
+    value === undefined ? absent : valueText(value, textOf(value) === textOf(base) ? edited : base);
   const rows = [
-    ['base', format(base, edited, '(none)')],
-    ...siblings
-      .slice(0, 3)
-      .map((one, i) => [names[i], format(one, textOf(one) === textOf(base) ? edited : base, '(deleted)')]),
-    [
-      'merged',
-      `${format(merged, textOf(merged) === textOf(base) ? edited : base, '(none)')}${remark && `  ← ${remark}`}`,
-    ],
+    ['base', format(base, '(none)')],
+    ...siblings.slice(0, 3).map((one, i) => [names[i], format(one, '(deleted)')]),
+    ['merged', `${format(merged, '(none)')}${remark && `  ← ${remark}`}`],
   ];
   const width = Math.max(...names.map((name) => name.length), 'merged'.length);
   return rows.map(([name = '', text]) => `      ${name.padEnd(width)}  ${text}`);
@@ -201,19 +196,15 @@ function tableLines(rows: readonly BehaviourRow[], examples: number): readonly s
   const width = Math.min(MAX_TITLE_WIDTH, Math.max(...rows.map(({ situation }) => situation.length)));
   const line = (title: string, local: string, remote: string, remark = '') =>
     `  ${title.padEnd(width)}  ${local.padEnd(12)}  ${remote.padEnd(12)}  ${remark}`.trimEnd();
-  const lines = rows.flatMap((row, i) => [
-    line(
-      row.situation,
-      outcomeText(row, 0),
-      outcomeText(row, 1),
-      row.status === 'failed' && rows.slice(0, i).some((one) => rowRemark(one) === rowRemark(row))
-        ? 'fails likewise'
-        : rowRemark(row),
-    ),
-    ...(i < examples && ['lost', 'failed'].includes(row.status)
-      ? exampleLines(row.example, SIDES, row.status === 'lost' ? row.problem : '')
-      : []),
-  ]);
+  const lines = rows.flatMap((row, i) => {
+    const isRepeat = row.status === 'failed' && rows.slice(0, i).some((one) => rowRemark(one) === rowRemark(row));
+    return [
+      line(row.situation, outcomeText(row, 0), outcomeText(row, 1), isRepeat ? 'fails likewise' : rowRemark(row)),
+      ...(i < examples && isProblem(row)
+        ? exampleLines(row.example, SIDES, row.status === 'lost' ? row.problem : '')
+        : []),
+    ];
+  });
   return rows.length === 0 ? [] : ['', line('Situation', 'Local edit', 'Remote edit'), ...lines];
 }
 
@@ -222,7 +213,7 @@ const fold = (lines: readonly string[], limit: number): readonly string[] =>
   lines.length > limit ? [...lines.slice(0, limit - 1), lines.slice(limit - 1).join(' ')] : lines;
 
 function ownConflictLine({ conflict: { places, error } }: Findings): string {
-  const edits = places.flatMap(({ at, edits }) => edits.map(({ outcome, sibling }) => ({ at, outcome, sibling })));
+  const edits = places.flatMap(({ at, edits }) => edits.map((edit) => ({ ...edit, at })));
   const lost = edits
     .filter(({ outcome }) => outcome === 'dropped')
     .map(({ at, sibling }) => `${locationText(at)} of ${siblingName(sibling)}`);
@@ -238,21 +229,12 @@ function counterexampleLines(findings: Findings): readonly string[] {
   const { counterexample, verdict, call, table } = findings;
   if (counterexample === undefined || isExplainedBySuggestion(findings)) return [];
   const { message, siblings, logs, runFile, link } = counterexample;
-  const isInTable =
-    ['lost', 'failed'].includes(table[0]?.status ?? '') &&
-    JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);
+  const names = siblings.map((_, i) => siblingName(i, call.signature));
+  const isInTable = isProblem(table[0]) && JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);
   return [
     `${verdict === 'inconclusive' ? 'Possible counterexample. ' : ''}${message}${isInTable ? '.' : isUserConflict(findings, counterexample) ? ', in your own conflict:' : ', in this conflict:'}`,
-    ...(isInTable
-      ? []
-      : exampleLines(
-          counterexample,
-          siblings.map((_, i) => siblingName(i, call.signature)),
-        )),
-    ...fold(
-      logs.map((line) => `      console  ${line}`),
-      1,
-    ),
+    ...(isInTable ? [] : exampleLines(counterexample, names)),
+    ...(logs.length === 0 ? [] : [logs.map((line) => `      console  ${line}`).join(' ')]),
     ...fold(otherViolationLines(findings), 2),
     ...(runFile ? [`Minimised run: ${link ?? 'too long for a link; save it with --save FILE'}`] : []),
   ];

@@ -1,5 +1,5 @@
 // Searches generated conflicts for a violation of the merge laws under one data model.
-import { type Steps, wait } from '../../../base/maybe-promise';
+import type { Steps } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Sandbox } from '../../../sandbox/sandbox';
 import { isWallTime } from '../model/clock';
@@ -9,8 +9,7 @@ import {
   compareFieldValues,
   distinct,
   emptyValueOf,
-  entriesOf,
-  entryField,
+  entryParts,
   type Field,
   isPathWithin,
   isPresent,
@@ -20,21 +19,17 @@ import {
 import { parseTitle } from '../model/intended';
 import type { ModelSpec } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
-import { distinguishesSides, mayDecline } from './calling';
+import { type Call, callMerge, distinguishesSides, mayDecline } from './calling';
 import type { MergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { fallsBelowMinimum } from './field-rules';
 import { playHistory } from './history';
 import { checkConflict, LAWS, type Law, type Subject, type Violation } from './laws';
 import { type Observation, observeSituations } from './observations';
-import type { LoadedCode } from './user-code';
 
 const HISTORIES_PER_BATCH = 20;
 
-export interface Search {
-  readonly check: MergeCheck;
-  readonly code: LoadedCode;
-  readonly signature: string;
+export interface Search extends Call {
   /** Laws to leave out, besides those that the model waives. */
   readonly skipped: readonly Law[];
   /** The paths of the fields that the function sets itself. They are assumed to be versions. */
@@ -69,17 +64,14 @@ export const withModel = (search: Search, model: ModelSpec): Search => ({
   check: { ...search.check, model },
 });
 
-export function buildSubject(
-  { check, code, signature, skipped }: Search,
-  root: Field,
-  run: Sandbox = code.sandbox,
-): Subject {
+export function buildSubject(search: Search, root: Field, run?: Sandbox): Subject {
+  const { check, code, signature, skipped } = search;
   return {
     root,
-    code: code.in(run, signature),
+    code: code.calledAs(signature, run),
     deletes: clientsMayDeleteKey(check),
-    declines: mayDecline(signature, check),
-    hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(signature, code),
+    declines: mayDecline(search),
+    hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(search),
     intended: check.model.intended?.flatMap(parseTitle) ?? [],
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
   };
@@ -89,14 +81,13 @@ export const observeTrial = (search: Search, { root, model }: Trial): Steps<read
   observeSituations(buildSubject(withModel(search, model), root), search.check);
 
 /** Finds the fields to which the function gives a new time, or a new number although both siblings are equal. */
-export function* findSelfSetFields({ check, code, signature }: Search): Steps<ReadonlySet<string>> {
+export function* findSelfSetFields(call: Call): Steps<ReadonlySet<string>> {
+  const { check } = call;
   const root = resolveModel(check, {});
   const value = check.siblings.find(isPresent);
   const found = new Set<string>();
   for (const conflict of [{ base: value, siblings: [value, value] }, check]) {
-    const result = yield* wait(
-      code.in(code.sandbox, signature).merge({ ...conflict, siblings: conflict.siblings.slice(0, 2) }),
-    );
+    const result = yield* callMerge(call, { ...conflict, siblings: conflict.siblings.slice(0, 2) });
     for (const { field, before, after } of 'error' in result ? [] : diff(root, value, result.value)) {
       const isNewer = (one: OptionalJson) => isWallTime(one) && compareFieldValues(field.spec, after, one) > 0;
       const isCounted = conflict !== check && isTimeType(field.spec) && Number(after) > Number(before);
@@ -124,7 +115,7 @@ function startingValues(check: MergeCheck, { root, code }: Subject): readonly Op
   const empty = given
     .slice(0, 1)
     .map((value) => emptyValueOf(root, value))
-    .filter((value) => !fallsBelowMinimum(root, { base: value, ours: value, theirs: value, merged: value }))
+    .filter((value) => !fallsBelowMinimum(root, [value, value, value]))
     .filter((value) => code.checkInvariant(value, { base: value, siblings: [value, value] }) === undefined);
   // List the base twice so that more histories start from it. Only the base allows some edits, such as false to true.
   return [...given.slice(0, 1), ...distinct([...given, ...empty]), ...missing, ...(base === null ? [null] : [])];
@@ -137,27 +128,33 @@ export function* runTrialRelaxingModel(search: Search, assumptions: Assumptions 
   return yield* runTrialRelaxingModel(withModel(search, { ...trial.model, [property]: true }), assumptions);
 }
 
+/** Returns a trial in which no conflict has been checked. */
+export function newTrial(search: Search, assumptions: Assumptions = new Map()): Trial {
+  const root = resolveAssuming(search, assumptions);
+  const { model } = search.check;
+  return { model, assumptions, root, coverage: new Coverage(root), violation: undefined, guesses: [] };
+}
+
 function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Trial> {
   const { check, code, onProgress } = search;
-  const root = resolveAssuming(search, assumptions);
-  const coverage = new Coverage(root);
-  const toTrial = (violation: Violation | undefined, isGenerated: boolean): Trial => {
-    const involved = violation === undefined ? [] : inferredFieldsInvolvedIn(root, violation, isGenerated);
-    const guesses = involved.filter(({ path }) => !search.selfSet.has(path));
-    return { model: check.model, assumptions, root, coverage, violation, guesses };
+  const trial = newTrial(search, assumptions);
+  const { root, coverage } = trial;
+  const subject = buildSubject(search, root);
+  const failedWith = (violation: Violation, isGenerated: boolean): Trial => {
+    const involved = inferredFieldsInvolvedIn(root, violation, isGenerated);
+    return { ...trial, violation, guesses: involved.filter(({ path }) => !search.selfSet.has(path)) };
   };
-  const given = yield* checkConflict(buildSubject(search, root), check);
-  if ('law' in given) return toTrial(given, false);
+  const given = yield* checkConflict(subject, check);
+  if ('law' in given) return failedWith(given, false);
 
-  const starts = startingValues(check, buildSubject(search, root));
+  const starts = startingValues(check, subject);
   const playSeed = (run: Sandbox, seed: number) =>
     playHistory(buildSubject(search, root, run), starts[seed % starts.length], seed, coverage);
   function* confirmViolation(found: Violation): Steps<Violation | 'clean'> {
     // Detecting an idempotence violation takes two merges, so replay the whole history instead of the one conflict.
-    const outcome =
-      found.law === 'idempotence'
-        ? yield* playSeed(code.sandbox, seed - 1)
-        : yield* checkConflict(buildSubject(search, root), { base: found.base, siblings: found.siblings });
+    const outcome = yield* found.law === 'idempotence'
+      ? playSeed(code.sandbox, seed - 1)
+      : checkConflict(subject, found);
     return outcome !== undefined && 'law' in outcome ? outcome : 'clean';
   }
   let seed = 1;
@@ -178,10 +175,10 @@ function* runViolationSearch(search: Search, assumptions: Assumptions): Steps<Tr
     const found = step?.done ? step.value : yield* playBatch(code.sandbox);
     // Batched calls share global variables, unlike calls on a node. So repeat a batch's failure with isolated calls.
     const confirmed = found === 'clean' || !step?.done || code.isDirect ? found : yield* confirmViolation(found);
-    if (confirmed !== 'clean') return toTrial(confirmed, true);
+    if (confirmed !== 'clean') return failedWith(confirmed, true);
     onProgress?.(coverage.conflicts / check.conflicts);
   }
-  return toTrial(undefined, true);
+  return trial;
 }
 
 const FIT_HISTORIES = 20;
@@ -210,11 +207,7 @@ export function* findLostEdit(search: Search, root: Field): Steps<Violation | un
   return undefined;
 }
 
-function inferredFieldsInvolvedIn(
-  root: Field,
-  { base, siblings, path }: Violation,
-  isGenerated: boolean,
-): readonly Field[] {
+function inferredFieldsInvolvedIn(root: Field, { base, siblings, path }: Violation, isGenerated: boolean): Field[] {
   const changes = isGenerated || path === undefined ? siblings.flatMap((sibling) => diff(root, base, sibling)) : [];
   const paths = [...(path === undefined ? [] : [path]), ...changes.map(({ field }) => field.path)];
   // A generated edit may produce a value that real data never has, such as a negative count.
@@ -226,23 +219,14 @@ function inferredFieldsInvolvedIn(
     (field) =>
       field.candidates.length > 1 &&
       (paths.some((one) => isPathWithin(one, field.path)) ||
-        ((generated.has(field) || isMetadata(field)) && (path === undefined || isPathWithin(field.path, path)))),
+        ((generated.includes(field) || isMetadata(field)) && (path === undefined || isPathWithin(field.path, path)))),
   );
 }
 
 /** Returns the fields that hold a value not found in the user's data. */
-function fieldsWithNewValues(
-  field: Field,
-  values: readonly OptionalJson[],
-  found = new Set<Field>(),
-): ReadonlySet<Field> {
+function fieldsWithNewValues(field: Field, values: readonly OptionalJson[]): readonly Field[] {
   const known = new Set(field.samples.map(textOf));
-  for (const value of values.filter((one) => isPresent(one) && !known.has(textOf(one)))) {
-    found.add(field);
-    for (const [id, part] of entriesOf(field.spec, value)) {
-      const child = entryField(field, id);
-      if (child !== undefined) fieldsWithNewValues(child, [part], found);
-    }
-  }
-  return found;
+  const unknown = values.filter((one) => isPresent(one) && !known.has(textOf(one)));
+  const inner = entryParts(field, unknown).flatMap(([child, parts]) => fieldsWithNewValues(child, parts));
+  return unknown.length === 0 ? [] : [field, ...inner];
 }

@@ -139,6 +139,8 @@ function editOf(site: Site, action: string, value: OptionalJson, isRuledOut = fa
   return { action, site, value, ruledOutBy: isFixed || (isRuledOut && !owner) ? (owner ?? field) : undefined };
 }
 
+const alone = (edit: Edit): Situation => ({ site: edit.site, edits: [edit] });
+
 /** Returns two plausible replacements for a value. Numbers and dates rise, and text changes at opposite ends. */
 function changedValues({ spec, samples }: Field, value: Json, direction = 1): readonly Json[] {
   if (spec.values !== undefined) return spec.values.filter((one) => textOf(one) !== textOf(value)).toReversed();
@@ -165,7 +167,6 @@ function scalarSituations(given: Site): readonly Situation[] {
     const isUnlisted = spec.values?.every((one) => textOf(one) !== textOf(value));
     return editOf(from, action, value, isBackwards || isUnlisted || Number(value) < (spec.min ?? -Infinity));
   };
-  const alone = (one: Edit): Situation => ({ site: one.site, edits: [one] });
   if (given.parent !== undefined && given.parent.id === given.parent.site.field.spec.deletedFlag)
     return current ? [] : [alone(edit('sets it', start || true, given))];
   if (typeof start === 'boolean')
@@ -214,57 +215,41 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
   if (entries.length === 0) return [];
   const site = startingAt(given, fromEntries(field, entries));
   const [word, noun] = isList(field.spec) ? ['item', 'an item'] : ['key', 'a key'];
-  const edit = (action: string, next: typeof entries, from = site) =>
-    editOf(
-      from,
-      action,
-      fromEntries(field, next),
-      field.spec.growOnly && next.length < entries.length && from === site,
-    );
+  const edit = (action: string, next: typeof entries) =>
+    editOf(site, action, fromEntries(field, next), field.spec.growOnly && next.length < entries.length);
   const spare = spareEntries(site, 2);
   const [add, addOther] = spare.map((entry) => edit(`adds ${noun}`, [...entries, entry]));
   const vacant = startingAt(site, fromEntries(field, []));
-  const [addFirst, addOtherFirst] = spare.map((entry) => edit('adds to it when empty', [entry], vacant));
+  const [addFirst, addOtherFirst] = spare.map((entry) =>
+    editOf(vacant, 'adds to it when empty', fromEntries(field, [entry])),
+  );
   const items = hasItems ? childSites(site) : [];
   const [update, updateOther] = items.slice(0, 2).map((item) => simplestEdit(item, 'edits an item'));
   const removed = items[0]?.parent?.id ?? entries[0]?.[0];
-  const [remove, removeOther] = [removed, entries.findLast(([id]) => id !== removed)?.[0]].map((gone) =>
-    edit(
-      `removes ${noun}`,
-      entries.filter(([id]) => id !== gone),
-    ),
-  );
+  const without = (gone: string | undefined) => entries.filter(([id]) => id !== gone);
+  const remove = edit(`removes ${noun}`, without(removed));
+  const removeOther = edit(remove.action, without(without(removed).at(-1)?.[0]));
   const empty = edit('empties it', []);
   const move = field.spec.moves ? edit('moves an item', [...entries.slice(1), ...entries.slice(0, 1)]) : undefined;
-  const pair = (
-    a: Edit | undefined,
-    b: Edit | undefined,
-    first = a?.action ?? '',
-    second = first,
-    isClash = false,
-  ): Situation[] =>
-    a && b
-      ? [
-          {
-            site: a.site === vacant ? vacant : site,
-            edits: [
-              { ...a, action: first },
-              { ...b, action: second },
-            ],
-            isClash,
-          },
-        ]
-      : [];
+  /** `actions` renames the edits. A single name applies to both. */
+  const pair = (a: Edit | undefined, b: Edit | undefined, ...actions: string[]): Situation[] => {
+    if (a === undefined || b === undefined) return [];
+    const edits = [
+      { ...a, action: actions[0] ?? a.action },
+      { ...b, action: actions.at(-1) ?? b.action },
+    ] as const;
+    return [{ site: a.site === vacant ? vacant : site, edits, isClash: a === remove && b === update }];
+  };
   return [
-    ...[add, remove, empty, move].flatMap((one): Situation[] => (one ? [{ site, edits: [one] }] : [])),
+    ...[add, remove, empty, move].flatMap((one) => (one ? alone(one) : [])),
     ...pair(add, addOther, `adds a different ${word}`),
-    ...[remove, empty, update, move].flatMap((one) => pair(one, add, one?.action, add?.action)),
+    ...[remove, empty, update, move].flatMap((one) => pair(one, add)),
     ...pair(add, add, `adds the same ${word}`),
     ...pair(addFirst, addOtherFirst),
     ...pair(remove, removeOther, `removes a different ${word}`),
     ...pair(update, updateOther, 'edits a different item'),
-    ...pair(remove, updateOther, remove?.action, 'edits another item'),
-    ...pair(remove, update, 'removes the first item', 'edits the first item', true),
+    ...pair(remove, updateOther, remove.action, 'edits another item'),
+    ...pair(remove, update, 'removes the first item', 'edits the first item'),
     ...(items[0] ? situationsAt(items[0]) : []),
   ];
 }
@@ -312,7 +297,7 @@ function keySituations(site: Site, value: Readonly<Record<string, Json>>): reado
   const [item] = field.children.values();
   if (item === undefined || !mayBeMap(field)) {
     const added = { ...value, extraKey: Object.values(value).at(-1) ?? '' };
-    return [{ site, edits: [editOf(site, 'adds a key', added, true)] }];
+    return [alone(editOf(site, 'adds a key', added, true))];
   }
   const asMap: Field = { ...field, spec: { type: 'map' }, item: { ...item, spec: { type: 'constant' } } };
   return collectionSituations({ ...site, field: asMap }, false).map(({ site: at, edits: [a, b] }) => {
@@ -334,7 +319,7 @@ function editElsewhere({ parent }: Site, document: Json): Edit | undefined {
 /** A one-sided edit is tried against the unchanged base, and against an edit of another field. */
 export function* listSituations(root: Field, document: Json, deletes: boolean): Generator<Situation> {
   const top = opened({ field: root, path: ROOT, document });
-  if (deletes) yield { site: top, edits: [{ action: 'removes it', site: top, value: undefined }] };
+  if (deletes) yield alone({ action: 'removes it', site: top, value: undefined });
   for (const situation of situationsAt(top)) {
     yield situation;
     const { site, edits } = situation;

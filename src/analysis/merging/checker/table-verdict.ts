@@ -2,7 +2,7 @@
 import type { Steps } from '../../../base/maybe-promise';
 import { allFields, textOf } from '../model/field';
 import { specText } from '../model/model-spec';
-import { type BehaviourRow, needsAcceptance } from './behaviour-table';
+import { type BehaviourRow, isProblem, needsAcceptance } from './behaviour-table';
 import { checkConflict, LAWS, type Law, type Violation } from './laws';
 import type { Observation } from './observations';
 import { buildSubject, type Search, withModel } from './search';
@@ -46,7 +46,7 @@ export function* reconcileWithTable(
     const isOwn = found.siblings.every((one) => own.includes(textOf(one)));
     violations.push((isOwn ? undefined : yield* findInTable(LAWS.filter((law) => law !== found.law))) ?? found);
   }
-  const loss = rows.find(({ status }) => status === 'lost' || status === 'failed');
+  const loss = rows.find(isProblem);
   if (loss === undefined || violations.length + questions.length > 0) return { ...decision, violations };
   // The random search missed this loss, so it never tried other types for the field.
   const isGiven = allFields(trial.root).some(({ path, source }) => source === 'given' && loss.paths.includes(path));

@@ -49,7 +49,8 @@ export interface LoadedCode {
   canBatch(): boolean;
   /** Returns a message if a call needed a feature that the sandbox lacks. */
   missingFeature(): string | undefined;
-  in(run: Sandbox, signature: string): UserCode;
+  /** `run` is a batch of the sandbox. By default, each call is isolated. */
+  calledAs(signature: string, run?: Sandbox): UserCode;
 }
 
 export interface UserCode {
@@ -167,40 +168,36 @@ export async function loadUserCode(
     direct !== undefined || merge.includes('JSON.parse') ? findJsonStrings({ base, siblings }, model) : undefined;
   const parseResult = (result: MergeResult) =>
     'error' in result ? result : { ...result, value: json?.parse(result.value) };
-  const bindUserCode = (run: Sandbox, signature: string): UserCode => {
-    const callInSandbox = (source: string, first: OptionalJson, rest: readonly OptionalJson[], adapter: string) => {
-      const result = callUserFunction(run, source, first, rest, adapter);
-      return result.ok ? result : { error: formatMergeError(result.error) };
-    };
-    return {
-      editNames: [...edits.keys()],
-      merge(conflict) {
-        if (json === undefined) return callMerge(run, signature, conflict);
-        const result = callMerge(run, signature, mapConflict(conflict, json.print));
-        return isPromise(result) ? result.then(parseResult) : parseResult(result);
-      },
-      isEqual(...values) {
-        if (!signature.startsWith('rxdb')) return false;
-        const states = values.map((one) => json?.print(one) ?? one).filter(isObject);
-        const args = [...states.map((state) => ({ _deleted: false, ...state })), 'upstream-check-if-equal'];
-        if (direct === undefined) return merge.includes('isEqual') && callIsEqual(run, merge, args);
-        const result = direct.isEqual?.call(args, signature.endsWith(WITH_DATES));
-        return result !== undefined && 'value' in result && result.value === true;
-      },
-      edit(name, value, { tick, ...args }) {
-        const result = callInSandbox(edits.get(name) ?? '', value, [{ ...args, time: startTime + tick }], EDIT_ADAPTER);
-        if (!('error' in result)) return result.value;
-        throw new LabError('bad-config', `The edit "${name}" failed on ${valueText(value)}: ${result.error}.`);
-      },
-      checkInvariant(merged, conflict) {
-        if (invariant === undefined || merged === undefined) return undefined;
-        const result = callInSandbox(invariant, conflict.base, [merged, ...conflict.siblings], INVARIANT_ADAPTER);
-        if ('error' in result) return result.error;
-        if (result.value === true) return undefined;
-        return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
-      },
-    };
-  };
+  const calledAs = (signature: string, run: Sandbox = isolated): UserCode => ({
+    editNames: [...edits.keys()],
+    merge(conflict) {
+      if (json === undefined) return callMerge(run, signature, conflict);
+      const result = callMerge(run, signature, mapConflict(conflict, json.print));
+      return isPromise(result) ? result.then(parseResult) : parseResult(result);
+    },
+    isEqual(...values) {
+      if (!signature.startsWith('rxdb')) return false;
+      const states = values.map((one) => json?.print(one) ?? one).filter(isObject);
+      const args = [...states.map((state) => ({ _deleted: false, ...state })), 'upstream-check-if-equal'];
+      if (direct === undefined) return merge.includes('isEqual') && callIsEqual(run, merge, args);
+      const result = direct.isEqual?.call(args, signature.endsWith(WITH_DATES));
+      return result !== undefined && 'value' in result && result.value === true;
+    },
+    edit(name, value, { tick, ...args }) {
+      const context = { ...args, time: startTime + tick };
+      const result = callUserFunction(run, edits.get(name) ?? '', value, [context], EDIT_ADAPTER);
+      if (result.ok) return result.value;
+      const reason = formatMergeError(result.error);
+      throw new LabError('bad-config', `The edit "${name}" failed on ${valueText(value)}: ${reason}.`);
+    },
+    checkInvariant(merged, { base, siblings }) {
+      if (invariant === undefined || merged === undefined) return undefined;
+      const result = callUserFunction(run, invariant, base, [merged, ...siblings], INVARIANT_ADAPTER);
+      if (!result.ok) return formatMergeError(result.error);
+      if (result.value === true) return undefined;
+      return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
+    },
+  });
   return {
     name,
     parameters: parseParameters(source),
@@ -212,6 +209,6 @@ export async function loadUserCode(
     sandbox: isolated,
     canBatch: () => !isAsync && (direct === undefined || invariant !== undefined || edits.size > 0),
     missingFeature: () => missingFeature,
-    in: bindUserCode,
+    calledAs,
   };
 }

@@ -48,15 +48,14 @@ const trialViolations = (trial: Trial): readonly Violation[] =>
 
 export function* decideVerdict(search: Search): Steps<Decision> {
   // A client-server merge usually prefers one side on purpose, so commutativity and associativity are checked last.
-  const isSided = distinguishesSides(search.signature, search.code);
+  const isSided = distinguishesSides(search);
   const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
   const first = yield* runTrialRelaxingModel(main);
-  let best = first.violation === undefined ? first : yield* tryOtherModels(main, first);
+  let best = yield* tryOtherModels(main, first);
   if (best !== undefined && isAlgebraic(best.violation?.law)) {
     // Search again with the algebraic laws off, so that their violation cannot hide data loss.
     const lossOnly = { ...search, skipped: ALGEBRAIC_LAWS };
-    const trial = yield* runTrialRelaxingModel(lossOnly);
-    const loss = trial.violation === undefined ? trial : yield* tryOtherModels(lossOnly, trial);
+    const loss = yield* tryOtherModels(lossOnly, yield* runTrialRelaxingModel(lossOnly));
     if (loss?.violation !== undefined) best = loss;
   }
   if (best === undefined) {
@@ -227,6 +226,7 @@ function modelKey(search: Search, assumptions: Assumptions): string | undefined 
  * models to try.
  */
 function* tryOtherModels(search: Search, failed: Trial): Steps<Trial | undefined> {
+  if (failed.violation === undefined) return failed;
   const trials = new Map([[modelKey(search, failed.assumptions), failed]]);
   const observations = yield* observeTrial(search, failed);
   let budget = MAX_MODELS;

@@ -105,6 +105,19 @@ export const entryField = (field: Field, id: string): Field | undefined => field
 export const entryPath = ({ spec }: Field, path: string, id: string): string =>
   isList(spec) ? itemPath(path, id) : childPath(path, id);
 
+/** For each entry that any of the values has, returns its field and its part of every value. */
+export function entryParts(
+  field: Field,
+  values: readonly OptionalJson[],
+): readonly (readonly [Field, OptionalJson[]])[] {
+  if (field.item === undefined && field.children.size === 0) return [];
+  const entries = values.map((value) => entriesOf(field.spec, value));
+  return [...new Set(entries.flatMap((one) => [...one.keys()]))].flatMap((id) => {
+    const child = entryField(field, id);
+    return child === undefined ? [] : [[child, entries.map((one) => one.get(id))]];
+  });
+}
+
 export const allFields = (field: Field): readonly Field[] => [
   field,
   ...(field.item === undefined ? [...field.children.values()] : [field.item]).flatMap(allFields),

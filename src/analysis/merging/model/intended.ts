@@ -1,7 +1,7 @@
 // The title of a row in the behaviour table. `model.intended` lists such titles to excuse those rows.
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { inSameOrder } from './diff';
-import { type Conflict, entriesOf, entryField, type Field, isPathWithin, textOf } from './field';
+import { type Conflict, entriesOf, entryParts, type Field, isPathWithin, textOf } from './field';
 
 export interface RowTitle {
   readonly paths: readonly string[];
@@ -69,11 +69,7 @@ export function isInSituation(title: RowTitle, field: Field, { base, siblings }:
     title.actions.every((one, i) => includesAction(field, one, base, siblings[i]))
   )
     return true;
-  const [old, ...sides] = [base, ...siblings].map((value) => entriesOf(field.spec, value));
-  return [...new Set(sides.flatMap((side) => [...side.keys()]))].some((id) => {
-    const child = entryField(field, id);
-    return (
-      child && isInSituation(title, child, { base: old?.get(id), siblings: sides.map((side) => side.get(id)) }, path)
-    );
-  });
+  return entryParts(field, [base, ...siblings]).some(([child, [old, ...sides]]) =>
+    isInSituation(title, child, { base: old, siblings: sides }, path),
+  );
 }

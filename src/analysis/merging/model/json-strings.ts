@@ -6,16 +6,10 @@ import type { ModelSpec } from './model-spec';
 
 /** Replaces values from the inside out. An array's items have its name followed by `[]`. */
 function mapByName(value: OptionalJson, replace: (part: Json, name: string) => Json): OptionalJson {
-  const visit = (part: Json, name: string): Json => {
-    if (isArray(part))
-      return replace(
-        part.map((item) => visit(item, `${name}[]`)),
-        name,
-      );
-    return replace(
-      isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, one]) => [key, visit(one, key)])) : part,
-      name,
-    );
+  const visit = (part: Json, name: string): Json => replace(visitInside(part, name), name);
+  const visitInside = (part: Json, name: string): Json => {
+    if (isArray(part)) return part.map((item) => visit(item, `${name}[]`));
+    return isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, one]) => [key, visit(one, key)])) : part;
   };
   return value === undefined ? undefined : visit(value, ROOT);
 }
@@ -56,7 +50,8 @@ export function findJsonStrings({ base, siblings }: Conflict, { fields = {}, edi
   };
 }
 
-export const mapConflict = ({ base, siblings }: Conflict, map: (value: OptionalJson) => OptionalJson): Conflict => ({
-  base: map(base),
-  siblings: siblings.map(map),
+export const mapConflict = <T extends Conflict>(conflict: T, map = (value: OptionalJson) => value): T => ({
+  ...conflict,
+  base: map(conflict.base),
+  siblings: conflict.siblings.map(map),
 });
