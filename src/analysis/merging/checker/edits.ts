@@ -25,7 +25,7 @@ import {
   withProperty,
 } from '../model/field';
 import { separatorOf, splitLinesOrWords } from '../model/text-edits';
-import { decimalsOf, nthValue, roundTo } from './sample-values';
+import { decimalsOf, nthValue, roundTo, WORDS } from './sample-values';
 import { advanceDate, advanceHlc, inTimeFormatOf } from './timestamps';
 
 export const CLIENTS = ['phone', 'laptop', 'tablet'] as const;
@@ -99,13 +99,6 @@ function pickNewRegisterValue(
   const choices = (spec.values ?? [...generated, ...empty]).filter((one) => !taken.includes(textOf(one)));
   return choices.length === 0 ? value : pick(random, choices);
 }
-
-/** The words that each client types. No two clients share one, so that every word identifies its edit. */
-const WORDS = [
-  ['lemon', 'garden', 'violet', 'Monday', 'window', 'basil'],
-  ['pepper', 'harbour', 'silver', 'Friday', 'candle', 'thyme'],
-  ['walnut', 'meadow', 'orange', 'Sunday', 'ladder', 'fennel'],
-];
 
 /** Rewrites, inserts or removes one line, or one word of a single line. Sometimes clears the text. */
 function editText({ spec, samples }: Field, value: string, base: string, { where, what, client }: EditContext) {

@@ -5,6 +5,19 @@ import { isArray, isObject } from '../model/field';
 
 const MAX_DECIMALS = 6;
 
+/** The words that each client types. No two clients share one, so that every word identifies its edit. */
+export const WORDS = [
+  ['basil', 'window', 'violet', 'Monday', 'lemon', 'garden'],
+  ['pepper', 'harbour', 'silver', 'Friday', 'candle', 'thyme'],
+  ['walnut', 'meadow', 'orange', 'Sunday', 'ladder', 'fennel'],
+];
+
+/** Returns a different word for each `n`. When the words run out, it joins several. */
+function nthWord(n: number): string {
+  const words = WORDS.flat();
+  return words[n] ?? `${nthWord(Math.floor(n / words.length) - 1)}-${words[n % words.length]}`;
+}
+
 // biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
 export const isoText = (ms: number): string => new Date(ms).toISOString();
 
@@ -52,5 +65,9 @@ function varyText(text: string, n: number): string {
   if (/\d$/.test(text))
     return text.replace(/\d{1,9}$/, (digits) => String(Number(digits) + 3 * n + 1).padStart(digits.length, '0'));
   if (n === 2) return text === text.toUpperCase() ? text.toLowerCase() : text.toUpperCase();
-  return n % 2 === 0 ? `${text}${n + 2}` : `${n % 4 === 1 ? 'a' : 'z'}${n}${text}`;
+  const word = nthWord(n);
+  const capitalised = word.charAt(0).toUpperCase() + word.slice(1);
+  // Replace only one word, and never a URL's scheme, so that an address or a path keeps its form.
+  const varied = text.replace(/\p{L}+(?![\p{L}:])/u, (old) => (/^\p{Lu}/u.test(old) ? capitalised : word));
+  return n % 4 === 3 || varied === text ? `${text}${/\s/.test(text) ? ' ' : '-'}${word}` : varied;
 }
