@@ -44,8 +44,13 @@ describe('a row marked as intended', () => {
     expect([verdict, table[0]?.situation]).toEqual(['counterexample', 'stops: local adds an item, remote empties it']);
   });
 
-  it('must be the title of a row', async () => {
-    await expect(check({ ...TRIP, model: { intended: ['stops'] } }, mergeTrip)).rejects.toThrow('title of a row');
+  it.each(['stops', `**${EMPTIED}**`, `${EMPTIED}.`])('must be the title of a row, unlike %s', async (title) => {
+    await expect(check({ ...TRIP, model: { intended: [title] } }, mergeTrip)).rejects.toThrow('title of a row');
+  });
+
+  it('may be copied with the spaces that follow it in the report', async () => {
+    const { verdict } = await check({ ...TRIP, model: { ...TRIP.model, intended: [`${EMPTIED}  `] } }, mergeTrip);
+    expect(verdict).toBe('passed');
   });
 });
 

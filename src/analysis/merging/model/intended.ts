@@ -2,6 +2,7 @@
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { inSameOrder } from './diff';
 import { type Conflict, entriesOf, entryParts, type Field, isPathWithin, textOf } from './field';
+import { TITLE } from './model-spec';
 
 export interface RowTitle {
   readonly paths: readonly string[];
@@ -15,7 +16,6 @@ export interface RowTitle {
 
 export const SIDES = ['local', 'remote'] as const;
 const MIRRORED = 'or vice versa';
-const TITLE = /^(.+): (?:both ([a-z ]+?)|(?:only )?(?:local ([a-z ]+?))?(?:, )?(?:remote ([a-z ]+?))?)(?: \((.+)\))?$/s;
 
 export function titleText({ paths, actions, timing, isMirrored }: RowTitle): string {
   const edits = SIDES.flatMap((side, i) => (actions[i] === undefined ? [] : `${side} ${actions[i]}`));
@@ -38,7 +38,7 @@ export function parseTitle(text: string): readonly RowTitle[] {
   const [, paths, plural, ...rest] = TITLE.exec(text) ?? [];
   const both = plural?.replace(' ', 's ');
   const [local = both, remote = both, notes = ''] = rest;
-  if (paths === undefined || (local ?? remote) === undefined) return [];
+  if (paths === undefined) return [];
   const timing = notes.split(', ').find((note) => note !== '' && note !== MIRRORED);
   const title = { paths: paths.split(', '), actions: [local, remote], timing, isMirrored: notes.includes(MIRRORED) };
   return title.isMirrored ? [title, mirrored(title)] : [title];

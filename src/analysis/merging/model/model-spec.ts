@@ -109,6 +109,14 @@ export const sourceSchema = z.preprocess(
   z.string('must be the source text of a function').max(19_900),
 );
 
+/** The title of a row. Captures the paths, the action of both sides or of local and remote, and the notes. */
+export const TITLE =
+  /^(.+): (?:only )?(?=both |local |remote )(?:both ([a-z ]+?)|(?:local ([a-z ]+?))?(?:, )?(?:remote ([a-z ]+?))?)(?: \((.+)\))?$/s;
+const titleSchema = z
+  .string()
+  .overwrite((text) => text.trimEnd())
+  .regex(TITLE, 'must be the title of a row, such as "tags: only local removes an item"');
+
 const flag = z.boolean().optional();
 const policy = z.enum(['remove-wins', 'update-wins']);
 
@@ -152,16 +160,7 @@ export const modelSchema = exactObject('model property', {
   waive: z.array(z.enum(ALGEBRAIC_LAWS)).optional(),
   declines: flag,
   extraFields: flag,
-  intended: z
-    .array(
-      z
-        .string()
-        .regex(
-          /: (only )?(local|remote|both) [a-z]/,
-          'must be the title of a row, such as "tags: only local removes an item"',
-        ),
-    )
-    .optional(),
+  intended: z.array(titleSchema).optional(),
   tolerance: z.number().min(0).optional(),
   edits: z.record(z.string(), sourceSchema, 'must be an object that maps names to functions').optional(),
   invariant: sourceSchema.optional(),
