@@ -73,9 +73,11 @@ it('explains siblings once, however many replicas receive them', async () => {
     await lab.partition([['n1', 'n2']]);
     await lab.client('phone').put('cart', ['pen', 'ink'], { via: 'n1' });
     await lab.client('laptop').put('cart', ['pen', 'cup'], { via: 'n5' });
+    await lab.runFor(300);
     await lab.heal();
     await lab.runFor(30_000);
   });
+  expect(story.filter((text) => text.includes(' stores '))).toHaveLength(2); // a retry on a fallback is no new write
   expect(story.filter((text) => /network|siblings|neither/.test(text))).toMatchInlineSnapshot(`
     [
       "The network splits: n1 and n2 cannot reach n3, n4 and n5.",

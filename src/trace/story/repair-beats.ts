@@ -14,6 +14,8 @@ import { agree, keyText, nodesText, quoted, versionsText } from './wording';
 const MAX_REMEMBERED = 2_000;
 /** The Merkle view narrates at most one round without a difference in this much lab time. */
 const AGREED_ROUND_GAP_US = 10_000_000;
+/** For this long after a fault it narrates none, because the user is waiting for the round that finds a difference. */
+const AFTER_FAULT_US = 120_000_000;
 /** A round that has been silent for this long is no longer followed. */
 const ROUND_TIMEOUT_US = 2_000_000;
 
@@ -33,6 +35,7 @@ export class RepairBeats {
   private stale: readonly NodeId[] = [];
   private round: { readonly id: string; readonly nodes: readonly NodeId[]; readonly at: number } | undefined;
   private agreedAt = Number.NEGATIVE_INFINITY;
+  private faultyAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly list: BeatList,
@@ -42,6 +45,7 @@ export class RepairBeats {
 
   /** REQUIRES: the facts do not include the event yet. */
   add(event: NodeEvent): void {
+    if (!this.facts.isHealthy) this.faultyAt = event.at;
     if (event.kind.startsWith('Hint')) this.handOff(event);
     else if ('round' in event) this.compare(event);
     else if (event.kind === 'VersionStored') this.store(event);
@@ -244,7 +248,7 @@ export class RepairBeats {
           'waiting',
           `${node} and ${peer} compare Merkle trees. The root hashes differ, so they follow the differing branches.`,
         );
-      } else if (differing === 0 && at - this.agreedAt >= AGREED_ROUND_GAP_US) {
+      } else if (differing === 0 && at - this.agreedAt >= AGREED_ROUND_GAP_US && at - this.faultyAt >= AFTER_FAULT_US) {
         this.agreedAt = at;
         say(
           'merkle-roots-agree',

@@ -74,6 +74,7 @@ export class RequestBeats {
       coordinator: undefined,
       needed: 0,
       targets: [],
+      replacements: new Set(),
       responders: [],
       returned: new Map(),
       write: undefined,
@@ -102,7 +103,10 @@ export class RequestBeats {
     } else if (event.kind === 'StorePhaseStarted') request.responders = [...event.held];
     else if (event.kind === 'ReplicaAnswered' && !request.isDecided) request.responders.push(event.replica);
     else if (event.kind === 'RequestAnswered') request.isDecided = true;
-    else if (event.kind === 'VersionMinted') request.write = this.facts.recordWrite(event, request.client);
+    else if ((event.kind === 'ReplicaTimedOut' || event.kind === 'ReplicaRefused') && event.replacement !== undefined) {
+      request.targets.push({ node: event.replacement, standsInFor: event.replica });
+      request.replacements.add(event.replacement);
+    } else if (event.kind === 'VersionMinted') request.write = this.facts.recordWrite(event, request.client);
     else if (event.kind === 'RequestRefused') request.refusal = event;
     else if (event.kind === 'RequestClosed') request.isClosed ||= event.node === (request.coordinator ?? event.node);
   }
@@ -142,8 +146,7 @@ export class RequestBeats {
         const why = event.because === 'disk-full' ? 'its disk is full' : 'it cannot store a hint';
         const next = event.replacement === undefined ? '' : `, so ${node} tries ${event.replacement}`;
         const text = `${event.replica} rejects the write because ${why}${next}.`;
-        if (event.replacement !== undefined)
-          request.targets.push({ node: event.replacement, standsInFor: event.replica });
+
         this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
         return;
       }
@@ -163,12 +166,11 @@ export class RequestBeats {
     setBounded(this.messages, event.id, request, MAX_KEPT * 16);
     if (type === 'ReturnReplica') this.recordRead(request, node);
     if ((type !== 'ReplicatePut' && type !== 'ReadReplica') || request.detail === 'brief') return;
-    const beat = this.list.current(
-      (each) => each.request === event.request && each.nodes[0] === node && each.kind !== 'message-lost',
-    );
-    if (beat?.kind === 'timed-out' || beat?.kind === 'replica-rejected') return; // that beat names the recipient
+    if (request.replacements.has(to)) return; // the beat of the timeout or rejection names this recipient
     const kind = type === 'ReadReplica' ? 'read-sent' : 'write-stored';
-    const earlier = beat?.kind === kind ? beat : undefined;
+    const earlier = this.list.current(
+      (each) => each.request === event.request && each.nodes[0] === node && each.kind === kind,
+    );
     const nodes = [...new Set([node, ...(earlier?.nodes ?? []), to])];
     const others = nodesText(nodes.slice(1));
     const { write, received } = request;
@@ -219,9 +221,11 @@ export class RequestBeats {
 
   private timeOut(request: StoryRequest, { node, replica, replacement, afterUs }: NodeEvent<'ReplicaTimedOut'>): void {
     const isFallback = request.targets.some((target) => target.node === replica && target.standsInFor !== undefined);
-    if (replacement !== undefined) request.targets.push({ node: replacement, standsInFor: replica });
+
     const { down, cut } = this.facts;
     const isFutile = replacement !== undefined && (down.has(replacement) || cut.has(`${node}>${replacement}`));
+    const isOver = request.isAnswered && this.followed.at(-1) !== request; // the user has moved on to another request
+    if (isOver && (isFutile || replacement === undefined)) return;
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;

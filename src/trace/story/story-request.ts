@@ -19,6 +19,8 @@ export interface StoryRequest {
   coordinator: NodeId | undefined;
   needed: number;
   readonly targets: Target[];
+  /** The targets that were added after another timed out or rejected the request. */
+  readonly replacements: Set<NodeId>;
   /** The replicas that have responded in the current phase. */
   responders: NodeId[];
   /** What each replica held when it responded to a read. */
