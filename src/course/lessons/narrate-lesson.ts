@@ -172,13 +172,14 @@ interface PlayedStep extends Pick<FormulaScope, 'from' | 'to' | 'names'>, Pick<N
 async function playStep(step: LessonStep, moves: readonly Move[], player: Player, start: LabTime): Promise<PlayedStep> {
   const { task } = step;
   for (const [name, binding] of controlBindings(task, moves)) player.names.set(name, binding);
-  const from = await player.play(step.setup, start);
+  // Playing an empty set-up would wait for the requests that the previous step left in progress.
+  const from = step.setup.length === 0 ? start : await player.play(step.setup, start);
   let [playFrom, to] = [from, from];
   for (const move of moves) {
     const end = await player.playMove(move, task?.controls ?? [], from);
     [playFrom, to] = end === undefined ? [from, to] : [to, end];
   }
-  if (step.do.length > 0 && (task === undefined || moves.length > 0)) to = await player.play(step.do, from);
+  if (task === undefined || (step.do.length > 0 && moves.length > 0)) to = await player.play(step.do, from);
   return { step, moves, from, playFrom, to, names: new Map(player.names) };
 }
 
