@@ -82,7 +82,7 @@ it('explains siblings once, however many replicas receive them', async () => {
     [
       "The network splits: n1 and n2 cannot reach n3, n4 and n5.",
       "The network heals: no link is cut any more.",
-      "n2 now has “pen, ink” and “pen, cup”. It keeps both as siblings.",
+      "n1 now has “pen, ink” and “pen, cup”. It keeps both as siblings.",
       "laptop wrote “pen, cup” without having read “pen, ink”, so neither replaces the other.",
     ]
   `);
@@ -146,7 +146,7 @@ it('follows the selected key among many requests and summarises the others', asy
   expect(story).toContain('10 other requests succeed.');
 });
 
-it('names three of the keys that a join moves, and one total', async () => {
+it('states one total for the keys that a join moves', async () => {
   let moved = 0;
   const story = await narrate(async (lab) => {
     await Promise.all(Array.from({ length: 40 }, (_, i) => lab.put(`key${i}`, i)));
@@ -155,12 +155,7 @@ it('names three of the keys that a join moves, and one total', async () => {
     moved = new Set(lab.events({ node: 'n6' }).flatMap((event) => (event.kind === 'VersionStored' ? event.key : [])))
       .size;
   });
-  expect(
-    story
-      .filter((text) => text.startsWith('n6 now stores'))
-      .join()
-      .match(/key\d+/g),
-  ).toHaveLength(3);
+  expect(story).toContain('The current replicas send n6 the keys in its new ranges.');
   expect(story).toContain(`n6 has joined the ring. In all, ${moved} keys were copied.`);
 });
 

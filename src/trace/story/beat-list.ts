@@ -41,7 +41,7 @@ export class BeatList {
   private readonly main: Entry[] = [];
   /** Kept apart, so that hours of gossip do not evict the user's story. */
   private readonly background: Entry[] = [];
-  private readonly bursts = new Map<string, { readonly keys: Set<string>; readonly lastAt: LabTime }>();
+  private readonly bursts = new Map<string, { readonly first: string; readonly lastAt: LabTime }>();
   private readonly summaries = new Map<string, Summary>();
 
   constructor(
@@ -131,13 +131,12 @@ export class BeatList {
     return key === this.selectedKey;
   }
 
-  /** Whether to narrate work on this key: the first `limit` keys of a burst are followed, and so is the selected key. */
-  follows(work: string, key: string, limit = 1): boolean {
+  /** Whether to narrate work on this key: the first key of a burst is followed, and so is the selected key. */
+  follows(work: string, key: string): boolean {
     const known = this.bursts.get(work);
-    const keys = known !== undefined && this.at - known.lastAt < BURST_US ? known.keys : new Set<string>();
-    if (keys.size < limit) keys.add(key);
-    this.bursts.set(work, { keys, lastAt: this.at });
-    return keys.has(key) || this.isSelected(key);
+    const first = known !== undefined && this.at - known.lastAt < BURST_US ? known.first : key;
+    this.bursts.set(work, { first, lastAt: this.at });
+    return key === first || this.isSelected(key);
   }
 
   /** Counts the current event in the summary of this kind, which moves to the end of the list. */

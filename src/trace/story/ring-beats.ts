@@ -1,6 +1,6 @@
-// Beats for ring changes: the request, a few of the keys that move, and one total at the end.
+// Beats for ring changes: the request, the keys on their way, and one total at the end.
 import type { NodeId } from '../../base/ids';
-import { joinWithAnd } from '../../base/text/format-list';
+
 import type { RingChange } from '../events/event';
 import { countText } from '../text/units';
 import type { Beat } from './beat';
@@ -8,7 +8,6 @@ import type { BeatList, Draft } from './beat-list';
 import type { NodeEvent } from './cluster-facts';
 import { agree, keyText, nodesText, shortReason } from './wording';
 
-const NAMED_KEYS = 3;
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
 const MAX_COUNTED_KEYS = 200_000;
 
@@ -28,8 +27,7 @@ export class RingBeats {
   private progress: Progress | undefined;
   /** A change has been asked for, and has been neither begun nor rejected. */
   private isRequested = false;
-  /** The keys that the latest beat names. */
-  private named: readonly string[] = [];
+
   /** The reasons for waiting that have been narrated for the current change. */
   private readonly waits = new Set<string>();
 
@@ -117,7 +115,7 @@ export class RingBeats {
     const text =
       change.kind === 'remove'
         ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-        : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some' : `${change.node}’s`} ranges.`;
+        : `${node} announces a new ring: ${subject} takes over ${change.kind === 'add' ? 'its share of the' : `${change.node}’s`} ranges, so it needs their keys.`;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say('ring-change-begun', text, [node, subject, ...others]);
   }
@@ -135,12 +133,8 @@ export class RingBeats {
     const keys = this.progress?.keys;
     if (keys === undefined || keys.has(key) || keys.size > MAX_COUNTED_KEYS) return;
     keys.add(key);
-    if (!this.list.follows('streamed', key, NAMED_KEYS)) return;
-    const earlier = this.list.current(({ kind, nodes }) => kind === 'key-copied' && nodes[0] === node);
-    this.named = [...(earlier === undefined ? [] : this.named), keyText(key)];
-    const stores = `${node} now stores ${joinWithAnd(this.named)}`;
-    const text = [`${stores}, which ${agree(this.named, 'lies', 'lie')} in its new ranges.`, `${stores}.`];
-    this.list.extend(earlier, { kind: 'key-copied', topic: 'ring', text, nodes: [node], key: earlier?.key ?? key });
+    if (!this.list.isSelected(key)) return; // the ring chooses a few other keys to draw
+    this.say('key-copied', `${node} now stores ${keyText(key)}, which lies in its new ranges.`, [node], 'neutral', key);
   }
 
   private finish({ change, keys }: Progress): void {

@@ -52,7 +52,9 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   for (const sprite of sprites) {
     const { flight, phase } = sprite;
     const isHint = flight.type === 'DeliverHint';
-    if (isTransfer(flight.type) || (phase !== 'flying' && !(isHint && phase === 'arrived'))) continue;
+    // Without a story, a hint passes too quickly to be read, so its label stays a little longer.
+    const lingers = isHint && phase === 'arrived' && followed.beat === undefined;
+    if (isTransfer(flight.type) || (phase !== 'flying' && !lingers)) continue;
     if (!inStory(flight) && !isHint && !isOfKey(flight)) continue;
     const link = `${flight.from}>${flight.to}`;
     if (!byLink.has(link) || inStory(flight) || (isHint && flight.key === followed.key)) byLink.set(link, sprite);
