@@ -322,7 +322,7 @@ describe('a node that cannot persist ring state because its disk is full (rule 3
   it('acknowledges a newer ring with `voting: false` until it has space', () => {
     const full = new FullNode('n3');
     expect(sentOf(full.take({ kind: 'AdoptRing', ring: next }))).toEqual([
-      { kind: 'AcknowledgeRing', ring: { term: 0, epoch: 1 }, voting: false, isDiskFull: true },
+      { kind: 'AcknowledgeRing', ring: { term: 0, epoch: 1 }, voting: false },
     ]);
     full.hasRoom = true;
     full.tick();

@@ -81,22 +81,25 @@ describe('a newly added node', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('waits to join, with a warning, if three of five members were wiped and a fourth is down', async () => {
+  it('joins without a warning if three of five members were wiped and a fourth is down', async () => {
     const warnings = await collectWarnings(async (lab) => {
       await lab.kill('n5');
       for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
       await lab.addNode();
       await lab.whenIdle();
+      expect(lab.events({ kind: 'ClaimantAppointed' })).not.toEqual([]);
+      expect(lab.view('ring').members).toHaveLength(6);
     });
-    const reason =
-      'has votes from 1 of 5 nodes and needs a majority to become claimant; if too many nodes have failed permanently, remove or replace each of them, then remove it again to stop waiting for it';
-    expect(warnings).toEqual([
-      expect.stringContaining('the addition of n6 is waiting at n6: n6 has no response from its seed node, n1'),
-      ...['n1', 'n2', 'n3'].map(
-        (node) =>
-          `the addition of n6 is waiting at ${node}: ${node} ${reason}. A node that is down, or has lost its disk, has no vote on the ring.`,
-      ),
-      expect.stringContaining(`a ring change is pending: n3 ${reason}`),
-    ]);
+    expect(warnings).toEqual([]);
+  });
+
+  it('waits to join, with a warning, while three of five members are down', async () => {
+    const warnings = await collectWarnings(async (lab) => {
+      for (const node of ['n3', 'n4', 'n5']) await lab.kill(node);
+      await lab.addNode();
+      await lab.whenIdle();
+      expect(lab.view('ring').members).toHaveLength(5);
+    });
+    expect(warnings).toEqual([expect.stringContaining('a majority must adopt ring 0.1 first, and n3, n4, n5 did not')]);
   });
 });

@@ -70,7 +70,7 @@ it('the partition summary shows each side’s value, hints and client, both live
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
-  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: returns "pen".');
+  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: returns pen (R=2, responses: n4, n3).');
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(10_000);
   expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);
@@ -96,8 +96,8 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
   await lab.client('laptop').get(KEY, { via: 'n1' });
   expect(shown(lab).clients).toMatchObject([
-    { response: 'stale: returns "pen"', tone: 'warn' },
-    { written: ' = "ink"', tone: 'ok' },
+    { response: 'stale: returns pen', tone: 'warn' },
+    { written: ' = ink', tone: 'ok' },
   ]);
   expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
     ['write', 'n3', 'n4'],
