@@ -160,7 +160,6 @@ test('a class continues after the teacher reloads, and the teacher’s lab keeps
   await expect(classBar(page)).toContainText('1 waiting until you press Play');
   await page.reload();
   await expect(ann.getByText('may or may not have taken effect')).toBeVisible();
-  await page.getByRole('button', { name: 'Play', exact: true }).click(); // the reload keeps the pause
   await clickButton(ann, 'Refresh');
   await expect(ann.getByRole('listitem')).toHaveText([/ink/, /apples/]);
 

@@ -147,6 +147,17 @@ for (const seed of [1, 2])
     }
   });
 
+test('a reload keeps the user’s pause, but not a program’s', async ({ page }) => {
+  await openPaused(page, 1);
+  await reload(page);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  for (const _ of [1, 2]) {
+    await reload(page);
+    expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
+  }
+});
+
 test('a put that is pressed while the history is still loading waits for its context', async ({ page }) => {
   await openPaused(page, 1);
   await inPage(page, (lab) => lab.speed(5).then(lab.play));

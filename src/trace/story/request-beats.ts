@@ -224,14 +224,16 @@ export class RequestBeats {
 
     const { down, cut } = this.facts;
     const isFutile = replacement !== undefined && (down.has(replacement) || cut.has(`${node}>${replacement}`));
-    const isOver = request.isAnswered && this.followed.at(-1) !== request; // the user has moved on to another request
-    if (isOver && (isFutile || replacement === undefined)) return;
+    // After the user has moved on to another request, only a write's hint is worth a beat.
+    const isOver = request.isAnswered && this.followed.at(-1) !== request;
+    if (isOver && (isFutile || replacement === undefined || request.received.op === 'get')) return;
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
       if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
       const tries = `${waited}, so ${node} tries ${nodesText(fallbacks)} instead.`;
       if (request.received.op === 'get') return tries;
+      if (isOver) return [`${waited} to the earlier write, so ${node} sends it to ${nodesText(fallbacks)}.`, tries];
       return [`${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`, tries];
     });
   }

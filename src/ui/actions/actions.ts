@@ -32,6 +32,7 @@ import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { openDialog, useUiStore } from '../state/ui-store';
+import { keepPause } from '../state/user-playback';
 import type { ActionRunner } from './action-runner';
 import { nodeActions } from './node-actions';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
@@ -66,6 +67,7 @@ const createActionRunner =
       else notifyLessonActive(lab);
       return undefined;
     }
+    keepPause(lab);
     const wasOpen = lab.status().phase === 'open';
     try {
       return await asUserAction(act);

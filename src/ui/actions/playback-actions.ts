@@ -7,6 +7,7 @@ import type { HistoryPlayer } from '../state/history-player';
 import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
+import { keepSpeed, pauseAsUser } from '../state/user-playback';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
@@ -20,7 +21,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
   const seekToStart = async (playing?: true): Promise<void> => {
-    if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
+    if (lab.status().transport === 'playing') await withErrorToast(() => pauseAsUser(lab));
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
   /** Returns false if nothing is narrated, as in a comparison of runs. */
@@ -33,7 +34,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (direction === 1 && currentViewPosition() === 'live')
         await navigator.showNext((hasBeat) => stepUntil(lab, hasBeat, NO_NEXT_BEAT));
       else if (beat !== undefined) {
-        if (lab.status().transport === 'playing') await lab.pause();
+        if (lab.status().transport === 'playing') await pauseAsUser(lab);
         navigator.goTo(beat);
       } else if (direction === 1) goTo('live');
       else toast('This is the start of the story.', { id: PAUSED_TOAST });
@@ -49,7 +50,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       toast.dismiss(PAUSED_TOAST);
       const shown = currentViewPosition();
       if (shown === 'live')
-        await withErrorToast(() => (lab.status().transport === 'playing' ? lab.pause() : lab.play()));
+        await withErrorToast(() => (lab.status().transport === 'playing' ? pauseAsUser(lab) : lab.play()));
       else if (shown.playing === true) player.pause();
       else player.play();
     },
@@ -83,7 +84,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     back: async () => {
       const { stride } = useUiStore.getState();
 
-      if (lab.status().transport === 'playing') await withErrorToast(() => lab.pause());
+      if (lab.status().transport === 'playing') await withErrorToast(() => pauseAsUser(lab));
       const index = traceIndexOf(lab, currentViewPosition());
       const before =
         stride === 'event'
@@ -92,7 +93,10 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },
-    setSpeed: (speed: Speed) => withErrorToast(() => lab.speed(speed)),
+    setSpeed: (speed: Speed) => {
+      keepSpeed(lab, speed);
+      return withErrorToast(() => lab.speed(speed));
+    },
     backToNow: () => player.backToNow(),
     /** Pauses the lab and seeks to the start of the retained trace. */
     toStart: () => seekToStart(),

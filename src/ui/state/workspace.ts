@@ -15,6 +15,7 @@ import { faultHistory } from './fault-history';
 import { openMainLab } from './main-lab';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from './runs';
 import { STAGES, useUiStore } from './ui-store';
+import { keepPause, keepSpeed, userPlayback } from './user-playback';
 import { withoutHistoryEntry } from './view-history';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from './workspace-record';
 
@@ -84,7 +85,7 @@ function save(): void {
   const at = viewPosition === 'live' ? undefined : viewPosition.at;
   const workspace: Workspace = {
     hash: window.location.hash,
-    main: { ...labState(mainLab), session: mainLab.view('cluster').session },
+    main: { ...labState(mainLab), ...mainPlayback(mainLab), session: mainLab.view('cluster').session },
     runs: runs.map(({ id, name, lab, fork, route, isSame, mismatch, skippedCommands }) => ({
       ...{ id, name, fork, route, isSame, mismatch, skippedCommands },
       ...labState(lab),
@@ -106,6 +107,11 @@ const labState = (lab: ObservableLab): z.output<typeof labSchema> => ({
   faults: faultHistory.all(lab).map(({ label, undo }) => ({ label, undo: undo?.kind === 'disk' ? undefined : undo })),
 });
 
+function mainPlayback(lab: ObservableLab) {
+  const { speed, isPaused } = userPlayback(lab);
+  return { speed, isPaused: isPaused || isAutoPaused(lab) };
+}
+
 function runText({ source, lab }: OpenRun): string {
   const commands = lab.commandLog();
   const until = labTime(Math.max(lab.now(), addTime(commands.at(-1)?.at ?? labTime(0), 1)));
@@ -116,7 +122,11 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
   const isSamePage = saved.hash === window.location.hash;
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
   const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
-  if (ids.has(MAIN_RUN)) restoreLabState(mainLab, saved.main);
+  if (ids.has(MAIN_RUN)) {
+    restoreLabState(mainLab, saved.main);
+    keepSpeed(mainLab, saved.main.speed);
+    if (saved.main.isPaused && !saved.main.isAutoPaused) keepPause(mainLab);
+  }
   const showsMain = isSamePage && ids.has(saved.shown);
   if (showsMain) restoreView(saved.view, mainLab);
   const staysAway = showsMain

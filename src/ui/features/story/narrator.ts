@@ -7,6 +7,7 @@ import type { Beat } from '../../../trace/story/beat';
 import { currentNodes } from '../../context/nodes';
 import { type StoryNavigator, useStoryStore } from '../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../state/ui-store';
+import { pauseAsUser } from '../../state/user-playback';
 import { mainEventBefore, traceIndexOf } from '../../state/view-at';
 import { StoryFeed } from './story-feed';
 import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
@@ -118,7 +119,7 @@ export class Narrator implements StoryNavigator {
       return this.unread().length > 0;
     };
     this.pauseAfter = undefined;
-    if (this.lab.status().transport !== 'paused') await this.lab.pause();
+    if (this.lab.status().transport !== 'paused') await pauseAsUser(this.lab);
     this.isStepping = true;
     if (!hasBeat()) await advance(hasBeat);
     const [beat] = this.unread();
@@ -306,7 +307,7 @@ export class Narrator implements StoryNavigator {
     if (!isRead || (pauseAfter.what === 'action' && !this.isActionOver())) return;
     this.pauseAfter = undefined;
     this.readAtMs = performance.now() + PAUSE_MARGIN_MS;
-    void this.lab.pause().catch(() => undefined); // a failure appears in the lab's status
+    void pauseAsUser(this.lab).catch(() => undefined); // a failure appears in the lab's status
   }
 
   /** The least pace between two beats. It is 0 if the plain `auto` speed is fast enough. */
