@@ -119,7 +119,8 @@ function runText({ source, lab }: OpenRun): string {
 }
 
 async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {
-  const isSamePage = saved.hash === window.location.hash;
+  // An address that names a lesson or an exercise opens it, even if it had not yet replaced the displayed run.
+  const isSamePage = saved.hash === window.location.hash && !/[#&-](lesson|chapter|exercise)=/.test(saved.hash);
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
   const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
   if (ids.has(MAIN_RUN)) {
