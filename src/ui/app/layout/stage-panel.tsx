@@ -1,6 +1,6 @@
 // The stage is the centre of the page. It shows the chosen diagram, with notices above and guarantee checks below.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useViewSelector } from '../../context/lab-context';
@@ -56,16 +56,26 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
       <div className="flex min-h-0 flex-1 flex-col">
         <StageView stage={stage} />
       </div>
-      {only === undefined && (hasBeat || !isFirstScreen) && (
-        <div className="mx-3 mb-1.5 h-16 shrink-0 @xl:h-13">
-          <Caption />
-        </div>
-      )}
+      {only === undefined && (hasBeat || !isFirstScreen) && <CaptionSlot />}
       {isRing && <OwnershipCard />}
       {isRing && <UntracedLoadNotice />}
       {isRing &&
         (isFirstScreen ? <div className="h-10 shrink-0 [@container(max-height:26rem)]:hidden" /> : <GuaranteeChips />)}
     </StageSection>
+  );
+}
+
+/** Takes the caption's room before the caption has loaded, so that the diagram does not move when it appears. */
+function CaptionSlot() {
+  useLayoutEffect(() => {
+    const count = (change: number) => useStoryStore.setState(({ captions }) => ({ captions: captions + change }));
+    count(1);
+    return () => count(-1);
+  }, []);
+  return (
+    <div className="mx-3 mb-1.5 h-16 shrink-0 @xl:h-13">
+      <Caption />
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 // The stage's caption: the current beat, or the event that the user has stepped to.
-import { useEffect } from 'react';
+
 import type { Beat } from '../../../trace/story/beat';
 import { describeEvent } from '../../../trace/text/describe-event';
 import { useStoryStore } from '../../state/story-store';
@@ -15,11 +15,6 @@ const BORDERS: Readonly<Record<Beat['tone'], string>> = {
 export function Caption() {
   const beat = useStoryStore((story) => story.current);
   const event = useStoryStore((story) => story.steppedTo);
-  useEffect(() => {
-    const count = (change: number) => useStoryStore.setState(({ captions }) => ({ captions: captions + change }));
-    count(1);
-    return () => count(-1);
-  }, []);
   const text = event === undefined ? beat?.text : describeEvent(event);
   const border =
     text === undefined

@@ -95,8 +95,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
       onPointerUp: (event: PointerEvent<SVGSVGElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
-        // The last moves may not have been rendered into `stroke` yet, so end it where the pointer is released.
-        if (stroke !== undefined) drawn({ ...stroke, path: [...stroke.path, pointerPosition(event)] });
+        if (stroke !== undefined) drawn(stroke);
         // Ignore the second click of a double click on a link, because it would undo the cut.
         else if (!start.again || start.target?.kind !== 'link') click(start.target);
         endGesture();
