@@ -27,7 +27,7 @@ it('most plans with a short grace period reach a `confirmed` purge (rule 28)', (
 });
 
 it('a plan that loses more nodes than the settings tolerate is still checked', () => {
-  const config = { consistency: 'cp' } as const;
+  const config = { consistency: 'cp', conflicts: 'siblings' } as const;
   const reports = [1, 2, 3].map((seed) => runSeed(seed, { operations: 60, scenario: 'lost-majority', config }));
   expect(reports.flatMap(({ checked }) => checked)).toEqual(
     expect.arrayContaining(['acknowledged-writes-kept', 'linearizability', 'ring-agreement']),
