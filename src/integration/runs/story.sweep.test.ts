@@ -92,8 +92,13 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
       'the replica’s value',
     );
   }
-  if (kind.endsWith('-stored') && last.kind === 'VersionStored')
-    check(values.length === 0 || previewsOf(last).includes(values[0] ?? ''), 'stored value');
+  if (kind.endsWith('-stored') && last.kind === 'VersionStored') {
+    const stored = matches(text.replace(/ in place of .*/, ''), /“([^”]*)”/g);
+    check(
+      stored.every((value) => previewsOf(last).includes(value)),
+      'stored value',
+    );
+  }
   if (kind === 'stale-read-explained' && text.includes('no overlap')) {
     const [writers = [], readers = []] = text.split('this read').map((half) => matches(half, NODE));
     check(
