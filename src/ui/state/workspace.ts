@@ -82,7 +82,9 @@ function save(): void {
   const responses = [...forms].flatMap(([client, { given }]) =>
     given?.single === undefined ? [] : { client, request: given.request, value: toValueInput(given.single) },
   );
-  const at = viewPosition === 'live' ? undefined : viewPosition.at;
+  // A stopped lab is reloaded to get it running again, which it would not do while its history is displayed.
+  const hasStopped = labOf(shown)?.status().phase === 'failed';
+  const at = viewPosition === 'live' || hasStopped ? undefined : viewPosition.at;
   const workspace: Workspace = {
     hash: window.location.hash,
     main: { ...labState(mainLab), ...mainPlayback(mainLab), session: mainLab.view('cluster').session },
