@@ -155,8 +155,29 @@ it('states one total for the keys that a join moves', async () => {
     moved = new Set(lab.events({ node: 'n6' }).flatMap((event) => (event.kind === 'VersionStored' ? event.key : [])))
       .size;
   });
-  expect(story).toContain('The current replicas send n6 the keys in its new ranges.');
+  expect(story).toContain('The current replicas send n6 copies of those keys.');
   expect(story).toContain(`n6 has joined the ring. In all, ${moved} keys were copied.`);
+});
+
+it('says that a join waits only if it is blocked', async () => {
+  let briefWaits = 0;
+  // The claimant reports a wait only if its periodic check falls into the join.
+  for (let ms = 0; ms < 1000 && briefWaits === 0; ms += 40) {
+    const story = await narrate(async (lab) => {
+      await lab.runFor(ms);
+      await lab.addNode();
+      await lab.runFor(1000);
+      briefWaits += lab.events({ kind: 'RingChangeWaits' }).length;
+    });
+    expect(story.filter((text) => text.includes('waits'))).toEqual([]);
+  }
+  expect(briefWaits).toBeGreaterThan(0);
+  const blocked = await narrate(async (lab) => {
+    for (const node of ['n3', 'n4', 'n5']) await lab.kill(node);
+    await lab.addNode();
+    await lab.runFor(3000);
+  });
+  expect(blocked).toContainEqual(expect.stringMatching(/^The ring change waits: a majority must adopt/));
 });
 
 it('narrates gossip and flushes only in their own views', async () => {

@@ -29,6 +29,7 @@ export const ringProjection: Projection<RingState> = {
     joining: [],
     leaving: [],
     waits: undefined,
+    waitsSince: undefined,
     moves: undefined,
     followed: new Map(),
   }),
@@ -64,6 +65,7 @@ export const ringProjection: Projection<RingState> = {
         return;
       case 'RingChangeWaits':
         state.waits = event.reason;
+        state.waitsSince ??= event.at;
         return;
       case 'RingChangeBegun': {
         const { change, ownedShare, share, gains } = event;
@@ -104,7 +106,17 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void
   if (event.node !== 'lab') state.followed.set(event.node, `${term}.${epoch}`);
   if (term < state.term || (term === state.term && epoch <= state.epoch)) return;
   const members = membersAfterChanges(state.first, changes);
-  Object.assign(state, { term, epoch, claimant, changes, change, queue, members, waits: undefined });
+  Object.assign(state, {
+    term,
+    epoch,
+    claimant,
+    changes,
+    change,
+    queue,
+    members,
+    waits: undefined,
+    waitsSince: undefined,
+  });
   state.joining = joiningNodes(state);
   const removed = nodesRemovedBy(changes);
   state.leaving = state.leaving.filter((node) => !removed.has(node));

@@ -1,11 +1,11 @@
 // Beats for ring changes: the request, the keys on their way, and one total at the end.
-import type { NodeId } from '../../base/ids';
+import { type NodeId, usFromMs } from '../../base/ids';
 
 import type { RingChange } from '../events/event';
 import { countText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
-import type { NodeEvent } from './cluster-facts';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { agree, keyText, nodesText, shortReason } from './wording';
 
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
@@ -31,15 +31,22 @@ export class RingBeats {
   /** The reasons for waiting that have been narrated for the current change. */
   private readonly waits = new Set<string>();
 
-  constructor(private readonly list: BeatList) {}
+  /** A healthy change may also wait, so a wait is narrated only if it outlasts a gossip interval. */
+  private newWait: (NodeEvent<'RingChangeWaits'> & { readonly index: number }) | undefined;
+
+  constructor(
+    private readonly list: BeatList,
+    private readonly facts: ClusterFacts,
+  ) {}
 
   get isChanging(): boolean {
     return this.isRequested || this.progress !== undefined;
   }
 
-  add(event: NodeEvent): void {
+  add(event: NodeEvent, index: number): void {
     const { node } = event;
     const { progress } = this;
+    this.sayIfStillWaiting(event);
     if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
     switch (event.kind) {
@@ -67,18 +74,15 @@ export class RingBeats {
           'failure',
         );
         return;
-      case 'RingChangeWaits': {
-        const reason = event.reasonData?.code ?? event.reason;
-        if (this.waits.has(reason)) return;
-        this.waits.add(reason);
-        const text = [`The ring change waits: ${shortReason(event.reason)}.`, `The ring change waits at ${node}.`];
-        this.say('ring-change-waits', text, [node], 'waiting');
+      case 'RingChangeWaits':
+        this.newWait = { ...event, index };
         return;
-      }
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
         progress.hasStreams = true;
-        this.say('stream-started', `${node} asks the current replicas for the keys in its new ranges.`, [node]);
+        this.say('stream-started', `${node} asks the current replicas for the keys that it is now responsible for.`, [
+          node,
+        ]);
         return;
       case 'MessageSent':
         if (event.type === 'SendRange' && progress !== undefined) this.sendKeys(event, progress);
@@ -107,6 +111,23 @@ export class RingBeats {
     }
   }
 
+  private sayIfStillWaiting({ kind, node, at }: NodeEvent): void {
+    const wait = this.newWait;
+    if (wait === undefined) return;
+    const isOver = kind === 'RingChangeRefused' || (kind === 'RingAdopted' && node === wait.node);
+    if (!isOver && at - wait.at <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
+    this.newWait = undefined;
+    const reason = wait.reasonData?.code ?? wait.reason;
+    if (isOver || !this.isChanging || this.waits.has(reason)) return;
+    this.waits.add(reason);
+    const why = shortReason(wait.reason);
+    const reasons = [why, why.replace(/, (and|which) .*/, '')].map((each) => `The ring change waits: ${each}.`);
+    const text = [...reasons, `The ring change waits at ${wait.node}.`];
+    this.list.add({ kind: 'ring-change-waits', topic: 'ring', text, tone: 'waiting', nodes: [wait.node] }, [
+      wait.index,
+    ]);
+  }
+
   private begin({ node, change, gains }: NodeEvent<'RingChangeBegun'>): void {
     this.progress = { change, keys: new Set(), hasStreams: false, sources: new Set() };
     this.waits.clear();
@@ -115,7 +136,7 @@ export class RingBeats {
     const text =
       change.kind === 'remove'
         ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-        : `${node} announces a new ring: ${subject} takes over ${change.kind === 'add' ? 'its share of the' : `${change.node}’s`} ranges, so it needs their keys.`;
+        : `${node} announces a new ring, which makes ${subject} responsible for ${change.kind === 'add' ? 'some' : `${change.node}’s`} keys. ${subject} must fetch them first.`;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say('ring-change-begun', text, [node, subject, ...others]);
   }
@@ -125,7 +146,7 @@ export class RingBeats {
     if (progress.sources.has(node)) return;
     progress.sources.add(node);
     if (progress.sending !== undefined) this.list.addMessage(progress.sending, id);
-    const text = `The current replicas send ${to} the keys in its new ranges.`;
+    const text = `The current replicas send ${to} copies of those keys.`;
     progress.sending ??= this.list.add({ kind: 'keys-sent', topic: 'ring', text, nodes: [node, to] });
   }
 

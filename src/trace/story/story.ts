@@ -38,7 +38,7 @@ export class Story {
     this.faults = new FaultBeats(this.list, facts);
     this.repairs = new RepairBeats(this.list, facts, this.requests);
     this.membership = new MembershipBeats(this.list, facts);
-    this.ring = new RingBeats(this.list);
+    this.ring = new RingBeats(this.list, facts);
   }
 
   get key(): string | undefined {
@@ -88,7 +88,7 @@ export class Story {
     this.membership.add(event);
     if (!isNews) return;
     this.faults.add(event);
-    this.ring.add(event);
+    this.ring.add(event, index);
     addStorageBeat(event, list, this.requests);
     if (event.kind === 'MessageSent') list.attach(event);
   }

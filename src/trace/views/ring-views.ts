@@ -25,6 +25,8 @@ export interface RingView {
   readonly leaving: readonly NodeId[];
   /** Why the current or next ring change is blocked. */
   readonly waits: string | undefined;
+  /** When this ring version first had to wait. A healthy change may also wait, but for less than one gossip interval. */
+  readonly waitsSince: LabTime | undefined;
   /** Data movement caused by the most recently started ring change (rule 5). */
   readonly moves: RingMovesView | undefined;
   /** The ring version that each node has adopted, as `term.epoch`. Nodes still on the initial ring have no entry. */

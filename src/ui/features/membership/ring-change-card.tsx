@@ -1,11 +1,14 @@
 // Describes ring changes: blocked or queued ones in a card above the ring, and the last completed one below the node list.
 
-import { useView } from '../../context/lab-context';
+import { usFromMs } from '../../../base/ids';
+import { useLab, useView } from '../../context/lab-context';
 import { describeRingChange } from '../../selectors/ring-change-summary';
 
 /** A change that is simply running needs no card, because the ring shows it. */
 export function RingChangeCard() {
-  const { change, queue, waits } = useView().view.ring;
+  const { at, ring } = useView().view;
+  const { change, queue, waitsSince = at } = ring;
+  const waits = at - waitsSince > usFromMs(useLab().config.gossipIntervalMs) ? ring.waits : undefined;
   const [next, ...queued] = change === undefined ? queue : [change, ...queue];
   if (next === undefined || (waits === undefined && queued.length === 0)) return null;
   return (
