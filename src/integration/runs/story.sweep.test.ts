@@ -118,6 +118,21 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
   return errors;
 }
 
+it.each([
+  ['node', /\bn\d\b/, 'n9', 'nodes'],
+  ['value', /“pen”/, '“ink”', 'values'],
+  ['count', /W=2/, 'W=7', 'counts'],
+])('a sentence with a wrong %s fails the check', async (_, right, wrong, error) => {
+  const lab = await create({}, { seed: 1 });
+  await lab.put('cart', 'pen');
+  const events = lab.events();
+  const beat = beatsOf(events).find(({ text }) => text.includes('stores “pen”')) as Beat;
+  const errorsWith = (text: string) => errorsOf({ ...beat, text }, events.slice(0, beat.index), lab);
+  expect(errorsWith(beat.text)).toEqual([]);
+  expect(errorsWith(beat.text.replace(right, wrong))).toEqual([expect.stringMatching(`^${error}: `)]);
+  await lab.close();
+});
+
 describe.each(['ap', 'cp'] as const)('the story of a random run in %s mode', (consistency) => {
   it.each(['faults', 'concurrent', 'chaos'] as const)(
     'agrees with the trace, live and from a link: %s',
