@@ -133,7 +133,7 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
   const nodes = nodesInView(view, lab);
   const sides = partitionSides(nodes, view);
   const sideOf = (node: NodeId) => sides.find((side) => side.nodes.includes(node))?.name;
-  return (sides.length > 0 ? sides.flatMap((side) => side.nodes) : nodes).map((node) => {
+  return nodes.map((node) => {
     const isDown = (view.nodes.get(node)?.state ?? 'live') !== 'live';
     const hint = [sideOf(node), isDown && 'down'].filter(Boolean).join(' · ');
     return (
