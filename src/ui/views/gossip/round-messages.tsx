@@ -19,6 +19,8 @@ interface RoundMessagesProps {
 
 /** A label starts this far from its sender, in px. */
 const START_DISTANCE = 36;
+/** Questions leave one node together, and would cover each other if they all started there. In px. */
+const MAX_QUESTION_TRAVEL = 60;
 /** A flight shorter than this in wall time is not animated. */
 const MIN_ANIMATED_US = 100_000;
 
@@ -54,7 +56,8 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
       const isAnimated = !reducedMotion.matches && due - sentAt >= MIN_ANIMATED_US * pace;
       const elapsed = Math.max(0, Math.min(1, (at - sentAt) / Math.max(1, (end?.at ?? due) - sentAt)));
       const isMoving = isAnimated && at < (end?.at ?? due);
-      const start = Math.min(rest, START_DISTANCE / path.length);
+      const maxTravel = round.kind === 'confirmation' ? MAX_QUESTION_TRAVEL / path.length : 1;
+      const start = Math.max(Math.min(rest, START_DISTANCE / path.length), rest - maxTravel);
       const { x, y } = path.at(isMoving ? start + elapsed * (rest - start) : rest);
       const [label, transform] = [labels.current.get(id), `translate(${x.toFixed(1)} ${y.toFixed(1)})`];
       if (label?.getAttribute('transform') !== transform) label?.setAttribute('transform', transform);

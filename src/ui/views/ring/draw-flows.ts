@@ -2,7 +2,7 @@
 import { drawLostMarks } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
 import type { Flow } from './flows';
-import { type Box, boxAround, boxesOverlap, centreOf } from './label-placement';
+import { type Box, boxAround, centreOf } from './label-placement';
 import { pointOnPath } from './message-paths';
 import { interpolatePoint, type Point, pointAtAngle, TURN } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
@@ -13,14 +13,16 @@ const FONT_PX = 12;
 const LINE_PX = 14;
 const DIAL_PX = 22;
 const MAX_SIDE_PX = 10_000;
-/** Sideways offsets to try, in order. They all point away from the ring's centre, so a moving label keeps its side. */
-const OFFSETS = Array.from({ length: 24 }, (_, i) => 3 * i);
+/** Sideways offsets to try, in order. Those away from the ring's centre come first, so a moving label keeps its side. */
+const OFFSETS = [1, -1].flatMap((side) => Array.from({ length: 12 }, (_, i) => side * 3 * i));
+/** A timer stays for seconds, so it may also move along its link. These are fractions of the link. */
+const TIMER_SHIFTS = [0, -0.125, 0.125, -0.25, 0.25];
 
 /** `marked` is the id of the selected or hovered message. `pills` are the nodes' values, which must stay readable. */
 export function drawFlows(
   context: Context,
   flows: readonly Flow[],
-  { paths, layout: { centre } }: RingFrame,
+  { paths, points, layout: { centre, nodeRadius } }: RingFrame,
   theme: ResolvedTheme,
   marked: string | undefined,
   pills: readonly Box[],
@@ -28,6 +30,7 @@ export function drawFlows(
   if (flows.length === 0) return;
   const { scale } = theme;
   const placed: { readonly flow: Flow; readonly box: Box }[] = [];
+  const names = [...points.values()].map((point) => boxAround(point, 1.5 * nodeRadius, 1.2 * nodeRadius));
   context.globalAlpha = 1;
   context.font = `600 ${FONT_PX * scale}px ${theme.sans}`;
   // Keep the arrows off the pills. A rectangle that winds the other way is a hole in the clip.
@@ -47,17 +50,27 @@ export function drawFlows(
     const width = textWidth + (flow.remaining === undefined ? 16 : 14 + DIAL_PX) * scale;
     const height = (flow.lines.length * LINE_PX + 6) * scale;
     const side = (a.y - centre.y) * Math.cos(angle) >= (a.x - centre.x) * Math.sin(angle) ? 1 : -1;
-    const boxAt = (offset: number) => boxAround(pointAtAngle(at, -side * offset, angle), width, height);
-    const labels = placed.map(({ box }) => box);
-    const offsetClearOf = (boxes: readonly Box[], offsets: readonly number[]) =>
-      offsets.find((offset) => !boxes.some((box) => boxesOverlap(box, boxAt(offset * scale))));
-    const free = offsetClearOf([...labels, ...pills], OFFSETS.slice(0, 12)) ?? offsetClearOf(labels, OFFSETS);
-    placed.push({ flow, box: boxAt((free ?? 0) * scale) });
+    const isTimer = flow.remaining !== undefined;
+    const candidates = (isTimer ? TIMER_SHIFTS : [0]).flatMap((shift) => {
+      const point = interpolatePoint(a, b, flow.along + shift);
+      return OFFSETS.map((offset) => boxAround(pointAtAngle(point, -side * offset * scale, angle), width, height));
+    });
+    placed.push({ flow, box: leastCovering(candidates, [...placed.map(({ box }) => box), ...pills, ...names]) });
   }
   context.restore();
   for (const { flow, box } of placed)
     drawLabel(context, flow, box, theme, marked !== undefined && flow.message?.id === marked);
 }
+
+/** Returns the first of the candidates that covers the smallest area of the obstacles. */
+function leastCovering(candidates: readonly Box[], obstacles: readonly Box[]): Box {
+  const covered = candidates.map((box) => obstacles.reduce((sum, other) => sum + overlapArea(box, other), 0));
+  return candidates[covered.indexOf(Math.min(...covered))] as Box;
+}
+
+const overlapArea = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
 /** A message's line is thick as far as it has come. A timer's line is dashed, and ends where its message was lost. */
 function drawArrow(

@@ -63,7 +63,7 @@ describe('the ring during a request', () => {
     expect(waiting.client?.quorum).toEqual({ name: 'W', needed: 3, nodes: ['n1', 'n4'] });
 
     const hinted = shownAt(lab, timeOf(lab, 'ReplicatePut', 0, 'n2'));
-    expect(texts(hinted.timers)).toEqual(['n1>n3 timed out: after 100 ms']);
+    expect(texts(hinted.timers)).toEqual(['n1>n3 timed out']);
     expect(hinted.messages).toEqual(['n1>n2 hint for n3: pen, cup']);
 
     const delivery = shownAt(lab, timeOf(lab, 'DeliverHint'));

@@ -89,7 +89,7 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
       to,
       // The timer keeps clear of the cross, and of the other messages that leave the same sender.
       along: isLost && reach < 0.9 ? 0.75 : 0.5,
-      lines: isOver ? ['timed out', `after ${durationText(timeoutMs)}`] : ['waiting', left],
+      lines: isOver ? ['timed out'] : ['waiting', left],
       tone: 'warn',
       remaining: isOver ? 0 : isStill ? 1 : Math.max(0, 1 - elapsed),
       lostAt: isLost ? (reach < 0.9 ? 0.5 : 0.94) : undefined,
