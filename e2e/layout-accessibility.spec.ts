@@ -128,7 +128,7 @@ test('the node menu, history banner and projector mode do not cover any node', a
 test('the new cluster form marks every invalid field and keeps its buttons visible on a phone', async ({ page }) => {
   await openQuiet(page);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'New cluster…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await dialog.getByLabel('Capacity of n2').fill('');

@@ -1,9 +1,8 @@
 // Menu of cluster-wide actions. On small screens it also holds the items that do not fit in the top bar.
 
-import { ChevronDown, EllipsisVertical } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '../../components/button';
-import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
@@ -22,11 +21,9 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const isDesk = useScreen() === 'desk';
   const lastFault = useLastFault(lab);
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
-  const trigger = compact ? (
-    <IconButton icon={EllipsisVertical} label="Menu" framed />
-  ) : (
-    <Button>
-      Cluster <ChevronDown aria-hidden size="0.875rem" />
+  const trigger = (
+    <Button className={compact ? 'max-sm:px-0.75! max-sm:text-xs max-sm:tracking-tight' : ''}>
+      Cluster {!compact && <ChevronDown aria-hidden size="0.875rem" />}
     </Button>
   );
   return (

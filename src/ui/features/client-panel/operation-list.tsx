@@ -43,7 +43,7 @@ export function OperationList() {
       {recent.length === 0 ? (
         <p className="py-3 text-ink-2">
           No requests {view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.
-          {canAct && ' Put a value, or load the sample data from the Cluster menu (⋮ on a phone).'}
+          {canAct && ' Put a value, or load the sample data from the Cluster menu.'}
         </p>
       ) : (
         <ol>
