@@ -1,4 +1,5 @@
 // The frame shared by the Versions, Gossip, Merkle and Storage views.
+import { Loader } from 'lucide-react';
 import { createContext, type ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
@@ -19,12 +20,14 @@ interface ViewFrameProps {
   readonly controls?: ReactNode;
   /** A button that creates sample data, shown when the view is empty. */
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
+  /** Whether the first picture is still being prepared. */
+  readonly isLoading?: boolean;
   /** The diagram. Its parent is a flex column that takes the remaining height. */
   readonly children?: ReactNode;
 }
 
 /** The frame is a CSS query container. It scrolls if the diagram is too tall. */
-export function ViewFrame({ name, headline, detail, controls, action, children }: ViewFrameProps) {
+export function ViewFrame({ name, headline, detail, controls, action, isLoading, children }: ViewFrameProps) {
   const canAct = useCanAct();
   const isExercise = useIsExercise(); // exercises hide the action button, which could solve the goal
   return (
@@ -50,7 +53,14 @@ export function ViewFrame({ name, headline, detail, controls, action, children }
             </Button>
           </div>
         )}
-        <div className="flex min-h-0 grow flex-col">{children}</div>
+        <div className="relative flex min-h-0 grow flex-col">
+          {children}
+          {isLoading && (
+            <p role="status" className="absolute inset-0 flex items-center justify-center gap-2 text-base text-ink-2">
+              <Loader aria-hidden size="1.25rem" className="motion-safe:animate-spin" /> Loading the diagram…
+            </p>
+          )}
+        </div>
       </div>
     </div>
   );

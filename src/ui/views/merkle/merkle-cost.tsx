@@ -5,23 +5,12 @@ import { bytesText, countText } from '../../format/numbers';
 import { countHashesCompared, sumBucketsUnder, type TreeScene } from './merkle-scene';
 import { hashCountText } from './merkle-text';
 
-/** Shows a finished round's cost in bytes, or a running round's cost so far in keys. */
-export function RoundCost({
-  round,
-  title,
-  keys,
-}: {
-  readonly round: MerkleRoundView;
-  readonly title: string;
-  readonly keys?: number | undefined;
-}) {
+/** Shows what a round has exchanged. Its bytes are known once it has ended. */
+export function RoundCost({ round, title }: { readonly round: MerkleRoundView; readonly title: string }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
-  if (sentBytes === 0) {
-    const all = keys ?? Math.max(round.keysHere, keysDiffering);
-    return <CostBars title={`${title} so far`} own={[keysDiffering, sent]} full={[all, countText(all, 'key')]} />;
-  }
+  if (sentBytes === 0) return <CostBars title={`${title} so far`} own={[0, sent]} full={[0, '…']} />;
   return (
     <CostBars
       title={title}
@@ -41,12 +30,13 @@ export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
   const sent = `${hashCountText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
   return (
     <div data-optional="">
-      <CostBars title="A round now would exchange" own={[differing, sent]} full={[all, countText(all, 'key')]} />
+      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countText(all, 'key')]} />
     </div>
   );
 }
 
-type Amount = readonly [size: number, text: string];
+/** A bar always measures bytes, so that its scale never changes. It is empty while they are unknown. */
+type Amount = readonly [bytes: number, text: string];
 
 interface BarsProps {
   readonly title: string;
@@ -56,15 +46,15 @@ interface BarsProps {
 }
 
 function CostBars({ title, own, full, children }: BarsProps) {
-  const renderBar = (name: string, [size, text]: Amount, colour: string) => (
+  const renderBar = (name: string, [bytes, text]: Amount, colour: string) => (
     <div>
       <p className="flex justify-between gap-2">
         <span className="shrink-0 text-ink-2">{name}</span>
         <span>{text}</span>
       </p>
       <div
-        className={`h-[max(0.5rem,4em-3rem)] min-w-1 rounded-sm forced-color-adjust-none ${colour}`}
-        style={{ width: `${(100 * size) / Math.max(1, own[0], full[0])}%` }}
+        className={`h-[max(0.5rem,4em-3rem)] min-w-1 rounded-sm forced-color-adjust-none ${bytes === 0 ? '' : colour}`}
+        style={{ width: `${(100 * bytes) / Math.max(1, own[0], full[0])}%` }}
       />
     </div>
   );

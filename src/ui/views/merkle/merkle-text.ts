@@ -54,8 +54,9 @@ export function roundHeadline(round: MerkleRoundView): string {
   switch (outcome) {
     case 'running':
       if (levels.length === 0) return `${node} sends its root hash to ${peer}`;
+      if (levels.length === 1 && buckets > 1) return `${node} and ${peer} have compared their root hashes`;
       if (2 ** levels.length <= buckets)
-        return `${node} and ${peer} are comparing level ${levels.length} of ${Math.log2(buckets)}`;
+        return `${node} and ${peer} have compared level ${levels.length - 1} of ${Math.log2(buckets)}`;
       return `${node} and ${peer} are exchanging the keys that differ`;
     case 'agreed':
       return `${past} the roots of ${node} and ${peer} matched`;

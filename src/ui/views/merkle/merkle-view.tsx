@@ -66,6 +66,7 @@ export function MerkleView() {
         name="merkle"
         headline={headline}
         detail={problem ?? survey?.problems[0] ?? about}
+        isLoading={pending && !isEmpty}
         action={isEmpty && !isBusy ? action : undefined}
       >
         <div aria-busy={pending} className="text-xs">
@@ -83,7 +84,7 @@ export function MerkleView() {
     run(task);
   };
   const summary = round ? (
-    <RoundSummary round={round} keys={comparison?.keys} onChoose={choose} />
+    <RoundSummary round={round} onChoose={choose} />
   ) : (
     comparison && <RepairCost scene={scene} comparison={comparison} onChoose={choose} />
   );
@@ -213,14 +214,13 @@ function Sidebar({ comparison, round, transfer, controls, children }: SidebarPro
 
 interface RoundSummaryProps {
   readonly round: MerkleRoundView;
-  readonly keys: number | undefined;
   readonly onChoose: (choice: MerkleChoice) => void;
 }
 
-function RoundSummary({ round, keys, onChoose }: RoundSummaryProps) {
+function RoundSummary({ round, onChoose }: RoundSummaryProps) {
   return (
     <>
-      <RoundCost round={round} keys={keys} title="This round exchanged" />
+      <RoundCost round={round} title="This round exchanged" />
       {round.endedAt !== undefined && (
         <ButtonRow>
           <ReplayButton round={round} onChoose={onChoose} />
@@ -231,7 +231,7 @@ function RoundSummary({ round, keys, onChoose }: RoundSummaryProps) {
   );
 }
 
-function ReplayButton({ round, onChoose }: Omit<RoundSummaryProps, 'keys'>) {
+function ReplayButton({ round, onChoose }: RoundSummaryProps) {
   const [lab, actions] = [useLab(), useActions()];
   const replay = (): void => {
     onChoose({ round: round.round });

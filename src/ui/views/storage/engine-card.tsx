@@ -127,7 +127,11 @@ type Bloom = NonNullable<TableSearch['bloom']>;
 
 /** The approximate ratio of columns to rows in the Bloom filter's grid of bits, for each display size. */
 const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
-const WIDTHS = { featured: 'mx-auto max-w-[28em]', large: 'max-w-[20em]', small: 'max-w-[30em]' } as const;
+const WIDTHS = {
+  featured: 'mx-auto max-w-[28em] rounded-lg border border-dashed border-accent bg-accent/5',
+  large: 'max-w-[20em]',
+  small: 'max-w-[30em]',
+} as const;
 
 interface BloomBitsProps {
   readonly bloom: Bloom;
@@ -148,10 +152,15 @@ function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
   return (
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
       {size !== 'featured' ? (
-        <p className="text-ink-2">Bloom filter of block {block}</p>
+        <p className="text-ink-2">
+          Bloom filter<span data-part="numbers"> of block {block}</span>
+        </p>
       ) : (
         <p className="mb-1 font-semibold">
-          Bloom filter of block {block} <span className="font-normal text-ink-2">· in memory</span>
+          Memory{' '}
+          <span className="font-normal text-ink-2">
+            · Bloom filter<span data-part="numbers"> of block {block}</span>
+          </span>
           <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
         </p>
       )}

@@ -155,6 +155,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
           ) : (
             <span data-part="legend"> · SSTables are sorted by record type, then key, and never modified</span>
           )}
+          {hidden && read?.steps.some(({ bloom }) => bloom) && ' · the Bloom filters are copied into memory'}
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">

@@ -106,7 +106,11 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
         onClick={() => key !== undefined && onFollow(key)}
         className={`flex min-h-0! w-full gap-[0.67em] rounded-sm px-1 text-left whitespace-nowrap not-disabled:hover:bg-raised pointer-coarse:pointer-events-none ${look}`}
       >
-        {isLog && <span className="font-mono text-ink-2">#{entry.sequence}</span>}
+        {isLog && (
+          <span data-part="numbers" className="font-mono text-ink-2">
+            #{entry.sequence}
+          </span>
+        )}
         <span
           className={`max-w-2/3 min-w-[4.5em] truncate font-mono ${key === undefined ? 'text-ink-2' : ''} ${struck}`}
         >

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
-import { buildStoragePicture, type Card, type StoragePicture } from './storage-picture';
+import { buildStoragePicture, type Card, type StoragePicture, withoutHiddenParts } from './storage-picture';
 import { currentClientRead, pickNodeToShow } from './storage-subject';
 import { summarizeStorage } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
@@ -192,6 +192,16 @@ describe('the Storage view', () => {
     const uninspected = storage && buildStoragePicture(storage, undefined, 'traced');
     expect(uninspected?.levels[0]?.tables.map(({ table }) => table)).toEqual([8, 6, 4]);
     expect(uninspected?.read?.steps.at(-1)).toMatchObject({ place: 4, outcome: 'found', cache: 'hit' });
+    await lab.close();
+  });
+
+  it('shows no size for a memtable of hidden records, and can number the tables from 1', async () => {
+    const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
+    const inLesson = async () => withoutHiddenParts((await shown(lab, N1, '')).picture, ['metadata', 'numbers']);
+    await lab.runFor(10);
+    expect((await inLesson()).memtable).toMatchObject({ size: '', share: 0 });
+    for (let i = 1; i <= 14; i++) await lab.put(`cart ${i}`, 'pens '.repeat(14));
+    expect((await inLesson()).levels[0]?.tables.map(({ title }) => title)).toEqual(['SSTable 2', 'SSTable 1']);
     await lab.close();
   });
 

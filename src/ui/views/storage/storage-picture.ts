@@ -109,7 +109,7 @@ export function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefine
 
 /**
  * Returns the picture without the parts named in `hidden`: 'read' (the read's path), 'unsearched' (tables that the read
- * skipped) and 'metadata' (the node's internal records).
+ * skipped), 'metadata' (the node's internal records) and 'numbers' (file numbers; tables then count from 1, by age).
  */
 export function withoutHiddenParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
@@ -120,15 +120,19 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly str
     const entries = listing.entries.filter(({ key }) => /^[dh]\//.test(key));
     const total = listing.total && listing.total - (listing.entries.length - entries.length);
     const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
-    return { ...card, ...(largest && { largest }), listing: { ...listing, entries, total } };
+    const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };
+    return { ...card, ...empty, ...(largest && { largest }), listing: { ...listing, entries, total } };
   };
   const isShown = ({ table }: TableCard) =>
     !hidden.includes('unsearched') || read === undefined || read.steps.some(({ place }) => place === table);
   const shown = levels.map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }));
-  const axis = keyAxis(
-    shown.flatMap(({ tables }) => tables),
-    read,
-  );
+  const all = shown.flatMap(({ tables }) => tables);
+  const axis = keyAxis(all, read);
+  const placed = (card: TableCard): TableCard => ({
+    ...card,
+    ...(hidden.includes('numbers') && { title: `SSTable ${all.filter(({ table }) => table <= card.table).length}` }),
+    span: axis.spanOf(card),
+  });
   return {
     ...picture,
     read,
@@ -137,7 +141,7 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly str
     memtable: memtable && withoutMetadata(memtable),
     immutable: immutable && withoutMetadata(immutable),
     levels: shown
-      .map(({ level, tables }) => ({ level, tables: tables.map((table) => ({ ...table, span: axis.spanOf(table) })) }))
+      .map(({ level, tables }) => ({ level, tables: tables.map(placed) }))
       .filter(({ tables }) => tables.length > 0),
   };
 }

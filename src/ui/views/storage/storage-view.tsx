@@ -79,6 +79,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
       headline={headline}
       detail={detail === '' ? undefined : <GlossaryText text={detail} />}
       controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={followKey} />}
+      isLoading={snapshot === undefined}
       action={!isLive || snapshot === undefined ? undefined : canFill ? (engine ? undefined : fill) : samples}
     >
       <div aria-busy={isBusy} className="in-[.lesson-stage]:my-auto">
