@@ -16,8 +16,8 @@ test('a task explains a miss from the run, can be retried, and counts as solved 
   await expect(task(page)).toHaveAttribute('data-task', 'open');
   await button(page, 'Increase N').press('Enter');
   await expect(task(page)).toContainText('Not yet. The get failed: the cart was only on paris and tokyo');
-  await button(page, 'Give a hint').click();
-  await expect(task(page)).toContainText('Hint: Both crashes');
+  await button(page, 'Give a tip').click();
+  await expect(task(page)).toContainText('Tip: Both crashes');
   await button(page, 'Increase N').press('Enter');
   await expect(task(page)).toHaveAttribute('data-task', 'solved');
   await expect(button(page, 'Increase N')).toBeFocused(); // although the run was replaced
@@ -53,6 +53,19 @@ test('a wrong prediction is explained, and asked again after a later chapter', a
   await button(page, 'All lessons').click();
   await expect(status(page, 2)).toBeVisible();
   await expect(button(page, /^Review/)).toBeHidden();
+});
+
+test('a picture shows what decides its step, and no term that comes later', async ({ page }) => {
+  await page.goto('/#chapter=3/5');
+  const disks = page.locator('[data-diagram=shares]');
+  await expect(disks.locator('[data-node=n2]')).toContainText('too full');
+  await button(page, 'Show me').click();
+  await expect(disks.locator('[data-node=n1]')).toContainText(/42 %.*1,024 tokens/);
+  await expect(disks).not.toContainText('too full');
+  await page.goto('/#chapter=8/2');
+  await expect(page.getByRole('region', { name: 'Versions on X' })).toContainText(/pen, ink.*timestamp 0\.\d+ s/);
+  await page.goto('/#chapter=9/3');
+  await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^\["book","pen"\], written by phone\./);
 });
 
 interface WrittenControl {

@@ -9,7 +9,7 @@ import type { LabEvent } from '../../trace/events/event';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { type Expression, isEventKind, isViewName } from './expression';
 import { BEGINNING, type Binding, type FormulaScope, viewAtEnd } from './scope';
-import { areValuesEqual, formatForError, isLess, requireNumber } from './values';
+import { areValuesEqual, formatForError, isLess, requireNumber, subtract } from './values';
 
 /** Throws LabError `bad-claim` if the formula refers to something that does not exist. */
 export function evaluate(expression: Expression, scope: FormulaScope, event?: LabEvent): unknown {
@@ -93,6 +93,8 @@ function evaluateBinary(operator: string, left: () => unknown, right: () => unkn
       return !isLess(left(), right());
     case 'in':
       return isInCollection(left(), right());
+    case '-':
+      return subtract(left(), right());
     default:
       return evaluateArithmetic(operator, requireNumber(left()), requireNumber(right()));
   }
@@ -100,7 +102,6 @@ function evaluateBinary(operator: string, left: () => unknown, right: () => unkn
 
 function evaluateArithmetic(operator: string, left: number, right: number): number {
   if (operator === '+') return left + right;
-  if (operator === '-') return left - right;
   if (operator === '*') return left * right;
   if (right === 0) throw new LabError('bad-claim', 'division by zero');
   return left / right;

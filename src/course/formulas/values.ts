@@ -2,6 +2,7 @@
 
 import { LabError } from '../../base/lab-error';
 import { joinWithAnd } from '../../base/text/format-list';
+import { tryParseJson } from '../../base/text/json-text';
 import type { ValueSummary } from '../../trace/events/event';
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
@@ -23,6 +24,13 @@ export const isLess = (a: unknown, b: unknown): boolean => requireNumber(a) < re
 export function requireNumber(value: unknown): number {
   if (typeof value === 'number') return value;
   throw new LabError('bad-claim', `${formatForError(value)} is not a number`);
+}
+
+/** Subtracts two numbers, or removes the items of list `b` from list `a`. A short stored JSON array is a list too. */
+export function subtract(a: unknown, b: unknown): unknown {
+  const [left, right] = [a, b].map((value) => (isValueSummary(value) ? tryParseJson(value.preview) : value));
+  if (!Array.isArray(left) || !Array.isArray(right)) return requireNumber(a) - requireNumber(b);
+  return left.filter((item) => !right.some((other) => areValuesEqual(item, other)));
 }
 
 /** Formats a value for lesson text: lists as `n1, n3 and n4`, strings unquoted. */

@@ -20,6 +20,7 @@ export const LESSON_STAGES = [
   'history',
   'waterfall',
   'keys',
+  'shares',
 ] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
 const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers', 'clocks'] as const;
@@ -42,6 +43,8 @@ const showSchema = exactObject('field', {
   highlight: z.array(boundedTextSchema(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
   hide: z.array(boundedTextSchema(60)).max(16).optional(),
+  /** The size of each node's disk in the `shares` view. */
+  sizes: z.record(boundedTextSchema(200), z.number().min(1).max(100)).optional(),
   tab: z.enum(TABS).optional(),
   key: boundedTextSchema(1024).optional(),
   node: boundedTextSchema(200).optional(),

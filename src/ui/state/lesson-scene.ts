@@ -13,6 +13,7 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   history: 'Request history',
   waterfall: 'Request timing',
   keys: 'Keys on each node',
+  shares: 'Each node’s share of the ring',
 };
 
 export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {

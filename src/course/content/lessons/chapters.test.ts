@@ -21,8 +21,9 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
     [tap('n3', 'n3', 'n4'), 'a node that it does not need is still running'],
   ],
   'modulo-partitioning': [
-    [[{ picked: ['jam', 'bowl', 'hat'] }], '“jam” moved from n0 to n1'],
-    [[{ picked: ['hat'] }], 'You left out “bowl”, which stayed on n1'],
+    [[{ picked: ['jam', 'bowl'] }], '“jam” moved from n0 to n1'],
+    [[{ picked: ['hat', 'book'] }], '“book” moved from n3 to n4'],
+    [[{ picked: ['hat'] }], 'You selected 1'],
   ],
   'consistent-hashing': [
     [[{ count: 256 }], 'n5 owns 21 % of the ring, which is 1.88 times its fair share'],
@@ -62,6 +63,9 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
   'merging-carts': [
     [[{ items: ['tea', 'jam', 'pen', 'ink', 'hat'] }], 'the phone removed it. Your cart brings it back'],
     [[{ items: ['pen'] }], 'the phone added it. Your cart loses it'],
+    [[{ items: ['jam', 'pen', 'ink', 'hat'] }], 'The jam is in the common ancestor but not in the laptop’s'],
+    [[{ items: ['pen', 'ink'] }], 'The hat is not in the common ancestor'],
+    [[{ items: ['ink', 'hat'] }], 'Neither device touched the pen'],
   ],
   'failure-detection': [
     [[cut('n1', 'n4'), { wait: true }], 'n4 still has a link to n2'],

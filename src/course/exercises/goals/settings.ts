@@ -6,7 +6,7 @@ import { ownedShares } from '../../../protocol/ring/ring';
 import type { Goal } from '../exercise';
 import { acknowledgedBy, clientLabel, goalMissed, goalReached, quotedValue, timeText } from './helpers';
 
-const MAX_IMBALANCE = 1.15;
+export const MAX_IMBALANCE = 1.15;
 
 /**
  * Met when no node owns more than MAX_IMBALANCE times its fair share of the ring. Fair shares follow the true machine

@@ -1,5 +1,6 @@
 // Draws a lesson step's diagram once for each compared cluster, and highlights the parts that the text mentions.
 
+import { useState } from 'react';
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
 import { summarizeSettings } from '../../format/settings-summary';
@@ -10,6 +11,7 @@ import { labOf, runName, useRuns } from '../../state/runs';
 import { LabelScale } from '../../views/common/use-theme';
 import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
+import { DiskShares } from './disk-shares';
 import { MovedKeys } from './moved-keys';
 import { ReplicaClocks } from './replica-clocks';
 import { RequestHistory } from './request-history';
@@ -46,6 +48,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
+  const firstRun = useFirstRunOfStep(lesson);
+  // These views stay mounted when a move replaces the run, so they keep their picture until the next one is ready.
+  const outlastsMoves = !isCompared && ['merkle', 'storage', 'shares'].includes(stage);
   return (
     <section
       ref={frame}
@@ -66,7 +71,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
         const lab = labOf(id);
         const cluster = (
           <div
-            key={id}
+            key={outlastsMoves ? firstRun : id}
             className={`flex min-w-0 flex-1 flex-col ${isCompared && isNarrow && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
           >
             {isCompared && <ClusterTitle id={id} />}
@@ -82,7 +87,8 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 )}
                 {stage === 'waterfall' && <LessonWaterfall />}
                 {stage === 'keys' && <StoredKeys />}
-                {stage !== 'history' && stage !== 'waterfall' && stage !== 'keys' && (
+                {stage === 'shares' && <DiskShares sizes={scene.sizes} />}
+                {stage !== 'history' && stage !== 'waterfall' && stage !== 'keys' && stage !== 'shares' && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>
                     <StageView stage={stage} />
                   </LabelScale>
@@ -106,6 +112,14 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       })}
     </section>
   );
+}
+
+/** Returns an id that changes when another step opens another run, but not when a move replaces the run. */
+function useFirstRunOfStep({ step, run }: ActiveLesson): string {
+  const [last, setLast] = useState({ step, run, first: run });
+  const first = step !== last.step && run !== last.run ? run : last.first;
+  if (step !== last.step || run !== last.run) setLast({ step, run, first });
+  return first;
 }
 
 function ClusterTitle({ id }: { readonly id: string }) {

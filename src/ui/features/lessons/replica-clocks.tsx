@@ -1,5 +1,7 @@
 // Shows the versions of the selected key that each node stores, with their vector clocks as a row of counters.
-import { useView } from '../../context/lab-context';
+// Under last-write-wins it shows their timestamps instead.
+import { useLab, useView } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
 import { shortValueText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import { ClockText } from '../../views/versions/clock-text';
@@ -10,6 +12,7 @@ const MAX_VERSIONS = 40;
 
 export function ReplicaClocks() {
   const { view } = useView();
+  const hasTimestamps = useLab().config.conflicts === 'last-write-wins';
   const key = view.versions.get(useUiStore((ui) => ui.selectedKey) ?? '');
   const nodes = [...view.nodes.keys()].slice(0, MAX_NODES);
   const splitsDot = hasMisleadingClockOrder([...(key?.versions.values() ?? [])].slice(-MAX_VERSIONS));
@@ -25,11 +28,18 @@ export function ReplicaClocks() {
             <strong className="font-semibold text-ink">{node}</strong> stores
           </h3>
           {key?.holders.get(node)?.holds.map((id) => {
-            const { value, clock = [], context = [], dot } = key.versions.get(id) ?? {};
+            const { value, clock = [], context = [], dot, writtenMs } = key.versions.get(id) ?? {};
             return (
               <p key={id} className="flex flex-wrap items-center justify-between gap-x-2 py-0.5">
                 <span className="truncate font-medium">{shortValueText(value, 28)}</span>
-                {splitsDot && dot ? (
+                {hasTimestamps && writtenMs !== undefined ? (
+                  <span data-part="timestamp">
+                    <span className="text-ink-2">timestamp </span>
+                    <span className="rounded-md border border-line-strong px-1 font-mono whitespace-nowrap">
+                      {clockText(Math.round(writtenMs * 1000))}
+                    </span>
+                  </span>
+                ) : splitsDot && dot ? (
                   <ClockText clock={context} dot={dot} characters={40} />
                 ) : (
                   <span data-part="clock" className="flex gap-1 font-mono">

@@ -50,11 +50,11 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
         <>
           <div aria-live="polite" className="space-y-1 text-[0.9em] text-ink-2 empty:hidden">
             {hints.slice(0, hintCount).map((hint) => (
-              <p key={hint}>Hint: {hint}</p>
+              <p key={hint}>Tip: {hint}</p>
             ))}
           </div>
           <div className="flex gap-2 text-sm">
-            {hintCount < hints.length && <Button onClick={() => setHintCount(hintCount + 1)}>Give a hint</Button>}
+            {hintCount < hints.length && <Button onClick={() => setHintCount(hintCount + 1)}>Give a tip</Button>}
             <Button disabled={lesson.isLoading} onClick={showSolution}>
               Show me
             </Button>

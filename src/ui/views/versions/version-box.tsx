@@ -3,6 +3,7 @@ import { type CSSProperties, useContext } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
+import { valuePreviewText } from '../../format/values';
 import { lostWritesIn } from '../../selectors/key-notes';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { HiddenParts } from '../common/view-frame';
@@ -65,12 +66,16 @@ export function VersionBox({
   characters,
   onPick,
 }: VersionBoxProps) {
-  const isNeutral = useContext(HiddenParts)?.includes('status') === true;
+  const hidden = useContext(HiddenParts) ?? [];
+  const isNeutral = hidden.includes('status');
+  const isPlain = hidden.includes('label') && hidden.includes('clock');
   const status = model.statusOf(version);
   const listed = changes?.slice(0, MAX_CHANGES) ?? [];
   const changed = listed.flatMap(({ kind, text }) => (kind === 'value' ? [] : text.slice(0, 80))).join(', ');
   const description = [
-    describeVersion(version, status),
+    isPlain
+      ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
+      : describeVersion(version, status),
     changed && `Change: ${changed}.`,
     lostWriteText(version, model),
   ]
