@@ -25,7 +25,7 @@ export interface FilledSheet {
 export function findGradeColumn({ headings, lms }: Sheet, title: string, chosen?: string): number {
   const wanted = chosen ?? (lms === 'Moodle' ? 'Grade' : title);
   const matches = headings.flatMap((heading, i) =>
-    [heading, heading.replace(/^Assignment: |\((\d+|Real)\)$/gi, '')]
+    [heading, heading.normalize('NFKC').replace(/^Assignment: |\((\d+|Real)\)$/gi, '')]
       .map(normalizeStudentId)
       .includes(normalizeStudentId(wanted))
       ? i
@@ -38,8 +38,9 @@ export function findGradeColumn({ headings, lms }: Sheet, title: string, chosen?
   );
 }
 
-/** Throws LabError `bad-sheet` if the column's maximum is not a number. */
+/** Throws LabError `bad-sheet` if the sheet has no students or the column's maximum is not a number. */
 export function fillSheet(sheet: Sheet, column: number, { assignment, students }: Gradebook): FilledSheet {
+  if (sheet.students.length === 0) throw sheetError('it lists no students. Export it again without filters');
   const values = new Map<Cell, string>();
   const notes = new Set(sheet.isEncodingAssumed ? [ENCODING_NOTE] : []);
   const feedbackColumn = sheet.headings.findIndex((heading) => /^Feedback comments$/i.test(heading));
@@ -109,13 +110,15 @@ function maximumPointsText({ lms, rows, headings }: Sheet, row: Row, column: num
       ''
     );
   const named = headings.findIndex((heading) => /^Maximum Grade$/i.test(heading));
-  return row[named < 0 ? column + 1 : named]?.value ?? ''; // translated sheets: use the column after the grade
+  const at = named < 0 ? column + 1 : named; // translated sheets: use the column after the grade
+  // Every row repeats the assignment's maximum. A row without it must not be graded on another scale.
+  return row[at]?.value || (rows.find((other) => other[at]?.value)?.[at]?.value ?? '');
 }
 
-const parseDecimal = (text: string): number => Number(text.replace(',', '.'));
+const parseDecimal = (text: string): number => Number(text.normalize('NFKC').replace(',', '.'));
 
 function scalePoints(points: number, total: number, maximum: string, notes: Set<string>): number {
-  if (!/^(\d+([.,]\d+)?)?$/.test(maximum))
+  if (!/^(\d+([.,]\d+)?(e\+?\d\d?)?)?$/i.test(maximum.normalize('NFKC')))
     throw sheetError(`the maximum grade is “${maximum}”, not a number of points`);
   const max = parseDecimal(maximum);
   if (maximum === '') notes.add(`The sheet states no maximum, so the grades are out of ${total}.`);

@@ -95,6 +95,15 @@ describe('grading a Canvas download', () => {
     expect(fill('Student,ID,Quorums\nAnn Lee,1.0,', gradebook).text).toContain('1.0,3');
     expect(() => fill('Student,ID,Section,Other (1)\n', gradebook)).toThrow('no column “Quorums”');
   });
+
+  it('reads full-width characters and exponents, and names the cause if a sheet has no students', () => {
+    for (const maximum of ['３０', '3.00E+01'])
+      expect(fill(`Student,ID,Quorums （9）\nPoints Possible,,${maximum}\nAnn Lee,1,`, gradebook).text).toMatch(
+        /1,30$/,
+      );
+    expect(() => fill('Student,ID,Quorums\nPoints Possible,,3\n', gradebook)).toThrow('it lists no students');
+    expect(() => fill('\ufeff\r\n', gradebook)).toThrow('it is empty');
+  });
 });
 
 it('a Moodle grade sheet is filled in with its own number format, and points are scaled to its maximum', async () => {
@@ -109,6 +118,8 @@ it('a Moodle grade sheet is filled in with its own number format, and points are
   const english = 'Identifier,Grade,Maximum Grade,Feedback comments\nParticipant 7,,3.00,';
   expect(fill(english, gradebook).text).toMatch(/7,1,3.00,"Ringside: [^<]*0 of 2\."$/);
   expect(fill(`${english}See me`, gradebook).text).toMatch(/7,1,3.00,See me$/);
+  const withoutOwnMaximum = 'Identifier,Grade,Maximum Grade,Status\nParticipant 7,,,-\nParticipant 8,,30,-';
+  expect(fill(withoutOwnMaximum, gradebook).text).toContain('Participant 7,10,,');
   expect(fill('First name,ID number,Assignment: Quorums (Real)\nAnn,A1,-\n', gradebook).text).toContain('Ann,A1,1\n');
 });
 
@@ -303,6 +314,7 @@ it.each([
 it.each([
   ['Status', 'Draft (not submitted) - 2 days late', 'Submitted for grading'],
   ['Statut', 'Brouillon (non remis)', 'Remis pour évaluation'],
+  ['Status', 'Kladwerk (nog niet ingestuurd)', 'Ingestuurd om te beoordelen'],
 ])('a Moodle draft is graded and flagged (%s)', async (heading, draft, submitted) => {
   const sheet = `Identifier,Full name,${heading},Grade\nParticipant 1,Ann,${draft},\nParticipant 2,Bo,${submitted},`;
   const { grades, notes, flags } = await gradeWithSheet(sheet, {

@@ -50,7 +50,7 @@ const NAME_HEADING = /^(Student|(Full|First|Last) ?name|Surname)$/i;
 const GROUP_HEADING = /^(Group|Groupe|Groep|Grupp[eo]?|Grup[ao]|Ryhmä|Skupina|Группа|グループ|小组)$/i;
 /** Matches the start of Moodle's status “Draft (not submitted)” in several languages. */
 const DRAFT_STATUS =
-  /^(Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Concept|Juodraštis|Черновик|مسودة|下書き|草稿) ?[(（]/i;
+  /^(Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Kladwerk|Juodraštis|Черновик|مسودة|下書き|草稿) ?[(（]/i;
 /** Matches Moodle's identifier `Participant 123` in any language. */
 const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 
@@ -61,6 +61,7 @@ export const sheetError = (why: string): LabError =>
 export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
   checkSheetSize(bytes.length);
   const { text, isEncodingAssumed } = decodeSheet(bytes, encoding);
+  if (text.trim() === '') throw sheetError('it is empty. Export it again');
   const start = text.slice(0, 4000).replace(/"[^"]*"/g, '');
   const separator = [',', ';', '\t'].reduce((best, next) =>
     start.split(next).length > start.split(best).length ? next : best,
