@@ -6,7 +6,8 @@ import { describeRingChange } from '../../selectors/ring-change-summary';
 
 /** A change that is simply running needs no card, because the ring shows it. */
 export function RingChangeCard() {
-  const { at, ring } = useView().view;
+  const { at, view } = useView();
+  const { ring } = view;
   const { change, queue, waitsSince = at } = ring;
   const waits = at - waitsSince > usFromMs(useLab().config.gossipIntervalMs) ? ring.waits : undefined;
   const [next, ...queued] = change === undefined ? queue : [change, ...queue];
