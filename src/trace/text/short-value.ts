@@ -5,16 +5,21 @@ import type { ValueSummary } from '../events/event';
 /** Formats a value without quotes, and a flat list as `pen, cup`. An undefined value is a tombstone. */
 export function shortValueText(value: ValueSummary | undefined, characters = 16): string {
   if (value === undefined) return 'deleted';
-  const text = (flatListText(value) ?? value.preview).replace(/\s+/g, ' ');
+  const items = flatListItems(value);
+  const text = (items?.join(', ') ?? value.preview).replace(/\s+/g, ' ');
+  // The end of a truncated preview is not the end of the list, so only its start is worth showing.
+  if (items !== undefined && value.preview.endsWith('…'))
+    return `${text.slice(0, characters - 1).replace(/[\ud800-\udbff]$/, '')}…`;
   return text.trim() === '' ? `"${value.preview}"` : truncateMiddle(text, characters);
 }
 
-function flatListText({ type, preview }: ValueSummary): string | undefined {
-  if (type !== 'json' || !/^\[[^[{]+\]$/.test(preview)) return undefined;
+/** Returns the items of a list of primitives. Of a truncated preview, returns those before its last comma. */
+function flatListItems({ type, preview }: ValueSummary): readonly string[] | undefined {
+  if (type !== 'json' || !/^\[[^[{]+[\]…]$/.test(preview)) return undefined;
   try {
-    const items: unknown = JSON.parse(preview);
-    return Array.isArray(items) ? items.map(String).join(', ') : undefined;
+    const items: unknown = JSON.parse(preview.replace(/,[^,]*…$/, ']'));
+    return Array.isArray(items) ? items.map(String) : undefined;
   } catch {
-    return undefined; // the preview is truncated
+    return undefined; // the last comma is inside a string
   }
 }

@@ -86,6 +86,9 @@ describe('a value in a diagram', () => {
     ['json', '[]', '[]'],
     ['json', '[[1],2]', '[[1],2]'],
     ['json', '["pen","ink","cup","mug"]', 'pen, ink,…p, mug'],
+    ['json', '["pen","ink","cup","mug","ja…', 'pen, ink, cup, …'],
+    ['json', '["pen","a long na…', 'pen…'],
+    ['json', '["pen, ink, cup, m…', '["pen, in…up, m…'],
     ['string', 'two\nlines', 'two lines'],
     ['string', '', '""'],
   ] as const)('shortens the %s %j to %s', (type, preview, short) => {

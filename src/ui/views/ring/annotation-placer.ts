@@ -154,7 +154,11 @@ export class AnnotationPlacer {
   private isFree(box: Box): boolean {
     const { width, height } = this.layout;
     const padded = inflateBox(box, 2);
-    return isBoxInside(padded, { x: 0, y: 0, width, height }) && countCollisions(padded, this.obstacles) === 0;
+    return (
+      isBoxInside(padded, { x: 0, y: 0, width, height }) &&
+      !this.obstacles.boxes.some((other) => boxesOverlap(padded, other)) &&
+      !this.obstacles.discs.some(({ centre, radius }) => distanceToBox(padded, centre) < radius)
+    );
   }
 
   private costOf(node: NodeId, callout: Callout, style: CalloutStyle): number {

@@ -42,7 +42,7 @@ export const isBoxInside = (box: Box, bounds: Box): boolean =>
 export function distanceToBox(box: Box, point: Point): number {
   const dx = Math.max(box.x - point.x, 0, point.x - (box.x + box.width));
   const dy = Math.max(box.y - point.y, 0, point.y - (box.y + box.height));
-  return Math.hypot(dx, dy);
+  return Math.sqrt(dx * dx + dy * dy); // Math.hypot is several times slower
 }
 
 function distanceToFarthestCorner(box: Box, point: Point): number {

@@ -64,7 +64,10 @@ export function MessageCanvas(props: MessageCanvasProps) {
         ? stillSprites(view.messages, beat.messages)
         : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
     ).filter(({ flight }) => !hidden.includes('gossip') || !BACKGROUND.test(flight.type));
-    const labelled = hasLabels ? messageFlows(sprites, view, followed) : [];
+    // A label that would last only one frame cannot be read. A hint's label stays after it arrives.
+    const isReadable = ({ flight }: MessageSprite) =>
+      steps || flight.type === 'DeliverHint' || flight.due - flight.sentAt >= MIN_ANIMATED_FLIGHT_US * pace;
+    const labelled = hasLabels ? messageFlows(sprites.filter(isReadable), view, followed) : [];
     const isLabelled = (id: string) => labelled.some(({ message }) => message?.id === id);
     const running = waits.filter(({ message, hasTimedOut }) => hasTimedOut || !steps || !isLabelled(message.id));
     const flows = [
