@@ -68,6 +68,18 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^\["book","pen"\], written by phone\./);
 });
 
+test('a lesson hands over only the cluster that receives the user’s actions', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#lesson=virtual-nodes/3');
+  const comparison = page.getByRole('heading', { name: /^16 tokens each/ });
+  await expect(comparison).toBeVisible();
+  await button(page, 'Next').click();
+  await expect(card(page)).toContainText('You now control the cluster “one token each”.');
+  await expect(page.locator('[data-ring]')).toHaveCount(1);
+  await button(page, 'Back to the last step').click();
+  await expect(comparison).toBeVisible();
+});
+
 interface WrittenControl {
   readonly type: string;
   readonly name: string;

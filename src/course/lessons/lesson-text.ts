@@ -8,7 +8,7 @@ export type LessonSummary = Pick<Lesson, 'terms' | 'takeaway' | 'differences' | 
 export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
 
 /** Returns the labelled paragraphs that end a lesson. Paragraphs that the lesson does not define are left out. */
-export const closingNotes = ({ takeaway, differences, reading }: LessonSummary) =>
+export const closingNotes = ({ takeaway, differences, reading }: Partial<LessonSummary>) =>
   [
     { label: 'Takeaway', text: takeaway },
     { label: 'In other systems', text: differences },

@@ -26,7 +26,8 @@ import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '.
 import { changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
-import { branchFromLesson, shownLesson } from '../state/lesson-player';
+import { branchFromLesson } from '../state/lesson-experiment';
+import { shownLesson } from '../state/lesson-player';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';

@@ -7,14 +7,8 @@ import { toast } from '../browser/toast';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
 import { openSharedRun } from '../features/sharing/shared-view-state';
 import { autoResume } from '../state/auto-pause';
-import {
-  isBuiltInLesson,
-  isLessonFinished,
-  leaveLesson,
-  returnToLesson,
-  startLesson,
-  useLessonPlayer,
-} from '../state/lesson-player';
+import { returnToLesson } from '../state/lesson-experiment';
+import { isBuiltInLesson, isLessonFinished, leaveLesson, startLesson, useLessonPlayer } from '../state/lesson-player';
 import {
   labOf,
   MAIN_RUN,

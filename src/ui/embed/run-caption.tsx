@@ -3,7 +3,8 @@ import { Button } from '../components/button';
 import { useActions } from '../context/lab-context';
 import { SettingsChip } from '../features/settings/settings-chip';
 import { useExercise } from '../state/exercise-state';
-import { returnToLesson, useLessonPlayer } from '../state/lesson-player';
+import { returnToLesson } from '../state/lesson-experiment';
+import { useLessonPlayer } from '../state/lesson-player';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';
 
 /** Returns the id of the run that the embed was made to show. An exercise gets a new run on each restart. */

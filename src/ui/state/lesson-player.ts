@@ -11,7 +11,7 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { toast, withErrorToast } from '../browser/toast';
 import { markLessonDone, markTask, recordPrediction } from './course-progress';
 import { type Scene, sceneOf, showScene } from './lesson-scene';
-import { closeRun, labOf, MAIN_RUN, openRuns, setRunRoute, showRun, useRuns } from './runs';
+import { closeRun, labOf, openRuns, setRunRoute, useRuns } from './runs';
 import { useUiStore, type ViewPosition } from './ui-store';
 
 /** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
@@ -73,7 +73,10 @@ function updateActiveLesson(changes: Partial<ActiveLesson>): void {
   if (active === undefined) return;
   const changed = { ...active, ...changes };
   useLessonPlayer.setState({ active: changed });
-  if (changed.step !== active.step) setRunRoute(changed.run, stepRoute(changed));
+  if (changed.step !== active.step) {
+    setRunRoute(changed.run, stepRoute(changed));
+    if (changed.beside.length > 0) updateComparison();
+  }
 }
 
 /** Tests the URL hash rather than the name, because a custom lesson may reuse a built-in lesson's name. */
@@ -148,7 +151,7 @@ export const startLesson = (
       const start = { phase, answers: new Map(), attempts: new Map(), isLoading: false } as const;
       const active: ActiveLesson = { text, story, run, beside, recording, step, hash, autoplay, ...start };
       useLessonPlayer.setState({ active, isPresenting });
-      showSideBySide(run, beside);
+      updateComparison();
       showCurrentScene();
       reportFailedClaims(solved);
       void withErrorToast(() => enterStep(step));
@@ -248,8 +251,13 @@ export async function runAttempt(attempt: Attempt, playsAll = false): Promise<vo
   }
 }
 
-const showSideBySide = (run: string, beside: readonly string[]): void =>
-  useRuns.setState({ compares: beside.length > 0 && [run, ...beside] });
+/** Shows the lesson's comparison runs until it hands over its cluster, because they do not receive the user's actions. */
+export function updateComparison(): void {
+  const active = shownLesson();
+  if (active === undefined) return;
+  const { run, beside } = active;
+  useRuns.setState({ compares: beside.length > 0 && displayedStep(active) !== undefined && [run, ...beside] });
+}
 
 function reportFailedClaims({ steps }: PreparedLesson): void {
   const wrong = steps.flatMap((step, i) => step.wrong.map((claim) => `Step ${i + 1}: ${claim}`));
@@ -432,33 +440,13 @@ export function selectAnswer(choice: number): void {
     updateActiveLesson({ answers: new Map(active.answers).set(active.step, choice) });
 }
 
-/** Calls `branch` to fork the lesson's run at the displayed time, then plays the fork for the user to experiment in. */
-export async function branchFromLesson(branch: () => Promise<void>): Promise<void> {
+/** Restores the step's picture after another run has been displayed. */
+export function resumeLesson(): void {
   const active = shownLesson();
   if (active === undefined) return;
-  useRuns.setState({ compares: false });
-  await branch();
-  const { shown } = useRuns.getState();
-  if (shown === active.run) showSideBySide(active.run, active.beside); // branching was cancelled or failed
-  if (shown === active.run || shown === MAIN_RUN) return;
-  useLessonPlayer.setState({ experimentRun: shown });
-  setRunRoute(shown, stepRoute(active)); // so that reloading the page returns to this lesson step
-  const lab = labOf(shown);
-  await lab?.speed('auto');
-  await lab?.play();
-}
-
-/** Shows the lesson again at its current step and closes the experiment branch. */
-export function returnToLesson(): void {
-  const { active, experimentRun } = useLessonPlayer.getState();
-  if (active === undefined) return;
-  showRun(active.run);
-  showSideBySide(active.run, active.beside);
-  useLessonPlayer.setState({ experimentRun: undefined });
-  if (experimentRun !== undefined) closeRun(experimentRun);
+  updateComparison();
   showCurrentScene();
   const step = displayedStep(active);
-  // Replace the playhead position that was carried over from the other run.
   if (step !== undefined) seekIfLessonShown(active, { at: active.phase === 'asking' ? step.from : step.to });
 }
 
@@ -489,10 +477,4 @@ useUiStore.subscribe((now, before) => {
   if (now.viewPosition === before.viewPosition) return;
   preventLiveView();
   completeStepIfAtEnd();
-});
-
-useRuns.subscribe(({ runs }) => {
-  const { experimentRun } = useLessonPlayer.getState();
-  if (experimentRun !== undefined && !runs.some(({ id }) => id === experimentRun))
-    useLessonPlayer.setState({ experimentRun: undefined });
 });

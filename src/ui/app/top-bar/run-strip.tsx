@@ -6,13 +6,8 @@ import { useActions } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
 import { useIsExercise } from '../../state/exercise-state';
-import {
-  type ActiveLesson,
-  LESSON_RERUN,
-  leaveLesson,
-  returnToLesson,
-  useLessonPlayer,
-} from '../../state/lesson-player';
+import { returnToLesson } from '../../state/lesson-experiment';
+import { type ActiveLesson, LESSON_RERUN, leaveLesson, useLessonPlayer } from '../../state/lesson-player';
 import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';

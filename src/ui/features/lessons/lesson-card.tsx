@@ -7,9 +7,9 @@ import { Button } from '../../components/button';
 import { GlossaryText, LinkedText } from '../../components/glossary-text';
 import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
+import { branchFromLesson } from '../../state/lesson-experiment';
 import {
   type ActiveLesson,
-  branchFromLesson,
   continueLesson,
   goToPreviousStep,
   hasOpenTask,

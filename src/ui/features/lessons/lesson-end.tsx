@@ -17,17 +17,21 @@ const LessonSummary = lazyComponent(async () => (await import('./lesson-summary'
 
 export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
   const { story } = lesson;
+  const { takeaway, ...references } = story;
   const next = lessonAfter(lesson, useLessons() ?? []);
   const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
   return (
     <>
       {endsInLaboratory(lesson) ? (
         <>
-          <ClosingNotes summary={story} />
+          <ClosingNotes summary={{ takeaway }} />
           <p className="mt-1.5 leading-snug">
             <strong className="font-semibold">Try it:</strong> {story.try}{' '}
-            <span className="text-ink-2">You now control this cluster.</span>
+            <span className="text-ink-2">
+              You now control {story.beside.length > 0 ? `the cluster “${story.here ?? story.title}”` : 'this cluster'}.
+            </span>
           </p>
+          <ClosingNotes summary={references} />
         </>
       ) : (
         <LessonSummary lesson={lesson} />

@@ -2,7 +2,8 @@
 import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
-import { type ActiveLesson, branchFromLesson, isBuiltInLesson } from '../../state/lesson-player';
+import { branchFromLesson } from '../../state/lesson-experiment';
+import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { exerciseLinks } from './exercise-links';
