@@ -88,6 +88,12 @@ it('explains siblings once, however many replicas receive them', async () => {
   `);
 });
 
+it('does not count a read from every node against R', async () => {
+  const story = await narrate((lab) => lab.get('cart', { all: true }));
+  expect(story.filter((text) => text.endsWith('this read waits for every node.'))).toHaveLength(5);
+  expect(story.join(' ')).not.toContain('needed');
+});
+
 it('tells an unknown outcome from a rejection', async () => {
   const play = async (lab: ObservableLab) => {
     await lab.partition([['n5']]);

@@ -196,7 +196,8 @@ export class RequestBeats {
 
   private countResponse(request: StoryRequest, event: NodeEvent<'ReplicaAnswered'>): void {
     const { node, replica, answered, needed, found } = event;
-    if (request.isDecided || answered > needed || (replica === node && found === undefined)) return;
+    const { all = false } = request.received;
+    if (request.isDecided || (answered > needed && !all) || (replica === node && found === undefined)) return;
     const nodes = [...new Set([replica, node])];
     if (found === undefined) {
       const text = `${replica} acknowledges the write: ${answered} of the ${needed} that ${node} needs.`;
@@ -205,7 +206,7 @@ export class RequestBeats {
     }
     if (replica === node) this.recordRead(request, node);
     const held = found ? (request.returned.get(replica) ?? 'a version') : 'no value';
-    const count = `response ${answered} of the ${needed} needed`;
+    const count = all ? 'this read waits for every node' : `response ${answered} of the ${needed} needed`;
     const verb = replica === node ? 'itself has' : 'responds with';
     const text = [`${replica} ${verb} ${held}: ${count}.`, `${replica} responds: ${count}.`];
     this.step(request, { kind: 'read-answered', text, nodes });

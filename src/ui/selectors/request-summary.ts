@@ -27,6 +27,7 @@ function quorumText(request: RequestView): string {
 export function verdictOf(request: RequestView): Verdict {
   switch (request.outcome) {
     case 'running':
+      if (request.all) return { text: 'waiting for every node', tone: 'running' };
       return { text: request.needed === 0 ? 'in flight' : `waiting · ${quorumText(request)}`, tone: 'running' };
     case 'ok':
       return okVerdict(request);

@@ -32,6 +32,7 @@ const DEADLINE_PACE = 0.4;
 const UNPACED_UPDATE_MS = 250;
 /** Extends a hold that ends in a pause, so that the lab cannot run on before the pause reaches it. */
 const PAUSE_MARGIN_MS = 300;
+const PACING_CHOICES = ['selectedKey', 'waitsBetweenActions', 'dialog'] as const;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
@@ -166,7 +167,7 @@ export class Narrator implements StoryNavigator {
       if (!this.beats.some(({ id }) => id === this.current?.id))
         this.current = this.beats.findLast(({ id }) => id <= this.shownId);
       this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
-    } else if (now.selectedKey === before.selectedKey && now.waitsBetweenActions === before.waitsBetweenActions) return;
+    } else if (PACING_CHOICES.every((choice) => now[choice] === before[choice])) return;
     this.update();
   }
 
@@ -250,15 +251,14 @@ export class Narrator implements StoryNavigator {
     this.send(isPaced ? this.narration() : undefined);
   }
 
-  /** A program's awaited calls and crowds of requests run at the plain `auto` speed. */
+  /** A program's awaited calls, crowds of requests and the read behind the Resolve dialog are not slowed. */
   private canPace(): boolean {
     const open = this.feed.story.unansweredRequests;
     const isCrowded =
       this.isLoadRunning || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
+    const isHidden = document.hidden || useUiStore.getState().dialog === 'resolve';
     const { speed, transport } = this.lab.status();
-    return (
-      speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !document.hidden
-    );
+    return speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !isHidden;
   }
 
   private chooseLiveCaption(isPaced: boolean): void {
