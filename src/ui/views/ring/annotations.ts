@@ -125,13 +125,14 @@ function clientAnnotationOf(
   const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
   if (node === undefined) return undefined;
   const isPlain = hidden.includes('quorum');
+  // A request that is rejected at once asks no replica, so it has no slots to fill.
+  const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
   const client = {
     name: clientName(request),
     node,
     request: `${op} ${key}`,
     written: op === 'put' ? ` = ${shortValueText(request.value)}` : '',
-    quorum:
-      needed === 0 || isPlain ? undefined : { name: quorumName(request), needed, nodes: counted.slice(0, needed) },
+    quorum: hasSlots ? { name: quorumName(request), needed, nodes: counted.slice(0, needed) } : undefined,
   };
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)

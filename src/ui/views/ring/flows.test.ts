@@ -43,6 +43,14 @@ function shownAt(lab: ObservableLab, at: number, followed = FOLLOWED) {
 }
 
 describe('the ring during a request', () => {
+  it('shows no slots for a request that is rejected without asking any replica', async () => {
+    const lab = await create({ consistency: 'cp' }, { seed: 1 });
+    await lab.partition([['n1']]);
+    await lab.runFor(10_000);
+    await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+    expect(shownAt(lab, lab.now()).client).toMatchObject({ tone: 'bad', quorum: undefined });
+  });
+
   it('follows a hinted handoff: the write, a timer that runs out, the slots, the hint and its delivery', async () => {
     const lab = await create({ w: 3 }, { seed: 1 });
     await lab.kill('n3');
