@@ -93,7 +93,7 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
     );
   }
   if (kind.endsWith('-stored') && last.kind === 'VersionStored') {
-    const stored = matches(text.replace(/ in place of .*/, ''), /“([^”]*)”/g);
+    const stored = matches(text.replace(/ (in place of|which now replaces) .*/, ''), /“([^”]*)”/g);
     check(
       stored.every((value) => previewsOf(last).includes(value)),
       'stored value',

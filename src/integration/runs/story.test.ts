@@ -38,7 +38,7 @@ it('tells a hinted handoff from the crash to the deleted hint', async () => {
       "n5 has not responded in 100 ms, so n2 sends the write to n3 as a hint.",
       "n3 keeps “pen, cup” as a hint, to deliver it to n5 later.",
       "n5 restarts.",
-      "n5 replays 2 records from its write-ahead log on disk to rebuild its memtable.",
+      "n5 replays its write-ahead log from disk to rebuild its memtable.",
       "n3 can reach n5, so it hands over the hint that it kept: “pen, cup”.",
       "From the hint, n5 now has “pen, cup” in place of “pen”.",
       "n5 has acknowledged the hint, so n3 deletes it.",
@@ -86,6 +86,18 @@ it('explains siblings once, however many replicas receive them', async () => {
       "laptop wrote “pen, cup” without having read “pen, ink”, so neither replaces the other.",
     ]
   `);
+});
+
+it('says why the value that anti-entropy brings replaces the old one', async () => {
+  const play = async (lab: ObservableLab) => {
+    await lab.kill('n5');
+    await lab.client('phone').put('cart', 'ink');
+    await lab.runFor(1000);
+    await lab.start('n5');
+    await lab.runFor(10_000);
+  };
+  const story = await narrate(play, { settings: { hintedHandoff: false, antiEntropyIntervalMs: 100 } });
+  expect(story).toContain('n5 had missed the later write of “ink”, which now replaces “pen”.');
 });
 
 it('does not count a read from every node against R', async () => {

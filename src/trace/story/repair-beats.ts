@@ -1,7 +1,7 @@
 // Beats for the ways in which replicas catch up: hinted handoff, read repair and anti-entropy, and for the conflicts
 // that they bring to light.
 import type { NodeId } from '../../base/ids';
-import { versionId } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import type { SiblingSummary } from '../events/event';
 import { countText } from '../text/units';
 import { setBounded } from '../views/bounded';
@@ -194,7 +194,14 @@ export class RepairBeats {
       const now = `From ${source}, ${node} now has ${versionsText(siblings)}`;
       const isReplaced =
         before !== undefined && versionsText(before) !== versionsText(siblings) && siblings.length === 1;
+      const write = isReplaced && siblings[0] ? this.facts.write(key, siblings[0].dot) : undefined;
+      const isMissed = cause === 'anti-entropy' && write && before?.every(({ dot }) => covers(write.context, dot));
       const text = [
+        ...(isMissed && before
+          ? [
+              `${node} had missed the later write of ${versionsText(siblings)}, which now replaces ${versionsText(before)}.`,
+            ]
+          : []),
         ...(isReplaced ? [`${now} in place of ${versionsText(before)}.`] : []),
         `${now}.`,
         `From ${source}, ${node} updates ${keyText(key)}.`,

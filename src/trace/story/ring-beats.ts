@@ -80,9 +80,7 @@ export class RingBeats {
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
         progress.hasStreams = true;
-        this.say('stream-started', `${node} asks the current replicas for the keys that it is now responsible for.`, [
-          node,
-        ]);
+        this.say('stream-started', `${node} asks the current replicas for the keys in its new ranges.`, [node]);
         return;
       case 'MessageSent':
         if (event.type === 'SendRange' && progress !== undefined) this.sendKeys(event, progress);
@@ -136,7 +134,7 @@ export class RingBeats {
     const text =
       change.kind === 'remove'
         ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-        : `${node} announces a new ring, which makes ${subject} responsible for ${change.kind === 'add' ? 'some' : `${change.node}’s`} keys. ${subject} must fetch them first.`;
+        : `${node} announces a new ring: ${subject} gets ${change.kind === 'add' ? 'some' : `${change.node}’s`} ranges of key hashes, so it needs the keys in them.`;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say('ring-change-begun', text, [node, subject, ...others]);
   }

@@ -52,11 +52,10 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       return;
     case 'EngineRecovered':
       if (event.records === 0) return;
-      say(
-        'log-replayed',
-        `${node} replays ${countText(event.records, 'record')} from its write-ahead log on disk to rebuild its memtable.`,
-        { tone: 'success', onlyIn: undefined },
-      );
+      say('log-replayed', `${node} replays its write-ahead log from disk to rebuild its memtable.`, {
+        tone: 'success',
+        onlyIn: undefined,
+      });
       return;
     case 'CorruptionFound':
       if (!list.follows('corruption', `${node} ${event.where}`)) return;
