@@ -100,6 +100,19 @@ it('says why the value that anti-entropy brings replaces the old one', async () 
   expect(story).toContain('n5 had missed the later write of “ink”, which now replaces “pen”.');
 });
 
+it('follows one round of a rebuild, and summarises the others', async () => {
+  const story = await narrate(async (lab) => {
+    await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key${i}`, i)));
+    await lab.runFor(1000);
+    await lab.wipe('n1');
+    await lab.runFor(10_000);
+  });
+  expect(story.filter((text) => text.includes(' find that '))).toEqual([
+    expect.stringContaining('several keys differ'),
+  ]);
+  expect(story).toContainEqual(expect.stringMatching(/other Merkle comparisons repair keys/));
+});
+
 it('does not count a read from every node against R', async () => {
   const story = await narrate((lab) => lab.get('cart', { all: true }));
   expect(story.filter((text) => text.endsWith('this read waits for every node.'))).toHaveLength(5);

@@ -18,6 +18,8 @@ const AGREED_ROUND_GAP_US = 10_000_000;
 const AFTER_FAULT_US = 120_000_000;
 /** A round that has been silent for this long is no longer followed. */
 const ROUND_TIMEOUT_US = 2_000_000;
+/** Rounds that begin within this long after a repair are summarised, because a rebuild has hundreds of them. */
+const REPAIR_BURST_US = 1_000_000;
 
 interface Hint {
   readonly siblings: readonly SiblingSummary[] | undefined;
@@ -34,6 +36,9 @@ export class RepairBeats {
   /** The replicas that the latest read repair beat lists. */
   private stale: readonly NodeId[] = [];
   private round: { readonly id: string; readonly nodes: readonly NodeId[]; readonly at: number } | undefined;
+  /** The number of hashes that differ on the followed round's latest level; 0 once its keys have had their beat. */
+  private differingHashes = 0;
+  private repairedAt = Number.NEGATIVE_INFINITY;
   private agreedAt = Number.NEGATIVE_INFINITY;
   private faultyAt = Number.NEGATIVE_INFINITY;
 
@@ -240,6 +245,7 @@ export class RepairBeats {
     if (isFollowed) this.round = { id: round, nodes, at };
     if (event.kind === 'MerkleLevelCompared') {
       const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
+      if (isFollowed) this.differingHashes = differing;
       if (event.level > 0 && isFollowed)
         say(
           'merkle-level',
@@ -248,8 +254,9 @@ export class RepairBeats {
           'merkle',
         );
       if (event.level > 0 || at - (this.round?.at ?? Number.NEGATIVE_INFINITY) < ROUND_TIMEOUT_US) return;
-      if (differing > 0 && this.requests.open.size === 0) {
+      if (differing > 0 && this.requests.open.size === 0 && at - this.repairedAt >= REPAIR_BURST_US) {
         this.round = { id: round, nodes, at };
+        this.differingHashes = differing;
         say(
           'merkle-roots-differ',
           'waiting',
@@ -264,19 +271,20 @@ export class RepairBeats {
           'merkle',
         );
       }
-    } else if (event.kind === 'BucketsExchanged' && isFollowed && event.differing.length > 0) {
+    } else if (event.kind === 'BucketsExchanged' && isFollowed && this.differingHashes > 0) {
       const [first] = event.differing;
+      if (first === undefined) return;
       const what =
-        event.differing.length === 1 && first
-          ? `only ${keyText(first.key)} differs`
-          : `${event.differing.length} keys differ`;
-      say(
-        'merkle-keys-found',
-        'waiting',
-        `${node} and ${peer} find that ${what}, so they exchange just ${agree(event.differing, 'that key', 'those')}.`,
-      );
+        this.differingHashes > 1
+          ? `several keys differ, such as ${keyText(first.key)}, so they exchange just those`
+          : event.differing.length === 1
+            ? `only ${keyText(first.key)} differs, so they exchange just that key`
+            : `${event.differing.length} keys differ, so they exchange just those`;
+      this.differingHashes = 0;
+      say('merkle-keys-found', 'waiting', `${node} and ${peer} find that ${what}.`);
     } else if (event.kind === 'AntiEntropyEnded') {
       const repaired = event.repairedHere + event.repairedThere;
+      if (repaired > 0) this.repairedAt = at;
       if (isFollowed) this.round = undefined;
       if (isFollowed && event.outcome === 'exchanged')
         say(
