@@ -32,6 +32,12 @@ it.each<[OptionalJson, OptionalJson[], OptionalJson, string[]]>([
     { a: 2, b: 1 },
     ['a 1 dropped', 'a 2 kept', 'c 2 dropped'],
   ],
+  [5, [6, 5], null, ['$ 1 dropped']],
+  [5, [2, 1], 0, ['$ 1 combined', '$ 2 combined']],
+  ['tea', ['jam', 'oil'], 'CONFLICT', ['$ 1 dropped', '$ 2 dropped']],
+  ['tea', ['jam', 'oil'], 'jam|oil', ['$ 1 combined', '$ 2 combined']],
+  ['tea', ['jam', 'oil'], { options: ['jam'] }, ['$ 1 combined', '$ 2 dropped']],
+  [[], [[line('tea', 2)], []], [{ sku: 'tea' }], ['["tea"].sku 1 kept', '["tea"].qty 1 dropped']],
   [{ a: 1 }, [{ a: 1 }, { a: 1 }], { a: 2 }, ['a changed by the merge']],
 ])(
   'editedPlaces marks each edit as kept, combined or dropped (base %j, siblings %j, merged %j)',

@@ -12,13 +12,14 @@ import {
   entriesOf,
   isArray,
   isObject,
+  isPresent,
   itemPath,
   ROOT,
   textOf,
 } from './field';
 import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
-import { containsEdit } from './text-edits';
+import { containsEdit, isInterleaving } from './text-edits';
 
 export type EditOutcome = 'kept' | 'combined' | 'dropped';
 
@@ -55,8 +56,9 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
     const present = [base, ...siblings, merged].filter((value) => value !== undefined);
     const holders = siblings.filter((value) => value !== undefined).length;
-    // Treat an item as a single edit if only one sibling added it, or if it was removed.
-    const isWhole = (base === undefined ? holders < 2 : holders < siblings.length) || (result && merged === undefined);
+    // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
+    const isAddition = holders < 2 && (at === ROOT || distinct(present).length < 2);
+    const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (result && merged === undefined);
     const spec = isWhole ? undefined : inferContainerSpec(present);
     if (spec === undefined) {
       const isEdit = (value: OptionalJson) =>
@@ -128,11 +130,20 @@ export function editOutcomeOf(
   merged: OptionalJson,
 ): EditOutcome {
   if (textOf(merged) === textOf(value)) return 'kept';
-  if (merged === undefined || value === undefined) return 'dropped';
+  if (!isPresent(merged) || value === undefined) return 'dropped';
   const sum = edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
   if (typeof merged === 'number' && edits.length > 1 && Math.abs(merged - sum) < 1e-9) return 'combined';
   if ([base, ...edits].some((one) => textOf(one) === textOf(merged))) return 'dropped';
-  if (typeof merged === 'string' && typeof value === 'string' && /\s/.test(merged) && !isTimestampValue(merged))
-    return containsEdit(String(base ?? ''), value, merged) ? 'combined' : 'dropped';
-  return edits.length > 1 || typeof merged === 'object' ? 'combined' : 'dropped';
+  return hasTraceOf(value, merged, base, edits, sum) ? 'combined' : 'dropped';
+}
+
+/** Tells a combination of the edits from a value that replaces them all, such as 0, "" or "conflict". */
+function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[], sum: number) {
+  if (typeof merged === 'object')
+    return typeof value === 'object' ? Object.keys(merged ?? {}).length > 0 : textOf(merged).includes(textOf(value));
+  if (typeof merged === 'number') return edits.length > 1 && merged >= Math.min(sum, ...edits.map(Number));
+  if (isTimestampValue(merged)) return edits.length > 1;
+  if (typeof merged !== 'string' || typeof value !== 'string' || merged === '') return false;
+  if (/\s/.test(merged)) return containsEdit(String(base ?? ''), value, merged);
+  return edits.length > 1 && (merged.includes(value) || isInterleaving(merged, edits.join('')));
 }

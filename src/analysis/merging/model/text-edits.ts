@@ -33,6 +33,10 @@ export function containsEdit(base: string, edited: string, merged: string): bool
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
+/** True if `merged` could be a character-level merge of `texts`. */
+export const isInterleaving = (merged: string, texts: string): boolean =>
+  merged !== '' && [...merged].every((character) => texts.includes(character));
+
 /** As in diff3, edits of the same or adjacent lines conflict, and either may win. */
 export function editsOverlap(base: string, ours: string, theirs: string): boolean {
   const separator = separatorOf([base, ours, theirs]);
@@ -53,8 +57,7 @@ export function findTextMergeProblem(base: string, ours: string, theirs: string,
     const hasEdit =
       [ours, theirs].some((side) => merged === side || containsEdit(base, side, merged)) ||
       [...a.added, ...b.added].some((unit) => result.includes(unit)) ||
-      // Also accept a character-level merge, which interleaves the two edits.
-      (merged !== base && merged !== '' && [...merged].every((character) => (ours + theirs).includes(character)));
+      (merged !== base && isInterleaving(merged, ours + theirs));
     return hasEdit ? undefined : 'contains neither of the two edits';
   }
   const removed = [...a.removed, ...b.removed];
