@@ -23,7 +23,7 @@ type Entry = Omit<BehaviourRow, 'situation'> & RowTitle;
 const kindOf = (action: string | undefined) => action?.replace(/^(adds|removes) (?!it$).*/, '$1');
 
 /** True if a title is the entry's situation, or if each of the entry's lost edits is one that a title makes alone. */
-function isCovered(
+export function isCovered(
   titles: readonly RowTitle[],
   { paths, actions, timing, outcomes }: Omit<Entry, 'status' | 'excuse'>,
 ): boolean {

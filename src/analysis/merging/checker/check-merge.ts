@@ -42,7 +42,7 @@ import {
   type Search,
   waivedLaws,
 } from './search';
-import { askAboutInferredLosses, reconcileWithTable } from './table-verdict';
+import { askAboutInferredLosses, findIntendedErrors, reconcileWithTable } from './table-verdict';
 import { timeZonesForEdits } from './timestamps';
 import { type LoadedCode, loadUserCode } from './user-code';
 import { type Decision, decideVerdict } from './verdict';
@@ -73,7 +73,15 @@ export async function runMergeCheck(
   const code = await loadUserCode(given, module && findModuleFunction(module, exportName, onCall));
   const check = mapConflict(given, code.json?.parse);
   const initial = initialSignature(check, code);
-  const stated: Search = { check, code, signature: initial, skipped: [], selfSet: new Set(), onProgress };
+  const stated: Search = {
+    check,
+    code,
+    signature: initial,
+    skipped: [],
+    selfSet: new Set(),
+    intendedErrors: [],
+    onProgress,
+  };
   const { search, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
   const { signature } = search;
   const { trial } = decision;
@@ -94,7 +102,7 @@ export async function runMergeCheck(
     call: { name: code.name, signature, isDirect: code.isDirect },
     conflict: await runSteps(mergeConflict(search, check)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
-    selfSet: [...(await runSteps(findSelfSetFields(search)))],
+    selfSet: [...search.selfSet],
     questions,
     suggestion: model && { model, ...(isCallSuggested && { signature }) },
     violations,
@@ -136,32 +144,41 @@ interface CallDecision {
 function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const calledAs = (signature: string): Search => ({ ...search, signature });
-  function* trySignature(call: Search): Steps<Decision> {
+  function* trySignature(call: Search): Steps<CallDecision> {
     const problem = yield* findSignatureProblem(call);
-    const selfSet = yield* findSelfSetFields(call);
-    const decision = problem === undefined ? yield* decideVerdict({ ...call, selfSet }) : undefined;
+    const stamped = { ...call, selfSet: yield* findSelfSetFields(call) };
+    const probed = { ...stamped, intendedErrors: yield* findIntendedErrors(stamped) };
+    const verdict = problem === undefined ? yield* decideVerdict(probed) : undefined;
     const question = code.missingFeature() ?? problem;
-    if (question === undefined && decision !== undefined) return decision;
-    return { trial: newTrial(search), violations: [], questions: [question ?? ''], isUncallable: true };
+    const decision =
+      question === undefined && verdict !== undefined
+        ? verdict
+        : { trial: newTrial(search), violations: [], questions: [question ?? ''], isUncallable: true };
+    return { search: probed, decision, isCallSuggested: false };
   }
-  const suggestCall = (call: Search, { questions, ...decision }: Decision): CallDecision => {
+  const suggestCall = ({ search: call, decision }: CallDecision): CallDecision => {
     const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${call.signature}.`;
-    return { search: call, decision: { ...decision, questions: [question, ...questions] }, isCallSuggested: true };
+    return {
+      search: call,
+      decision: { ...decision, questions: [question, ...decision.questions] },
+      isCallSuggested: true,
+    };
   };
 
   const named = signatureFromParameterNames(check, code);
   const fails = named !== undefined && (yield* runTrialRelaxingModel(search)).violation !== undefined;
   const withDates = calledAs(yield* detectDateArguments(fails ? calledAs(named) : search));
   const call = calledAs(yield* detectResultWrapper(withDates));
-  const decision = yield* trySignature(call);
-  if (fails || (call.signature !== search.signature && !code.isDirect)) return suggestCall(call, decision);
-  const hasFailed =
-    decision.questions.length === 0 ? decision.violations.length > 0 : decision.trial.coverage.conflicts === 0;
+  const first = yield* trySignature(call);
+  if (fails || (call.signature !== search.signature && !code.isDirect)) return suggestCall(first);
+  const { questions, violations, trial } = first.decision;
+  const hasFailed = questions.length === 0 ? violations.length > 0 : trial.coverage.conflicts === 0;
   for (const order of hasFailed ? otherArgumentOrders(call.signature, code).map(calledAs) : []) {
     const other = yield* trySignature(order);
-    if (other.trial.violation === undefined && other.trial.coverage.valid > 0) return suggestCall(order, other);
+    const { violation, coverage } = other.decision.trial;
+    if (violation === undefined && coverage.valid > 0) return suggestCall(other);
   }
-  return { search: call, decision, isCallSuggested: false };
+  return first;
 }
 
 /** Merges the siblings from left to right. */

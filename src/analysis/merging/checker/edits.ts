@@ -17,6 +17,7 @@ import {
   isObject,
   isPresent,
   isRecord,
+  isStamp,
   isTimeType,
   itemId,
   keyFields,
@@ -201,8 +202,6 @@ export function replaceField(field: Field, value: Json, name: string, next: Opti
   }
   return stampTimeAndWriter(field, edited, name, context);
 }
-
-export const isStamp = ({ spec }: Field): boolean => isTimeType(spec) || spec.type === 'writer';
 
 /** In one conflict out of this many, all clients share a writer id, as two tabs of a browser would. */
 const SHARED_WRITER_INTERVAL = 4;

@@ -2,7 +2,7 @@
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { hasTombstone, tombstoneIdOf } from '../model/designs';
-import { diff, hasEntries, inSameOrder, isEquivalent, locationText, valueText } from '../model/diff';
+import { type Change, diff, hasEntries, inSameOrder, isEquivalent, locationText, valueText } from '../model/diff';
 import {
   allFields,
   type Conflict,
@@ -20,8 +20,10 @@ import {
   isCollection,
   isList,
   isObject,
+  isPathWithin,
   isPresent,
   isRecord,
+  isStamp,
   itemId,
   propertyAt,
   ROOT,
@@ -58,6 +60,10 @@ const fieldError = ({ path }: Field, at: string, problem: string): FieldError =>
   message: `${locationText(at)} ${problem}`,
 });
 
+/** `before` is the expected value and `after` the merged one. */
+const changeError = ({ field, at, before, after }: Change, reason: string): FieldError =>
+  fieldError(field, at, `is ${valueText(after, before)} but should be ${valueText(before, after)}: ${reason}`);
+
 /** With `stamps`, tests instead whether a time that the function stamped is no later than the expected one. */
 export function lowersVersion(field: Field, expected: OptionalJson, merged: OptionalJson, stamps = false): boolean {
   if (field.spec.type === 'version')
@@ -75,12 +81,7 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   if (allowed.some((value) => matchesExpected(field, value, merged))) return undefined;
   const [first] = allowed;
   const [change] = allowed.length === 1 && isRecord(field.spec) ? diff(field, first, merged, at) : [];
-  if (change !== undefined)
-    return fieldError(
-      change.field,
-      change.at,
-      `is ${valueText(change.after, change.before)} but should be ${valueText(change.before, change.after)}: ${reason}`,
-    );
+  if (change !== undefined) return changeError(change, reason);
   const expected = [...new Set(allowed.map((value) => valueText(value, merged)))].join(' or ');
   return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
 }
@@ -143,7 +144,8 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     const isContested = [ours, theirs].some((side) => !propertyAt(side, flag) && !isEquivalent(field, base, side));
     if (spec.conflict !== undefined) {
       const isDeleted = spec.conflict === 'remove-wins' || !isContested;
-      if (Boolean(propertyAt(merged, flag)) === isDeleted) return undefined;
+      if (Boolean(propertyAt(merged, flag)) === isDeleted)
+        return isDeleted ? undefined : checkWinningUpdate(field, at, merge, flag);
       if (isDeleted) return fieldError(field, at, 'is not marked as deleted, although a sibling deleted it');
       return fieldError(field, at, 'is marked as deleted, although an update wins');
     }
@@ -166,9 +168,8 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'register':
       return checkRegister(field, at, merge);
     case 'text': {
-      if (typeof base !== 'string' || typeof merged !== 'string' || base === ours || base === theirs)
-        return typeof merged === 'string' && typeof base !== 'string' ? undefined : checkRegister(field, at, merge);
-      const problem = findTextMergeProblem(base, String(ours), String(theirs), merged);
+      if (typeof merged !== 'string' || base === ours || base === theirs) return checkRegister(field, at, merge);
+      const problem = findTextMergeProblem(String(base ?? ''), String(ours), String(theirs), merged);
       return problem === undefined ? undefined : fieldError(field, at, problem);
     }
     case 'version': {
@@ -211,6 +212,17 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'ordered-list':
       return checkEntries(field, at, merge);
   }
+}
+
+/** An update that wins over a soft deletion must survive wherever the deleting sibling changed nothing. */
+function checkWinningUpdate(record: Field, at: string, { base, ours, theirs, merged }: Merge, flag: string) {
+  const [deleted, updated] = propertyAt(ours, flag) ? [ours, theirs] : [theirs, ours];
+  const contested = diff(record, base, deleted, at).map((change) => change.at);
+  const isFree = (place: string) => !contested.some((one) => isPathWithin(one, place) || isPathWithin(place, one));
+  const lost = diff(record, updated, merged, at).find(
+    (one) => one.field !== record && !isStamp(one.field) && isFree(one.at),
+  );
+  return lost && changeError(lost, 'an update wins over a concurrent deletion');
 }
 
 function tieWinners({ rules: { winner } }: Field, { ours, theirs }: Merge): readonly OptionalJson[] {

@@ -3,7 +3,7 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Resolution } from '../../../sandbox/calling-conventions';
 import { type Change, diff, locationText, valueText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, isTimeType, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, isStamp, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';
 import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
 import { checkResult, fallsBelowMinimum, lowersVersion } from './field-rules';
@@ -31,6 +31,8 @@ export interface Subject {
   readonly hasSides: boolean;
   /** The rows of the behaviour table that the user marked as intended. */
   readonly intended: readonly RowTitle[];
+  /** Those of them in which the function gives no result. Only they excuse an error. */
+  readonly intendedErrors: readonly RowTitle[];
   /** The laws that are waived or already reported. */
   readonly skipped: ReadonlySet<Law>;
 }
@@ -54,15 +56,25 @@ export const isUsableResult = ({ underflowed, declined, isInvalid }: Merged): bo
 /** Merges the siblings in order and checks every field rule and law. REQUIRES: at least two siblings. */
 export function* checkConflict(subject: Subject, conflict: Conflict): Steps<Outcome> {
   const outcome = yield* checkSiblings(subject, conflict);
-  if (!('law' in outcome)) return outcome;
+  if (!('law' in outcome) || outcome.law === 'invariant') return outcome;
   const { base, siblings, law, path = ROOT } = outcome;
   // An algebraic law merges the siblings in several orders, so any pair of them may be in an intended situation.
-  const isOnePair = law === 'model' || law === 'error' || law === 'invariant';
+  const isOnePair = law === 'model' || law === 'error';
   const pairs = isOnePair ? [siblings] : siblings.flatMap((a, i) => siblings.toSpliced(i, 1).map((b) => [a, b]));
-  const isIntended = subject.intended.some((title) =>
+  const isIntended = (law === 'error' ? subject.intendedErrors : subject.intended).some((title) =>
     pairs.some((pair) => isInSituation(title, subject.root, { base, siblings: pair }, path)),
   );
-  return isIntended ? { merged: undefined, isInvalid: true } : outcome;
+  if (!isIntended) return outcome;
+  // The intended loss may have masked one in another field, or a violation of the invariant.
+  const skipped = new Set(subject.skipped).add('error');
+  const rest = yield* checkConflict({ ...subject, root: ignoring(subject.root, path), skipped }, conflict);
+  return 'law' in rest ? rest : { merged: undefined, isInvalid: true };
+}
+
+function ignoring(field: Field, path: string): Field {
+  if (field.path === path) return { ...field, spec: { type: 'ignore' } };
+  const children = new Map([...field.children].map(([name, child]) => [name, ignoring(child, path)]));
+  return { ...field, children, item: field.item && ignoring(field.item, path) };
 }
 
 /** Says why the user's database library would not replicate this result. */
@@ -78,7 +90,7 @@ export function findLibraryProblem(
     [value, remote],
   ]) {
     if (flaw !== undefined || !isPresent(a) || !isPresent(b) || !code.isEqual(a, b)) continue;
-    const change = diff(root, a, b).find(({ field: { spec } }) => !isTimeType(spec) && spec.type !== 'writer');
+    const change = diff(root, a, b).find(({ field }) => !isStamp(field));
     if (change !== undefined)
       return `isEqual is true for states that differ in ${locationText(change.at)}, so RxDB does not replicate the change`;
   }

@@ -124,7 +124,11 @@ export function excusedLines(
   });
 }
 
-export function noteLines({ table, selfSet }: Findings): readonly string[] {
+export function noteLines({ table, selfSet, model }: Findings): readonly string[] {
+  // A type that the user gave to such a field is still checked.
+  const skipped = model.flatMap(({ path, spec }) =>
+    selfSet.includes(path) && /version|ignore/.test(spec.type) ? path : [],
+  );
   const records = [
     ...new Set(table.flatMap(({ status, paths }) => (status === 'note' ? paths.map(locationText) : []))),
   ];
@@ -132,7 +136,7 @@ export function noteLines({ table, selfSet }: Findings): readonly string[] {
     ...(records.length === 0
       ? []
       : [`Note: a new key in ${records.join(', ')} can be dropped, which matters only if the keys are not fixed.`]),
-    ...(selfSet.length === 0 ? [] : [`Not compared: ${selfSet.join(', ')}, which the function sets itself.`]),
+    ...(skipped.length === 0 ? [] : [`Not compared: ${skipped.join(', ')}, which the function sets itself.`]),
   ];
 }
 

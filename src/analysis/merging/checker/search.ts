@@ -34,6 +34,7 @@ export interface Search extends Call {
   readonly skipped: readonly Law[];
   /** The paths of the fields that the function sets itself. They are assumed to be versions. */
   readonly selfSet: ReadonlySet<string>;
+  readonly intendedErrors: Subject['intendedErrors'];
   /** Receives the fraction of conflicts checked so far under the current model. */
   readonly onProgress: ((fraction: number) => void) | undefined;
 }
@@ -65,7 +66,7 @@ export const withModel = (search: Search, model: ModelSpec): Search => ({
 });
 
 export function buildSubject(search: Search, root: Field, run?: Sandbox): Subject {
-  const { check, code, signature, skipped } = search;
+  const { check, code, signature, skipped, intendedErrors } = search;
   return {
     root,
     code: code.calledAs(signature, run),
@@ -73,6 +74,7 @@ export function buildSubject(search: Search, root: Field, run?: Sandbox): Subjec
     declines: mayDecline(search),
     hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(search),
     intended: check.model.intended?.flatMap(parseTitle) ?? [],
+    intendedErrors,
     skipped: new Set([...skipped, ...waivedLaws(check.model)]),
   };
 }
@@ -91,7 +93,12 @@ export function* findSelfSetFields(call: Call): Steps<ReadonlySet<string>> {
     for (const { field, before, after } of 'error' in result ? [] : diff(root, value, result.value)) {
       const isNewer = (one: OptionalJson) => isWallTime(one) && compareFieldValues(field.spec, after, one) > 0;
       const isCounted = conflict !== check && isTimeType(field.spec) && Number(after) > Number(before);
-      if (field !== root && (isCounted || (isWallTime(after) && field.samples.every(isNewer)))) found.add(field.path);
+      // A large count, such as of bytes, looks like a Unix time, and the sum of its changes like a later one.
+      const isSum = field.samples.some((a) =>
+        [0, ...field.samples].some((b) => Number(before) + Number(a) - Number(b) === after),
+      );
+      const isStamped = isWallTime(after) && field.samples.every(isNewer);
+      if (field !== root && (isCounted || (isStamped && !isSum))) found.add(field.path);
     }
   }
   return found;

@@ -17,6 +17,7 @@ import {
   isObject,
   isPresent,
   isRecord,
+  isStamp,
   isTimeType,
   itemPath,
   propertyAt,
@@ -25,7 +26,7 @@ import {
 } from '../model/field';
 import { NAMES } from '../model/occurrences';
 import { resolveModel } from '../model/resolve-model';
-import { type EditContext, isStamp, newEntry, replaceField } from './edits';
+import { type EditContext, newEntry, replaceField } from './edits';
 import { decimalsOf, nthValue, roundTo, shiftDate } from './sample-values';
 
 /** One occurrence of a field in `document`. */
@@ -105,6 +106,20 @@ function opened(site: Site): Site {
   return { ...site, field: shape, owner: site.owner ?? field };
 }
 
+/**
+ * A due date or a customer may be inferred to be a timestamp or a writer id. Unless the field's name or its use
+ * confirms that, the table shows what the type excuses.
+ */
+function isMetadata(name: string, field: Field, record: Field): boolean {
+  const { spec, samples } = field;
+  if (!isStamp(field)) return false;
+  if (NAMES.writer(name)) return !/client|site|origin|author/i.test(name);
+  const isEventTime = spec.stamped || record.spec.by !== undefined || /e[dn](_?at)?$/i.test(name);
+  return (
+    NAMES.timestamp(name) || NAMES.clock(name) || samples.every((one) => isHlc(one) || (isEventTime && isWallTime(one)))
+  );
+}
+
 /** Returns the sites of a record's fields, except for ids and metadata, or those of a collection's items. */
 function childSites(site: Site): readonly Site[] {
   const { field, path, document, owner } = site;
@@ -118,15 +133,8 @@ function childSites(site: Site): readonly Site[] {
   const keys = [site.parent?.site.field.spec.key ?? []].flat().map((key) => key.split('.')[0]);
   return [...children].flatMap(([name, one]) => {
     const isId = keys.includes(name) || (one.spec.type === 'constant' && NAMES.id(name));
-    // A model may call any field a timestamp or a writer. Unless it looks like one, the table shows what that excuses.
-    const isMetadata =
-      isStamp(one) &&
-      (NAMES.timestamp(name) ||
-        NAMES.clock(name) ||
-        NAMES.writer(name) ||
-        one.samples.every((time) => isWallTime(time) || isHlc(time)));
     const isClocks = spec.by === `${name}.*` || [...children.values()].some((list) => list.spec.tombstones === name);
-    return isId || isMetadata || isClocks || /^_(rev|conflicts)/.test(name)
+    return isId || isMetadata(name, one, field) || isClocks || /^_(rev|conflicts)/.test(name)
       ? []
       : child(name, one, childPath(path, name));
   });

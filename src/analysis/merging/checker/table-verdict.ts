@@ -1,12 +1,20 @@
 // Adjusts the random search's decision to the behaviour table, so that no verdict hides a loss that the table shows.
 import type { Steps } from '../../../base/maybe-promise';
 import { allFields, textOf } from '../model/field';
+import { parseTitle, type RowTitle } from '../model/intended';
 import { specText } from '../model/model-spec';
-import { type BehaviourRow, isProblem, needsAcceptance } from './behaviour-table';
+import { type BehaviourRow, isCovered, isProblem, needsAcceptance } from './behaviour-table';
 import { checkConflict, LAWS, type Law, type Violation } from './laws';
 import type { Observation } from './observations';
-import { buildSubject, type Search, withModel } from './search';
+import { buildSubject, newTrial, observeTrial, type Search, withModel } from './search';
 import { type Decision, modelWithExplicitTypes } from './verdict';
+
+/** Returns the titles in `model.intended` of the situations in which the function gives no result. */
+export function* findIntendedErrors(search: Search): Steps<readonly RowTitle[]> {
+  const titles = search.check.model.intended?.flatMap(parseTitle) ?? [];
+  const observations = titles.length === 0 ? [] : yield* observeTrial(search, newTrial(search));
+  return titles.filter((title) => observations.some((one) => one.outcomes.length === 0 && isCovered([title], one)));
+}
 
 /** Turns a pass into a suggestion if it rests on an inferred last-write-wins design that loses edits. */
 export function askAboutInferredLosses(decision: Decision, observations: readonly Observation[]): Decision {

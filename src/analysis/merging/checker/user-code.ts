@@ -17,7 +17,7 @@ import {
 import { type BatchingSandbox, type Sandbox, sandbox } from '../../../sandbox/sandbox';
 import { dateMs, isDate } from '../model/clock';
 import { valueText } from '../model/diff';
-import { type Conflict, isObject } from '../model/field';
+import { type Conflict, isObject, isPresent, textOf } from '../model/field';
 import { findJsonStrings, mapConflict } from '../model/json-strings';
 import type { MergeCheck } from './check-input';
 import type { ModuleFunction } from './module-function';
@@ -166,8 +166,17 @@ export async function loadUserCode(
   // A module may parse the text in a helper, but a function in the sandbox has all of its source here.
   const json =
     direct !== undefined || merge.includes('JSON.parse') ? findJsonStrings({ base, siblings }, model) : undefined;
-  const parseResult = (result: MergeResult) =>
-    'error' in result ? result : { ...result, value: json?.parse(result.value) };
+  const parseResult = (result: MergeResult): MergeResult => {
+    if ('error' in result) return result;
+    // If the whole value is JSON text, the function may return it parsed, or inside a wrapper.
+    const isText = typeof siblings.find(isPresent) === 'string';
+    return isText || textOf(json?.print(result.value)) === textOf(result.value)
+      ? { ...result, value: json?.parse(result.value) }
+      : {
+          error: `it returns ${valueText(result.value)}, with an array or object in place of JSON text`,
+          kind: 'crashed',
+        };
+  };
   const calledAs = (signature: string, run: Sandbox = isolated): UserCode => ({
     editNames: [...edits.keys()],
     merge(conflict) {

@@ -70,6 +70,8 @@ export function clockPath(record: Field, name: string): string | undefined {
 }
 
 export const isTimeType = ({ type }: FieldSpec): boolean => type === 'timestamp' || type === 'version';
+/** True for the fields that clients update with every edit of their record. */
+export const isStamp = ({ spec }: Field): boolean => isTimeType(spec) || spec.type === 'writer';
 export const isList = ({ type }: FieldSpec): boolean =>
   type === 'set' || type === 'keyed-list' || type === 'ordered-list';
 export const isCollection = (spec: FieldSpec): boolean => isList(spec) || spec.type === 'map';

@@ -4,10 +4,11 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Conflict, isArray, isObject, ROOT } from './field';
 import type { ModelSpec } from './model-spec';
 
-/** Replaces values from the inside out. An array's items have its name followed by `[]`. */
+/** Replaces values, but nothing inside a replaced one. An array's items have its name followed by `[]`. */
 function mapByName(value: OptionalJson, replace: (part: Json, name: string) => Json): OptionalJson {
-  const visit = (part: Json, name: string): Json => replace(visitInside(part, name), name);
-  const visitInside = (part: Json, name: string): Json => {
+  const visit = (part: Json, name: string): Json => {
+    const replaced = replace(part, name);
+    if (replaced !== part) return replaced;
     if (isArray(part)) return part.map((item) => visit(item, `${name}[]`));
     return isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, one]) => [key, visit(one, key)])) : part;
   };
