@@ -80,6 +80,14 @@ test('a lesson hands over only the cluster that receives the user’s actions', 
   await expect(comparison).toBeVisible();
 });
 
+test('while presenting, an answer key does nothing unless a question is open', async ({ page }) => {
+  await page.goto('/#chapter=1/3');
+  await button(page, /^Present in large type/).click();
+  for (const key of ['b', 'c', 'PageDown']) await page.keyboard.press(key);
+  await expect(card(page)).toContainText('The get fails');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
 interface WrittenControl {
   readonly type: string;
   readonly name: string;

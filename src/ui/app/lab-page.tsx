@@ -69,7 +69,7 @@ export function LabPage() {
       </main>
       <LazyDialogs />
       {!compares && <Narration />}
-      {!isRingOnly && <Announcer since={shownSince} />}
+      {!isRingOnly && guided === undefined && <Announcer since={shownSince} />}
     </div>
   );
 }

@@ -18,18 +18,18 @@ import { lessonRoute } from './lesson-routes';
 export function lessonShortcutHandler(key: string): (() => void) | undefined {
   const { active, isPresenting } = useLessonPlayer.getState();
   if (active === undefined || active.run !== useRuns.getState().shown) return undefined;
+  // An answer key pressed too early or late must not branch the run or open a dialog in front of the class.
+  const ignore = isPresenting && /^[a-e]$/i.test(key) ? () => undefined : undefined;
   if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return goToPreviousStep;
   if (isLessonFinished(active))
-    return key === 'PageDown' && isPresenting
-      ? () => void openNextLesson(active).catch(reportUnlessCancelled)
-      : undefined;
+    return key === 'PageDown' && isPresenting ? () => void openNextLesson(active).catch(reportUnlessCancelled) : ignore;
   if (key === ' ' && hasOpenTask(active)) return () => undefined; // too easily pressed to skip a task
   if (key === 'PageDown' || key === 'ArrowRight' || (key === ' ' && active.phase !== 'playing')) return continueLesson;
-  if (active.phase !== 'asking') return undefined;
+  if (active.phase !== 'asking') return ignore;
   const answers = active.story.steps[active.step]?.ask?.answers ?? [];
   const index = answers.findIndex((_, i) => answerLetter(i) === key.toUpperCase());
   if (index !== -1) return () => selectAnswer(index);
-  return /^[1-9]$/.test(key) ? () => selectAnswer(Number(key) - 1) : undefined;
+  return /^[1-9]$/.test(key) ? () => selectAnswer(Number(key) - 1) : ignore;
 }
 
 /** Lets a presentation remote advance from one lesson to the next. */

@@ -14,18 +14,19 @@ const ROW = 'flex flex-wrap items-center justify-center gap-2';
 export const isTapControl = ({ type }: NarratedControl): boolean => ['crash', 'cut', 'node'].includes(type);
 
 /** Whether the run has met the goal, so that continuing it could only undo that. Settings can still change. */
-export const isLocked = ({ isAction }: NarratedControl, { verdict }: NarratedTask): boolean =>
-  isAction && verdict?.isMet === true;
+export const isLocked = ({ isAction, type }: NarratedControl, { verdict }: NarratedTask): boolean =>
+  (isAction || type === 'node') && verdict?.isMet === true;
 
 export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; readonly task: NarratedTask }) {
   const { moves } = currentAttempt(lesson);
   const hasActions = task.controls.some(({ isAction }) => isAction);
   const needsRunButton = task.controls.every(({ type }) => ['stepper', 'slider'].includes(type)) && !hasActions;
+  const isSpent = !hasActions && task.controls.every((control) => isLocked(control, task));
   return (
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
+      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
@@ -49,7 +50,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
       {task.note !== undefined && <strong className="font-semibold tabular-nums">{task.note}</strong>}
       {needsRunButton && (
         <Button look={moves.length === 0 ? 'primary' : 'plain'} className={BUTTON} onClick={() => makeMove({})}>
-          {moves.length === 0 ? 'Run' : 'Run again'}
+          Run
         </Button>
       )}
       {hasActions && (
@@ -108,7 +109,7 @@ function Control(props: ControlProps) {
     case 'crash':
     case 'cut':
     case 'node':
-      return <span className={props.disabled ? 'hidden' : 'text-ink-2'}>{label}</span>;
+      return <span className={props.disabled && type !== 'node' ? 'hidden' : 'text-ink-2'}>{label}</span>;
   }
 }
 

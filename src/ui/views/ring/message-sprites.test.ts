@@ -33,11 +33,12 @@ describe('a message on the ring', () => {
     });
   });
 
-  it('is drawn in a paused lesson only if the current step sent it and it is in flight or is a delivered hint', () => {
+  it('is drawn in a paused lesson only if it is a write in flight, or the step’s own flight or delivered hint', () => {
     const still = (message: MessageView, time: number, stepStart = 0) =>
       spritesAt({ inFlight: new Map(), ended: [message] }, { ...at(time), stepStart }).map(({ phase }) => phase);
     const put = ended(11_000, 'delivered');
-    expect([still(put, 6000), still(put, 11_001), still(put, 6000, 2000)]).toEqual([['flying'], [], []]);
+    expect([still(put, 6000), still(put, 11_001), still(put, 6000, 2000)]).toEqual([['flying'], [], ['flying']]);
+    expect(still({ ...put, type: 'DeliverHint' }, 6000, 2000)).toEqual([]);
     expect(still({ ...put, type: 'Gossip' }, 6000)).toEqual([]);
     expect(still({ ...put, type: 'DeliverHint' }, 9_000_000)).toEqual(['arrived']);
   });

@@ -54,7 +54,7 @@ export function spritesAt(messages: MessagesView, options: SpriteOptions): Messa
   return sprites.length > THINNING_THRESHOLD ? removeOverlaps(sprites, options.selected) : sprites;
 }
 
-/** Returns the lesson step's delivered hints and in-flight messages, without gossip or fading trails. */
+/** Returns the lesson step's delivered hints and in-flight messages, and any earlier write that is still on its way. */
 function stillSpritesForLessonStep(
   { inFlight, ended }: MessagesView,
   options: SpriteOptions,
@@ -62,7 +62,8 @@ function stillSpritesForLessonStep(
 ): MessageSprite[] {
   const sprites = [...inFlight.values(), ...ended].flatMap((flight): MessageSprite[] => {
     const { type, sentAt, end } = flight;
-    if (sentAt <= stepStart || MESSAGE_STYLES[type].muted) return [];
+    const isWriteInFlight = type === 'ReplicatePut' && (end === undefined || end.at > options.at);
+    if ((sentAt <= stepStart && !isWriteInFlight) || MESSAGE_STYLES[type].muted) return [];
     if (type === 'DeliverHint' && end?.how === 'delivered' && end.at <= options.at)
       return [{ flight, along: 1, phase: 'arrived', strength: 1 }];
     const sprite = spriteOf(flight, options);

@@ -179,9 +179,12 @@ export interface Quorum {
   readonly nodes: readonly NodeId[];
 }
 
-/** Returns the quorums of the key's latest successful write and of the latest successful read after it. */
+/** Returns the quorums of the key's latest write, once it has succeeded, and of the latest successful read after it. */
 export function latestQuorums({ requests }: ClusterView, key: string | undefined): readonly Quorum[] {
-  const done = [...requests.recent.values()].filter((request) => request.key === key && request.outcome === 'ok');
+  const sent = [...requests.recent.values()].filter((request) => request.key === key);
+  const write = sent.findLast(({ op }) => op !== 'get');
+  if (write !== undefined && write.outcome !== 'ok') return [];
+  const done = sent.filter(({ outcome }) => outcome === 'ok');
   const writeIndex = done.findLastIndex(({ op }) => op !== 'get');
   const latest = [done[writeIndex], done.slice(writeIndex + 1).at(-1)];
   return latest.flatMap((request) =>
