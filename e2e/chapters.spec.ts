@@ -126,6 +126,16 @@ async function slide(page: Page, position: number, count: number): Promise<void>
   else for (const key of ['Home', ...Array<string>(position).fill('ArrowRight')]) await slider.press(key);
 }
 
+test('on a phone, each customer’s card stays on their side of the partition', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/#chapter=6/4');
+  await button(page, 'Show me').click();
+  await expect(card(page)).toContainText('the ticket is sold twice', { timeout: 30_000 });
+  const topOf = async (selector: string) => (await page.locator(selector).first().boundingBox())?.y ?? Number.NaN;
+  expect(await topOf('[data-ring-client=Alice] rect')).toBeLessThan(await topOf('[data-node=n1] text >> nth=1'));
+  expect(await topOf('[data-ring-client=Bob] rect')).toBeGreaterThan(await topOf('[data-node=n3] [data-disc]'));
+});
+
 for (const hasTouch of [false, true])
   test.describe(hasTouch ? 'by touch on a phone' : 'by keyboard', () => {
     test.use({ hasTouch, ownPage: true, ...(hasTouch && { viewport: { width: 390, height: 780 } }) });

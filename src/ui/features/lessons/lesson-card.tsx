@@ -75,7 +75,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   );
 }
 
-function LessonCardLinks({ asks }: { readonly asks: boolean }) {
+function LessonCardLinks({ asks, isCrowded }: { readonly asks: boolean; readonly isCrowded: boolean }) {
   const slow = useLessonPlayer((player) => player.slow);
   const { branchHere } = useActions();
   return (
@@ -98,7 +98,7 @@ function LessonCardLinks({ asks }: { readonly asks: boolean }) {
           </Button>
         </>
       )}
-      <span className={IS_EMBED ? 'hidden' : 'max-lg:hidden'}>
+      <span className={IS_EMBED || isCrowded ? 'hidden' : 'max-lg:hidden'}>
         <IconButton
           icon={Presentation}
           tiny
@@ -200,7 +200,9 @@ function StepContent({ lesson, narration }: StepContentProps) {
               </Button>
             </>
           ) : (
-            !isPresenting && <LessonCardLinks asks={phase === 'asking'} />
+            !isPresenting && (
+              <LessonCardLinks asks={phase === 'asking'} isCrowded={phase === 'playing' && task !== undefined} />
+            )
           )}
         </div>
         <IconButton

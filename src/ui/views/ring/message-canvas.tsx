@@ -87,6 +87,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
       for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
         for (const sprite of sprites) {
           const { id, type } = sprite.flight;
+          if (stepStart !== undefined && sprite.phase === 'arrived') continue; // a trail would never fade
           const isMuted = MESSAGE_STYLES[type].muted || (hasLabels && isTransfer(type));
           if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
         }
@@ -119,12 +120,15 @@ const pillBoxes = ({ parentElement }: HTMLCanvasElement): readonly Box[] =>
 function messageArea({ points, layout: { width, height } }: RingFrame, scale: number) {
   const margin = 24 * scale;
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
-  const [left, top] = [Math.floor(Math.min(width, ...xs) - 3 * margin), Math.floor(Math.min(height, ...ys) - margin)];
+  const [left, top] = [
+    Math.floor(Math.min(width, ...xs) - 3 * margin),
+    Math.floor(Math.min(height, ...ys) - 2.25 * margin),
+  ];
   return {
     left,
     top,
     width: Math.ceil(Math.max(left, ...xs) + 3 * margin) - left,
-    height: Math.ceil(Math.max(top, ...ys) + 1.5 * margin) - top,
+    height: Math.ceil(Math.max(top, ...ys) + 2.25 * margin) - top,
   };
 }
 

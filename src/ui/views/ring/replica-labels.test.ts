@@ -3,7 +3,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { partitionSides } from './partition-sides';
-import { ringHeadline, summarizeKeyReplicas } from './replica-labels';
+import { ringHeadline, siblingValuesText, summarizeKeyReplicas } from './replica-labels';
 import { layoutRing } from './ring-geometry';
 
 const KEY = 'cart:alice';
@@ -50,5 +50,13 @@ it('replica labels say which value each replica holds and whether it is current,
     'n3 pen · stale',
     'n4 cup · sibling',
   ]);
+  await lab.close();
+});
+
+it('a long sibling is not shortened if a short one leaves room for it', async () => {
+  const lab = await create({});
+  for (const value of ['pen', 'book, pen, cup']) await lab.client(value).put(KEY, value);
+  const versions = lab.trace.latest().versions.get(KEY)?.versions.values() ?? [];
+  expect(siblingValuesText([...versions])).toBe('pen | book, pen, cup');
   await lab.close();
 });

@@ -43,10 +43,12 @@ const MAX_LISTED_VERSIONS = 2;
 const MAX_PAIR_CHARACTERS = 16;
 
 /** Formats the values of one or more siblings for a label: `pen`, `pen | cup` or `3 siblings`. */
-export const siblingValuesText = (siblings: readonly Pick<VersionNode, 'value'>[]): string =>
-  siblings.length > MAX_LISTED_VERSIONS
-    ? `${siblings.length} siblings`
-    : siblings.map(({ value }) => shortValueText(value, siblings.length > 1 ? 10 : 16)).join(' | ');
+export function siblingValuesText(siblings: readonly Pick<VersionNode, 'value'>[]): string {
+  if (siblings.length > MAX_LISTED_VERSIONS) return `${siblings.length} siblings`;
+  const joined = (length: number) => siblings.map(({ value }) => shortValueText(value, length)).join(' | ');
+  // A short sibling leaves room for a longer one.
+  return joined(16).length <= 23 ? joined(16) : joined(10);
+}
 
 /** How to label a replica: by its values, or by version (`D2`). 'value only' omits the status, such as "stale". */
 type Naming = 'version' | 'value' | 'value only';

@@ -129,9 +129,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const placer = new AnnotationPlacer(layout, points, regions, [...occupied, ...cards.values()], buttons);
   const scaledSize = (width: number, height: number) => ({ width: width * scale, height: height * scale });
   const draw = (label: TextLabel) => drawLabel(placer, label, scale);
-  const clientStyle = frame.hasBand
-    ? CLIENT_STYLE
-    : { ...CLIENT_STYLE, gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale), overBandCost: 0, insideRingCost: 20 };
+  const clientStyles = frame.hasBand ? [CLIENT_STYLE] : clientStylesWithoutBand(scale);
   const title = caption !== undefined && draw(captionLabel(caption, isPlain, scale));
   // The pills are placed first, to get the best positions, and drawn last, above the clients' arrows.
   const pills = drawPills(placer, frame, replicas, hints, scale);
@@ -158,6 +156,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
           <g key={`${border[1].x} ${border[1].y}`}>
             {name !== undefined && (
               <text
+                data-part="side-name"
                 {...centreOf(name.box)}
                 {...CENTRED}
                 fontSize={NAME_FONT_PX * scale}
@@ -176,16 +175,29 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
         );
       })}
       {(isCramped ? [] : clients).map((client) => {
-        for (const { width, height } of clientLabelSizes(client, isPlain)) {
-          const callout = placer.placeBesideNode(client.node, scaledSize(width, height), clientStyle);
-          if (callout !== undefined) return <ClientLabel key={client.name} {...{ client, callout, isPlain, scale }} />;
-        }
+        for (const style of clientStyles)
+          for (const { width, height } of clientLabelSizes(client, isPlain)) {
+            const callout = placer.placeBesideNode(client.node, scaledSize(width, height), style);
+            if (callout !== undefined)
+              return <ClientLabel key={client.name} {...{ client, callout, isPlain, scale }} />;
+          }
         return null;
       })}
       {pills}
     </svg>
   );
 });
+
+/** In order of preference. A lesson's card shrinks before it moves to the other side of a partition. */
+function clientStylesWithoutBand(scale: number): readonly CalloutStyle[] {
+  const style = {
+    ...CLIENT_STYLE,
+    gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale),
+    overBandCost: 0,
+    insideRingCost: 20,
+  };
+  return [{ ...style, otherSideCost: Number.POSITIVE_INFINITY }, style];
+}
 
 interface TextLabel {
   readonly part: string;

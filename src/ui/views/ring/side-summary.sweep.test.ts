@@ -103,6 +103,9 @@ it('the partition summary marks a stale read and finds the read and write quorum
     ['write', 'n3', 'n4'],
     ['read', 'n1', 'n2'],
   ]);
+  await lab.put(KEY, 'cup', { via: 'n3' });
+  const started = lab.events().findLast(({ kind }) => kind === 'VersionMinted');
+  expect(started && latestQuorums(lab.trace.at(started.at), KEY)).toEqual([]);
   await lab.close();
 });
 
