@@ -1,5 +1,5 @@
 // Draws a small cluster as nodes with their membership tables, and the latest round of messages between them.
-import { memo, useMemo } from 'react';
+import { memo, useContext, useMemo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
@@ -9,6 +9,7 @@ import { truncateMiddle } from '../../format/truncate';
 import { isIsolated } from '../../selectors/node-conditions';
 import { useStoryStore } from '../../state/story-store';
 import { useTheme } from '../common/use-theme';
+import { HiddenParts } from '../common/view-frame';
 import type { GossipState } from './gossip-focus';
 import { type Counter, counterBefore, recentRounds, roundToShow } from './gossip-rounds';
 import { type CellState, describeMembership, membershipCellState } from './membership-text';
@@ -21,7 +22,8 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
   const { scale } = useTheme();
   const [frame, size] = useSize<HTMLDivElement>();
   const { view, nodes, settings } = state;
-  const beat = useStoryStore(({ current }) => current);
+  const isLesson = useContext(HiddenParts) !== undefined; // a lesson has its own captions, so it follows no beat
+  const beat = useStoryStore(({ current }) => (isLesson ? undefined : current));
   const narrated = beat?.messages ?? [];
   const rounds = useMemo(() => recentRounds(trace, index), [trace, index]);
   const round = roundToShow(rounds, narrated);
@@ -69,7 +71,7 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
       </div>
       <p data-part="legend" className="text-xs text-ink-2 in-[.lesson-stage]:@2xl:text-sm">
         A bar is the time since that heartbeat counter last rose. It is full after{' '}
-        {durationText(settings.suspectAfterMs)}, when the node suspects its peer.
+        {durationText(settings.suspectAfterMs)}. At its next turn, the node then suspects its peer.
       </p>
     </>
   );
@@ -219,7 +221,7 @@ const Entry = memo(function Entry(props: EntryProps) {
         {hasStep ? step : counter}
       </text>
       {kind === 'up' ? (
-        <g transform={`translate(${barLeft} 5.5)`}>
+        <g data-part="silence" transform={`translate(${barLeft} 5.5)`}>
           <rect width={barWidth} height="6" rx="3" fill="var(--line)" />
           <rect width={(barWidth * percent) / 100} height="6" rx="3" fill={`var(--${percent < 50 ? 'ok' : 'warn'})`} />
         </g>
