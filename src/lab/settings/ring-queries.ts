@@ -5,7 +5,7 @@ import type { Ring } from '../../protocol/ring/ring';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { Settings } from '../../protocol/settings';
 
-export type { Ring } from '../../protocol/ring/ring';
+export { ownedShares, type Ring } from '../../protocol/ring/ring';
 
 /** Returns the ring after applying the membership `changes`. The result is memoised. */
 export const ringOf = (settings: Settings, changes: readonly RingChange[] = []): Ring => sharedRing(settings, changes);

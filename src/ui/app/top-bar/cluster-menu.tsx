@@ -22,7 +22,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const lastFault = useLastFault(lab);
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = (
-    <Button className={compact ? 'max-sm:px-0.75! max-sm:text-xs max-sm:tracking-tight' : ''}>
+    <Button className={compact ? 'max-sm:-ml-1.5 max-sm:px-1.5! max-sm:text-xs max-sm:tracking-tight' : ''}>
       Cluster {!compact && <ChevronDown aria-hidden size="0.875rem" />}
     </Button>
   );

@@ -1,8 +1,7 @@
 // Draws each node's disk at its size, filled with the node's share of the ring.
 import { sum } from 'd3';
 import { MAX_IMBALANCE } from '../../../course/exercises/goals/settings';
-import { ringOf } from '../../../lab/settings/ring-queries';
-import { ownedShares } from '../../../protocol/ring/ring';
+import { ownedShares, ringOf } from '../../../lab/settings/ring-queries';
 import { useLab, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 

@@ -70,6 +70,17 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
   return { pair: [round.node, round.peer], depth, hashes, pending, counts };
 }
 
+/** Lists the two replicas by name, so that their rows do not swap when the other one starts a round. */
+export function inNameOrder(scene: TreeScene): TreeScene {
+  const [a, b] = scene.pair;
+  if (a <= b) return scene;
+  return {
+    ...scene,
+    pair: [b, a],
+    hashes: new Map([...scene.hashes].map(([id, [mine, theirs]]) => [id, [theirs, mine]])),
+  };
+}
+
 /** The number of hashes that a round compares: the root, and both children of every inner node that differs. */
 export function countHashesCompared(scene: TreeScene, id = 1): number {
   if (!differsAt(scene, id) || levelOf(id) === scene.depth) return 1;

@@ -175,6 +175,9 @@ function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
         ))}
       <g fill="var(--ink-2)">
         <text y={top + bar + 14}>bucket 0</text>
+        <text x={width / 2} y={top + bar + 14} textAnchor="middle">
+          all buckets, in order
+        </text>
         <text x={width} y={top + bar + 14} textAnchor="end">
           bucket {buckets - 1}
         </text>

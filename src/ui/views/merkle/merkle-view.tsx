@@ -18,7 +18,7 @@ import { KeyTransfer } from './key-transfer';
 import { makeReplicasDiffer, replayRound, watchRepair } from './merkle-actions';
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { PredictedCost, RoundCost } from './merkle-cost';
-import { differsAt, type TreeScene } from './merkle-scene';
+import { differsAt, inNameOrder, type TreeScene } from './merkle-scene';
 import { comparisonHeadline, rangeReplicasText, roundDetail, roundHeadline, whyRoundCannotRun } from './merkle-text';
 import { MerkleTree } from './merkle-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
@@ -43,7 +43,10 @@ export function MerkleView() {
   const hiddenParts = useContext(HiddenParts);
   const [hidden, isLesson] = [hiddenParts ?? [], hiddenParts !== undefined];
   const onlyTotals = hidden.includes('difference-count');
-  const scene = useMemo(() => shown.scene && { ...shown.scene, onlyTotals }, [shown.scene, onlyTotals]);
+  const scene = useMemo(
+    () => shown.scene && { ...(isLesson ? inNameOrder(shown.scene) : shown.scene), onlyTotals },
+    [shown.scene, onlyTotals, isLesson],
+  );
   const detail = useDetailText(shown);
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;

@@ -318,7 +318,9 @@ function SSTableCard({ table: card, ...props }: PartProps & { readonly table: Ta
       list={entryListProps(props, card, table)}
       tag={read ? undefined : recentChangeTag(props.storage, card)}
     >
-      <RangeBar span={span} marker={keyAt} />
+      <div data-part="range">
+        <RangeBar span={span} marker={keyAt} />
+      </div>
     </EngineCard>
   );
 }

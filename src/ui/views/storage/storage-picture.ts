@@ -138,7 +138,8 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly str
     read,
     keyAt: axis.keyAt,
     log: withoutMetadata(log),
-    memtable: memtable && withoutMetadata(memtable),
+    // The write that fills a memtable may exceed its limit.
+    memtable: memtable && withoutMetadata(memtable.share < 1 ? memtable : { ...memtable, size: 'full' }),
     immutable: immutable && withoutMetadata(immutable),
     levels: shown
       .map(({ level, tables }) => ({ level, tables: tables.map(placed) }))
