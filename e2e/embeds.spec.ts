@@ -109,7 +109,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
     await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
-    await button(ring, 'Choose oslo').click();
+    await button(ring, 'Choose rome').click();
     await button(ring, 'Next').click();
     await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
       'href',
