@@ -44,10 +44,14 @@ test('a wrong prediction is explained, and asked again after a later chapter', a
   await card(page).getByRole('radio', { name: 'B. No value' }).click();
   await button(page, 'Restart the server').click();
   await expect(card(page)).toContainText('Incorrect. A crash empties the server’s memory, but not its disk.');
+  const review = page.getByRole('region', { name: 'Review' });
+  await page.goto('/#lessons');
+  await button(page, 'Review 1 question that you missed').click();
+  await review.getByRole('button', { name: 'Close' }).click();
+  await expect(review).toBeHidden();
   await page.goto('/#chapter=2/5');
   await expect(task(page)).toBeVisible();
   await button(page, 'Skip').click();
-  const review = page.getByRole('region', { name: 'Review' });
   await review.getByRole('radio', { name: 'C. The stored price' }).click();
   await expect(review).toContainText('Correct.');
   await button(page, 'All lessons').click();

@@ -112,7 +112,7 @@ const navLink = (href: string, text: string, onClick?: () => void) => (
 function ReviewOffer() {
   const count = useProgress((progress) => missedPredictions(progress).length);
   const [isOpen, setOpen] = useState(false);
-  if (isOpen) return <Review />;
+  if (isOpen) return <Review onClose={() => setOpen(false)} />;
   if (count === 0) return null;
   return (
     <Button className="mt-3" onClick={() => setOpen(true)}>

@@ -13,8 +13,13 @@ interface ReviewQuestion extends MissedPrediction {
   readonly ask: NarratedQuestion;
 }
 
-/** Leaves out the questions of the lesson `except`, whose answers the learner has only just seen. */
-export function Review({ except }: { readonly except?: string }) {
+interface ReviewProps {
+  /** A lesson whose questions are left out, because the learner has only just seen their answers. */
+  readonly except?: string;
+  readonly onClose?: () => void;
+}
+
+export function Review({ except, onClose }: ReviewProps) {
   const [queue, setQueue] = useState(() =>
     missedPredictions(useProgress.getState()).filter(({ lesson }) => lesson !== except),
   );
@@ -37,7 +42,15 @@ export function Review({ except }: { readonly except?: string }) {
   };
   return (
     <section aria-label="Review" className="mt-3 space-y-2 rounded-lg border border-line bg-panel p-3 text-[0.9375rem]">
-      <h3 className="text-sm font-semibold text-accent">Review: {title}</h3>
+      <header className="flex items-baseline gap-3 text-sm">
+        <h3 className="flex-1 font-semibold text-accent">Review: {title}</h3>
+        {queue.length > 1 && <span className="text-ink-2">{queue.length - 1} more</span>}
+        {onClose !== undefined && (
+          <Button look="link" onClick={onClose}>
+            Close
+          </Button>
+        )}
+      </header>
       <p className="leading-snug font-medium">{ask.question}</p>
       <AnswerChoices ask={ask} chosen={chosen} isOver={chosen !== undefined} onChoose={answer} />
       <div aria-live="polite">{chosen !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}</div>
