@@ -12,6 +12,7 @@ import { SegmentedControl } from '../../components/segmented-control';
 import { useLab } from '../../context/lab-context';
 import { type ConfigInput, usePage } from '../../context/page-context';
 import { MAIN_RUN, useRuns } from '../../state/runs';
+import { useUiStore } from '../../state/ui-store';
 import {
   configFromForm,
   datacentersInForm,
@@ -95,6 +96,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     setProblem(undefined);
     try {
       await create(configFromForm(values, nodes), { seed: parseNumberField(seed), executor });
+      useUiStore.getState().choose({ promptDismissed: true }); // the first screen would hide the chosen settings
     } catch (thrown) {
       setProblem(thrownMessage(thrown));
       setBusy(false);
