@@ -113,6 +113,15 @@ it('follows one round of a rebuild, and summarises the others', async () => {
   expect(story).toContainEqual(expect.stringMatching(/other Merkle comparisons repair keys/));
 });
 
+it('does not say that a finished read lacks a fallback', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.kill('n5');
+    await lab.get('cart');
+    await lab.runFor(300);
+  });
+  expect(story).toContain('n5 has not responded in 100 ms, but the read already has its result.');
+});
+
 it('does not count a read from every node against R', async () => {
   const story = await narrate((lab) => lab.get('cart', { all: true }));
   expect(story.filter((text) => text.endsWith('this read waits for every node.'))).toHaveLength(5);

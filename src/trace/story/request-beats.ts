@@ -231,6 +231,8 @@ export class RequestBeats {
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
+      const isNeeded = !(request.isAnswered && request.received.op === 'get');
+      if (fallbacks.length === 0 && !isNeeded) return `${waited}, but the read already has its result.`;
       if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
       const tries = `${waited}, so ${node} tries ${nodesText(fallbacks)} instead.`;
       if (request.received.op === 'get') return tries;
