@@ -106,3 +106,13 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await views.getByRole('radio', { name: 'Ring' }).click();
   await expect(page).toHaveURL(/\/$/);
 });
+
+test('a cluster that is created on the first screen shows its settings at once', async ({ page }) => {
+  await page.goto('/');
+  await expect(page.getByRole('button', { name: 'Show all controls' })).toBeVisible();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'New cluster…' }).click();
+  for (const name of ['Strict quorum (CP)', 'Create cluster']) await page.getByRole('button', { name }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page.getByRole('banner')).toContainText('CP strict');
+});

@@ -10,14 +10,6 @@ const header = (page: Page) => page.getByRole('banner');
 const showView = (page: Page, name: string) =>
   page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name }).click();
 
-test('a cluster that is created on the first screen shows its settings at once', async ({ page }) => {
-  await page.goto('/');
-  await button(page, 'Cluster').click();
-  await page.getByRole('menuitem', { name: 'New cluster…' }).click();
-  for (const name of ['Strict quorum (CP)', 'Create cluster']) await button(page, name).click();
-  await expect(header(page)).toContainText('CP strict');
-});
-
 test('the steppers set the quorum of every client’s next requests, within what the cluster allows', async ({
   page,
 }) => {
