@@ -2,12 +2,15 @@
 import { getOrInsert } from '../base/collections';
 import type { NodeId } from '../base/ids';
 import type { LabEvent } from '../cluster/wire/lab-event';
+import type { NodeSettings } from '../protocol/settings';
+import { gossipMembersOf } from '../trace/projections/ring';
 
 export class MembershipMonitor {
   /** By observer: the peers that it suspects or has marked down. */
   readonly #unhealthyPeers = new Map<NodeId, Map<NodeId, string>>();
   readonly #isolated = new Set<NodeId>();
   readonly #live = new Set<NodeId>();
+  #firstMembers: readonly NodeSettings[] = [];
 
   apply(event: LabEvent): void {
     if (event.node === 'lab') this.#applyLabEvent(event);
@@ -32,6 +35,9 @@ export class MembershipMonitor {
 
   #applyLabEvent(event: LabEvent): void {
     switch (event.kind) {
+      case 'LabOpened':
+        this.#firstMembers = event.settings.nodes;
+        return;
       case 'NodeStarted':
         this.#forgetNode(event.subject);
         this.#live.add(event.subject);
@@ -57,11 +63,12 @@ export class MembershipMonitor {
       case 'NodeSeenUp':
         this.#unhealthyPeersOf(node).delete(event.of);
         return;
-      case 'RingAdopted':
-        // A join in progress can be put back in the queue. Nodes then forget the joining node and any suspicion of it.
-        for (const change of event.queue)
-          if (change.kind !== 'remove') this.#unhealthyPeersOf(node).delete(change.member.id);
+      case 'RingAdopted': {
+        const members = gossipMembersOf(this.#firstMembers, event);
+        const peers = this.#unhealthyPeersOf(node);
+        for (const peer of peers.keys()) if (!members.has(peer)) peers.delete(peer);
         return;
+      }
       case 'SelfDoubted':
         this.#isolated.add(node);
         return;

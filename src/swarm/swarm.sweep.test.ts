@@ -81,6 +81,14 @@ describe('regressions found by randomised testing', () => {
     expect(foldOf(outcome.events).membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
   });
 
+  it('a suspicion of a joining node ends when a higher term supersedes its join (seed 51032393; rule 33)', () => {
+    const outcome = runPlan(savedPlan('seed 51032393'));
+    expect(outcome.findings).toEqual([]);
+    const { membership, suspicions } = foldOf(outcome.events);
+    expect(membership.get(nodeId('n1'))?.get(nodeId('n6'))?.status).toBe('up');
+    expect(suspicions.suspicions.filter(({ ended }) => ended === undefined)).toEqual([]);
+  });
+
   it('a cluster becomes idle even if its anti-entropy rounds always overlap (seed 3203944; rule 30)', () => {
     expect(findingsOfSavedPlan(3203944)).toEqual([]);
   });

@@ -2,7 +2,8 @@
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
-import type { EventOf, LabEvent } from '../../trace/events/event';
+import type { EventOf, LabEvent, NodeSettings } from '../../trace/events/event';
+import { gossipMembersOf } from '../../trace/projections/ring';
 
 export interface Heartbeat {
   readonly incarnation: number;
@@ -31,7 +32,7 @@ export class MembershipViews {
   readonly #own = new Map<NodeId, Heartbeat>();
   readonly #views = new Map<NodeId, PeerView>();
   readonly #everDown = new Set<string>();
-  #initialMembers: readonly NodeId[] = [];
+  #initialMembers: readonly NodeSettings[] = [];
 
   /** Returns the highest heartbeat that the node itself has issued. */
   ownHeartbeat(node: NodeId): Heartbeat | undefined {
@@ -60,7 +61,7 @@ export class MembershipViews {
   }
 
   apply(event: LabEvent): void {
-    if (event.kind === 'LabOpened') this.#initialMembers = event.settings.nodes.map(({ id }) => id);
+    if (event.kind === 'LabOpened') this.#initialMembers = event.settings.nodes;
     if (event.kind === 'NodeStarted') {
       this.#views.delete(event.subject);
       this.#raiseHeartbeat(event.subject, { incarnation: event.incarnation, heartbeat: 0 });
@@ -106,13 +107,8 @@ export class MembershipViews {
   }
 
   // Forgets removed nodes. If a ring change is superseded before it commits, a node that returns starts with no state.
-  #dropNonMembers(view: PeerView, { changes, change }: EventOf<'RingAdopted'>): void {
-    const known = change === undefined ? changes : [...changes, change];
-    const members = new Set([
-      ...this.#initialMembers,
-      ...known.flatMap((one) => ('member' in one ? [one.member.id] : [])),
-    ]);
-    for (const one of changes) if ('node' in one) members.delete(one.node);
+  #dropNonMembers(view: PeerView, ring: EventOf<'RingAdopted'>): void {
+    const members = gossipMembersOf(this.#initialMembers, ring);
     for (const table of [view.rows, view.suspicions, view.verdicts]) {
       for (const node of table.keys()) if (!members.has(node)) table.delete(node);
     }

@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { foldOf } from '../testing/plain-view';
+import { sampleSettings } from '../testing/sample-settings';
 import { ms, node, nodes, TraceBuilder } from '../testing/trace-builder';
 import { MAX_OBSERVERS } from './membership';
 
 const start = () =>
-  new TraceBuilder().at(1).by('n1', { kind: 'MembershipMerged', from: node('n2'), rose: [[node('n3'), 1, 6]] });
+  new TraceBuilder()
+    .by('lab', { kind: 'LabOpened', settings: sampleSettings(5), seed: 1, session: 1 })
+    .at(1)
+    .by('n1', { kind: 'MembershipMerged', from: node('n2'), rose: [[node('n3'), 1, 6]] });
 const suspected = () =>
   start()
     .at(6001)

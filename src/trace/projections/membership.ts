@@ -4,7 +4,7 @@ import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { MemberStatusView } from '../views/views';
 import type { Projection } from './projection';
-import { nodesRemovedBy } from './ring';
+import { gossipMembersOf } from './ring';
 
 /** Limit on the observers tracked, and on the peers per observer. The nodes seen first are kept. */
 export const MAX_OBSERVERS = 512;
@@ -16,7 +16,7 @@ export const membershipProjection: Projection<MembershipState> = {
   initial: () => new Map(),
   copy: (state) => new Map(state),
   weight: (state) => [...state.values()].reduce((sum, row) => sum + row.size, state.size),
-  apply(state: MembershipState, event: LabEvent): void {
+  apply(state: MembershipState, event: LabEvent, { cluster }): void {
     if (event.kind === 'NodeStarted') {
       // Clear the node's membership table only when it restarts. While it is dead, its last table stays visible.
       state.delete(event.subject);
@@ -29,10 +29,10 @@ export const membershipProjection: Projection<MembershipState> = {
     }
     if (event.node === 'lab') return;
     if (event.kind === 'RingAdopted') {
-      for (const removed of nodesRemovedBy(event.changes)) forgetSubject(state, event.node, removed);
-      // A join in progress can be put back in the queue. The joining node is not a member until the join resumes.
-      for (const change of event.queue)
-        if (change.kind !== 'remove') forgetSubject(state, event.node, change.member.id);
+      const row = state.get(event.node);
+      if (row === undefined || cluster.settings === undefined) return;
+      const members = gossipMembersOf(cluster.settings.nodes, event);
+      for (const peer of row.keys()) if (!members.has(peer)) forgetSubject(state, event.node, peer);
       return;
     }
     const changes = membershipChangesFrom(state.get(event.node), event);

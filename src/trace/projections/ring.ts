@@ -134,6 +134,18 @@ function markLeaving(state: RingState, node: NodeId | undefined): void {
 export const nodesRemovedBy = (changes: readonly RingChange[]): ReadonlySet<NodeId> =>
   new Set(changes.flatMap((change) => leavingNodeOf(change) ?? []));
 
+/**
+ * Returns the nodes in the membership table of a node that has adopted this ring. A joining node is among them only
+ * while its join runs: the join can return to the queue, or a higher term can supersede it.
+ */
+export function gossipMembersOf(
+  first: readonly NodeSettings[],
+  { changes, change }: EventOf<'RingAdopted'>,
+): ReadonlySet<NodeId> {
+  const joining = change === undefined || change.kind === 'remove' ? [] : [change.member];
+  return new Set([...membersAfterChanges(first, changes), ...joining].map(({ id }) => id));
+}
+
 function joiningNodes({ added, members, changes }: RingState): readonly NodeId[] {
   const removed = nodesRemovedBy(changes);
   return added

@@ -1,10 +1,10 @@
 // Projects the failure detector's suspicions, with their confirmations, denials and outcomes (rules 23, 24).
 import type { LabTime, NodeId } from '../../base/ids';
-import type { LabEvent } from '../events/event';
+import type { EventOf, LabEvent, NodeSettings } from '../events/event';
 import { pushBounded } from '../views/bounded';
 import type { RefutationView, SelfDoubtView, SuspicionView } from '../views/views';
 import type { Projection } from './projection';
-import { nodesRemovedBy } from './ring';
+import { gossipMembersOf } from './ring';
 
 /** Beyond this limit the oldest suspicions are evicted. */
 export const MAX_SUSPICIONS = 400;
@@ -24,12 +24,14 @@ export const suspicionsProjection: Projection<SuspicionsState> = {
     selfDoubts: [...state.selfDoubts],
   }),
   weight: (state) => state.suspicions.length + state.refutations.length + state.selfDoubts.length,
-  apply(state: SuspicionsState, event: LabEvent): void {
+  apply(state: SuspicionsState, event: LabEvent, { cluster }): void {
     const { at } = event;
     if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed' || event.kind === 'NodeStarted')
       closeSuspicionsOf(state, event.subject, { at, incarnation: undefined });
     else if (event.kind === 'NodeLeft')
       closeSuspicionsOf(state, event.subject, { at, incarnation: undefined, gone: 'believer' });
+    else if (event.kind === 'RingAdopted' && cluster.settings !== undefined)
+      closeSuspicionsOfNonMembers(state, event, cluster.settings.nodes);
     else if (event.node !== 'lab') applyFailureDetectorEvent(state, event, event.node);
   },
 };
@@ -70,10 +72,6 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
     }
     case 'NodeSeenUp':
       updateSuspicion(state, believer, event.of, () => ({ ended: { at, incarnation: event.incarnation } }));
-      return;
-    case 'RingAdopted':
-      for (const removed of nodesRemovedBy(event.changes))
-        updateSuspicion(state, believer, removed, () => ({ ended: { at, incarnation: undefined, gone: 'subject' } }));
       return;
     case 'SuspicionRefuted': {
       const { incarnation, heardFrom } = event;
@@ -119,6 +117,19 @@ function updateSuspicion(
   if (suspicion === undefined) return false;
   state.suspicions[index] = { ...suspicion, ...change(suspicion) };
   return true;
+}
+
+function closeSuspicionsOfNonMembers(
+  state: SuspicionsState,
+  ring: EventOf<'RingAdopted'>,
+  first: readonly NodeSettings[],
+): void {
+  const open = state.suspicions.filter(({ believer, ended }) => believer === ring.node && ended === undefined);
+  if (open.length === 0) return;
+  const members = gossipMembersOf(first, ring);
+  const ended = { at: ring.at, incarnation: undefined, gone: 'subject' } as const;
+  for (const { believer, subject } of open)
+    if (!members.has(subject)) updateSuspicion(state, believer, subject, () => ({ ended }));
 }
 
 function endSuspectedIsolation(state: SuspicionsState, node: NodeId, ended: NonNullable<SelfDoubtView['ended']>): void {
