@@ -1,4 +1,5 @@
 // Tests the behaviour table, what excuses its rows, and the evidence that a pass needs.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';

@@ -1,4 +1,5 @@
 // Tests how the checker calls a function: calling conventions, modules and wrong signatures.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { runMergeCheck } from './check-merge';
 
