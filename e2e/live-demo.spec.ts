@@ -84,9 +84,9 @@ test('the via menu names the sides of a partition, and a blind put leaves the Va
   await expect(page.getByRole('menuitemcheckbox')).toHaveText([
     /^auto/,
     'n1Side A',
-    'n4Side A',
     'n2Side B',
     'n3Side B',
+    'n4Side A',
     'n5Side B · down',
   ]);
 });
