@@ -44,9 +44,11 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const hidden = useLessonStepScene()?.hide ?? [];
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
-  const area = useMemo(() => messageArea(frame, theme.scale), [frame, theme]);
 
   const hasLabels = layout.size !== 'heat' && !frame.isCompact && !hidden.includes('message');
+  // Only a cluster with requests or keys has anything to label.
+  const needsRoom = hasLabels && view.requests.recent.size + view.versions.size > 0;
+  const area = useMemo(() => messageArea(frame, theme.scale, needsRoom), [frame, theme, needsRoom]);
   const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText };
   const waits = hasLabels && scene.request && !hidden.includes('timer') ? replicaWaits(view, scene.request) : [];
   const keys =
@@ -117,18 +119,15 @@ const pillBoxes = ({ parentElement }: HTMLCanvasElement): readonly Box[] =>
   }));
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
-function messageArea({ points, layout: { width, height } }: RingFrame, scale: number) {
-  const margin = 24 * scale;
+function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {
+  const [marginX, marginY] = hasLabels ? [72 * scale, 54 * scale] : [48 * scale, 24 * scale];
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
-  const [left, top] = [
-    Math.floor(Math.min(width, ...xs) - 3 * margin),
-    Math.floor(Math.min(height, ...ys) - 2.25 * margin),
-  ];
+  const [left, top] = [Math.floor(Math.min(width, ...xs) - marginX), Math.floor(Math.min(height, ...ys) - marginY)];
   return {
     left,
     top,
-    width: Math.ceil(Math.max(left, ...xs) + 3 * margin) - left,
-    height: Math.ceil(Math.max(top, ...ys) + 2.25 * margin) - top,
+    width: Math.ceil(Math.max(left, ...xs) + marginX) - left,
+    height: Math.ceil(Math.max(top, ...ys) + marginY) - top,
   };
 }
 
