@@ -92,10 +92,15 @@ export function traceResurrection(core: Core, key: string, { siblings }: Version
   trace(core, { kind: 'KeyResurrected', key, dots: resurrected.map(({ dot }) => dot), reapedAt: purged.at });
 }
 
-/** True if every version in the set was deleted by a tombstone whose purge all home replicas confirmed. */
+/**
+ * True if every version that a former owner hands off was deleted by a tombstone whose purge all home replicas
+ * confirmed. A full clock may have been truncated, so under last-write-wins the timestamps alone decide then.
+ */
 export function areAllVersionsPurged(core: Core, key: string, { siblings }: VersionSet): boolean {
   const tombstone = purgedTombstone(core, key);
-  return tombstone !== undefined && siblings.every((one) => isDeletedBy(core, tombstone, one));
+  if (tombstone === undefined) return false;
+  const isDeleted = tombstone.clock.length >= core.settings.clockLimit ? losesMergeWith : isDeletedBy;
+  return siblings.every((one) => isDeleted(core, tombstone, one));
 }
 
 /** Returns the key's purged tombstone, which hides older versions. Always undefined with `grace-only` purging. */
@@ -123,8 +128,12 @@ export function withoutDeletedSiblings(
 // True if the tombstone supersedes the sibling. This merges the two instead of comparing clocks, because a truncated
 // clock may not cover every version that it replaced (rule 14). Under last-write-wins, a version that the tombstone
 // does not cover is kept, because clock skew can give a later write an earlier timestamp.
-function isDeletedBy({ versioning, settings }: Core, tombstone: VersionSet, sibling: Sibling): boolean {
-  if (settings.conflicts === 'last-write-wins' && !covers(tombstone.clock, sibling.dot)) return false;
+function isDeletedBy(core: Core, tombstone: VersionSet, sibling: Sibling): boolean {
+  if (core.settings.conflicts === 'last-write-wins' && !covers(tombstone.clock, sibling.dot)) return false;
+  return losesMergeWith(core, tombstone, sibling);
+}
+
+function losesMergeWith({ versioning }: Core, tombstone: VersionSet, sibling: Sibling): boolean {
   const { siblings } = versioning.merge(tombstone, { clock: [{ ...sibling.dot, timeMs: 0 }], siblings: [sibling] });
   return !siblings.some(({ dot, digest }) => sameDot(dot, sibling.dot) && digest === sibling.digest);
 }
