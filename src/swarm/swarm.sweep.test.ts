@@ -89,6 +89,14 @@ describe('regressions found by randomised testing', () => {
     expect(suspicions.suspicions.filter(({ ended }) => ended === undefined)).toEqual([]);
   });
 
+  it('a removed node cannot bring back a value whose purged tombstone had a truncated clock (seed 51104152; rule 28)', () => {
+    expect(findingsOfSavedPlan(51104152)).toEqual([]);
+  });
+
+  it('a tombstone may be purged by the commit whose failure crashes its node (seed 51103249; rule 28)', () => {
+    expect(findingsOfSavedPlan(51103249)).toEqual([]);
+  });
+
   it('a cluster becomes idle even if its anti-entropy rounds always overlap (seed 3203944; rule 30)', () => {
     expect(findingsOfSavedPlan(3203944)).toEqual([]);
   });

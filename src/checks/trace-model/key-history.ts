@@ -2,7 +2,7 @@
 // projections it evicts nothing, so it grows with the trace.
 
 import { getOrInsert } from '../../base/collections';
-import { type NodeId, type RequestId, requestId } from '../../base/ids';
+import { type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { Ancestry, type CreatedVersion, coversDot, isLater, type SeenCounters } from './ancestry';
@@ -26,8 +26,10 @@ export function keyHistories(events: readonly LabEvent[], settings: Settings): R
   const histories = new Map<string, KeyHistory>();
   const replicas = new ReplicaTracker();
   const older = new PreexistingVersions();
+  const purges = new UntracedPurges(settings);
   let ring: AdoptedRing | undefined;
   for (const event of events) {
+    purges.apply(event, histories.values());
     older.apply(event);
     ring = newerRing(ring, event);
     if (event.kind === 'HintsRecovered' && event.node !== 'lab') {
@@ -49,6 +51,7 @@ export function keyHistories(events: readonly LabEvent[], settings: Settings): R
       recordUntracedVersions(getOrCreateHistory(histories, replicas, event.key), event, events, older);
     }
   }
+  for (const { history, dots } of purges.all()) history.reaped.push(...dots);
   // A coordinator's preference list can come from a custom function, so it is kept unless the ring has changed.
   const changes = ring?.changes ?? [];
   const unplaced = [...histories.values()].filter(({ primaries }) => changes.length > 0 || primaries.length === 0);
@@ -90,6 +93,35 @@ class PreexistingVersions {
 
   has(key: string, dot: Dot): boolean {
     return this.#names.has(versionKey(key, dot));
+  }
+}
+
+/**
+ * A purge can reach the disk in the commit whose failure crashes the node, and is then never traced. It shows as
+ * tombstones that were due at that crash and that the next start does not recover.
+ */
+class UntracedPurges {
+  #due: { node: NodeId; history: KeyHistory; dots: readonly Dot[]; hasRestarted: boolean }[] = [];
+
+  constructor(private readonly settings: Settings) {}
+
+  apply(event: LabEvent, histories: Iterable<KeyHistory>): void {
+    if (event.kind === 'NodeCrashed' && event.code === 'disk-failed') {
+      for (const history of histories) {
+        const { siblings = [], since = event.at } = history.held(event.subject) ?? {};
+        const isDue = event.at - since >= usFromMs(this.settings.tombstoneGraceMs);
+        if (isDue && siblings.every(({ value }) => value === undefined))
+          this.#due.push({ node: event.subject, history, dots: siblings.map(({ dot }) => dot), hasRestarted: false });
+      }
+    } else if (event.kind === 'NodeStarted') {
+      for (const one of this.#due) if (one.node === event.subject) one.hasRestarted = true;
+    } else if (event.kind === 'VersionStored' && event.cause === 'recovered') {
+      this.#due = this.#due.filter(({ node, history }) => node !== event.node || history.key !== event.key);
+    }
+  }
+
+  all() {
+    return this.#due.filter(({ hasRestarted }) => hasRestarted);
   }
 }
 
