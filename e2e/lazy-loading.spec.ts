@@ -148,6 +148,13 @@ test('the page reports a failed download of the dialog and toast code, and can r
   await open(page, host);
   await expect(errorDialog(page)).toBeVisible();
   await press(page, 'Escape', 'k');
+  // The request's row and the caption need the same chunk. They fail to load too, but must not reopen the dialog.
+  await inPage(page, (lab) =>
+    lab
+      .client('phone')
+      .put('cart:alice', ['pen'])
+      .then(() => lab.runFor(1000)),
+  );
   await expect(errorDialog(page)).toBeHidden();
   restore();
   await page.getByRole('button', { name: 'Retry loading' }).click();

@@ -29,6 +29,8 @@ interface RetryOptions {
   readonly signal?: AbortSignal;
   /** Called instead of rejecting when the user cancels; the load can still be retried. */
   readonly onCancel?: () => void;
+  /** True if the user did not ask for this load. Its failure then never reopens a dialog that the user closed. */
+  readonly isBackground?: boolean;
 }
 
 /**
@@ -42,7 +44,7 @@ export async function withChunkRetry<T>(load: () => Promise<T>, options: RetryOp
       return await load();
     } catch (thrown) {
       if (!isChunkError(thrownMessage(thrown))) throw thrown;
-      const isQuiet = dismissals !== dismissalsAtStart;
+      const isQuiet = options.isBackground === true || dismissals !== dismissalsAtStart;
       if (options.signal?.aborted === true || !(await askToRetry(wasRetried, isQuiet, options)))
         throw new LabError('cancelled', 'Cancelled: part of Ringside could not be loaded.', { cause: thrown });
     }

@@ -64,7 +64,9 @@ function createLazyLoader<Props extends object>(load: Load<Props>, fallback?: Re
       if (Shown !== undefined || (hasStarted.current && !isOpen)) return undefined;
       hasStarted.current = true;
       const needed = new AbortController();
-      withChunkRetry(loadWithOtherPrefetches, { signal: needed.signal, onCancel: () => close() }).then(
+      // A prefetched component may appear on its own, as a guarantee's chip does when its first result arrives.
+      const isBackground = preloads.includes(fetched) && !isOpen;
+      withChunkRetry(loadWithOtherPrefetches, { signal: needed.signal, onCancel: () => close(), isBackground }).then(
         (Fetched) => setShown(() => Fetched),
         reportUnlessCancelled,
       );
