@@ -93,14 +93,13 @@ export function traceResurrection(core: Core, key: string, { siblings }: Version
 }
 
 /**
- * True if every version that a former owner hands off was deleted by a tombstone whose purge all home replicas
- * confirmed. A full clock may have been truncated, so under last-write-wins the timestamps alone decide then.
+ * True if every version that a former owner hands off loses to a tombstone whose purge all home replicas confirmed.
+ * Under last-write-wins the timestamps alone decide: a removed node may hold a value that no home replica ever saw, and
+ * the tombstone's clock does not cover such a value.
  */
 export function areAllVersionsPurged(core: Core, key: string, { siblings }: VersionSet): boolean {
   const tombstone = purgedTombstone(core, key);
-  if (tombstone === undefined) return false;
-  const isDeleted = tombstone.clock.length >= core.settings.clockLimit ? losesMergeWith : isDeletedBy;
-  return siblings.every((one) => isDeleted(core, tombstone, one));
+  return tombstone !== undefined && siblings.every((one) => losesMergeWith(core, tombstone, one));
 }
 
 /** Returns the key's purged tombstone, which hides older versions. Always undefined with `grace-only` purging. */
