@@ -9,7 +9,8 @@ import type { Settings } from './settings';
  * possible cluster) may lose disks.
  *
  * `cp`: a node that has lost data serves no reads until it has rebuilt from the other home replicas (rebuilding.ts), so
- * a write acknowledged by a quorum of Q survives Q − 1 losses. The same limit on ring changes applies.
+ * a value survives one loss fewer than the quorum that stored it. That quorum is W for an acknowledged write, but R for
+ * a write of unknown outcome that a read has returned. The same limit on ring changes applies.
  */
 export function toleratedDiskLosses({ consistency, n, r, w }: Settings, ringChanges: boolean): number {
   const budget = consistency === 'cp' ? Math.min(r, w) - 1 : w - 1;

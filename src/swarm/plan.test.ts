@@ -1,9 +1,12 @@
 // @module-tag long
 import { expect, it } from 'vitest';
+import { toleratedDiskLosses } from '../protocol/loss-budget';
+import { settingsFrom } from '../protocol/settings';
 import { generatePlan } from './generate-plan';
 import { parsePlan } from './plan';
 import { runPlan } from './run-plan';
 import { runSeed } from './run-seed';
+import { SCENARIO_NAMES } from './scenarios';
 
 it('generated plans send requests through nodes that joined, partition them and wipe them', () => {
   const reached = new Set<string>();
@@ -16,6 +19,13 @@ it('generated plans send requests through nodes that joined, partition them and 
       if (joined.some((node) => JSON.stringify(command).includes(`"${node}"`))) reached.add(command.kind);
   }
   expect([...reached]).toEqual(expect.arrayContaining(['Request', 'Cut', 'Wipe', 'PauseNode']));
+});
+
+it.each(SCENARIO_NAMES)('scenario %s wipes no more disks than a value must survive', (scenario) => {
+  for (let seed = 1; seed <= 40; seed++) {
+    const { mayLose, config } = generatePlan(seed, { operations: 1, scenario });
+    expect(mayLose.length, `seed ${seed}`).toBeLessThanOrEqual(toleratedDiskLosses(settingsFrom(config), false));
+  }
 });
 
 it('most plans with a short grace period reach a `confirmed` purge (rule 28)', () => {

@@ -84,7 +84,8 @@ export const truncatedClaimant: Scenario = {
 /** In each of two partitions, both sides replace a node, so that claimants compete. Two disks may be wiped at once. */
 export const rivalClaimants: Scenario = {
   // With W = N, a replacement needs data only from the node that it replaces, so either side could complete it.
-  configure: () => ({ nodes: 5, n: 3, r: 2, w: 3 }),
+  // A `cp` read writes its value back to R replicas, so that value survives two wipes only with R = 3.
+  configure: (_, { consistency }) => ({ nodes: 5, n: 3, r: consistency === 'cp' ? 3 : 2, w: 3 }),
   script({ random, nodes, start, suspectUs }) {
     const mayLose = random.chance(0.5) ? nodes.slice(3) : [];
     const steps = mayLose.map((node) => stepAt(start, { kind: 'Wipe', node }));

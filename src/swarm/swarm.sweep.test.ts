@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../base/ids';
 import { sweep } from '../base/testing/sweep';
+import { checkRun } from '../checks/check-registry';
 import { foldOf } from '../trace/testing/plain-view';
 import { generatePlan } from './generate-plan';
 import type { Plan } from './plan';
@@ -91,6 +92,20 @@ describe('regressions found by randomised testing', () => {
 
   it('a removed node cannot bring back a value whose purged tombstone had a truncated clock (seed 51104152; rule 28)', () => {
     expect(findingsOfSavedPlan(51104152)).toEqual([]);
+  });
+
+  it.each([51202900, 51207060])(
+    'under last-write-wins, a removed node cannot bring back an older concurrent value after a purge (seed %i; rule 28)',
+    (seed) => expect(findingsOfSavedPlan(seed)).toEqual([]),
+  );
+
+  it('with R = 2 and W = 3, two wipes can lose a cp value that was read but never acknowledged (seed 51208648; rule 31)', () => {
+    const verdicts = checkRun(runPlan(savedPlan('seed 51208648')).events);
+    expect(verdicts.find(({ check }) => check === 'linearizability')).toMatchObject({
+      ok: false,
+      kind: 'report',
+      because: '2 disks were lost or damaged, more than a register tolerates',
+    });
   });
 
   it('a tombstone may be purged by the commit whose failure crashes its node (seed 51103249; rule 28)', () => {
