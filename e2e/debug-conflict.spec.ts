@@ -26,6 +26,7 @@ test('the conflict debugger checks a merge function and replays its counterexamp
     await dialog.getByRole('textbox', { name }).fill(value);
   await expect(dialog.getByRole('figure')).toContainText(/0 kept, 2 combined, 0 dropped.*merged\s*the value 9/);
   await check('Inconclusive');
+  await expect(verdict).toContainText(/^Inconclusive\.Specify the type of "\$"/);
   await dialog.getByRole('button', { name: 'Accept and check again' }).click();
   await expect(verdict).toContainText('Passed');
   await expect(dialog.getByRole('button', { name: 'Confirm the type of $' })).toBeHidden();

@@ -66,7 +66,8 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
   };
   const fields = [base, ...siblings].map((text, i) => ({ text, label: i === 0 ? 'Base' : `Sibling ${i}` }));
   return (
-    <div className="min-h-0 space-y-2 lg:overflow-y-auto">
+    // The padding leaves room for a focus ring, which the scrolling area would clip.
+    <div className="-m-1 min-h-0 space-y-2 p-1 lg:overflow-y-auto">
       <div className="space-y-1.5">
         {fields.map(({ text, label }, i) => (
           <label key={label} className="grid grid-cols-[3.75rem_minmax(0,1fr)] items-baseline text-xs text-ink-2">

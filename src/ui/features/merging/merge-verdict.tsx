@@ -38,6 +38,8 @@ export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictPr
   const { openRun } = usePage();
   const { verdict, questions, counterexample, suggestion, call } = report;
   const rows = tableRows(report);
+  // The first question says why the verdict is inconclusive, so a long table must not push it out of view.
+  const [reason, ...otherQuestions] = questions;
   const openCounterexample = async (file: string) => {
     const run = parseRun(file);
     const { choose, select } = useUiStore.getState();
@@ -49,6 +51,7 @@ export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictPr
       <p ref={scrollIntoViewRef} className={`text-base font-semibold ${COLOURS[verdict]}`}>
         {verdictHeadline(report)}
       </p>
+      {reason !== undefined && <p>{reason}</p>}
       {rows.length > 0 && (
         <BehaviourTable
           rows={rows}
@@ -57,7 +60,7 @@ export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictPr
           onChange={(changed) => onAccept({ model: changed })}
         />
       )}
-      {[...questions, ...excusedLines(report, rows)].map((line) => (
+      {[...otherQuestions, ...excusedLines(report, rows)].map((line) => (
         <p key={line}>{line}</p>
       ))}
       {suggestion !== undefined && <Button onClick={() => onAccept(suggestion)}>Accept and check again</Button>}
