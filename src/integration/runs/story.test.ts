@@ -97,7 +97,30 @@ it('says why the value that anti-entropy brings replaces the old one', async () 
     await lab.runFor(10_000);
   };
   const story = await narrate(play, { settings: { hintedHandoff: false, antiEntropyIntervalMs: 100 } });
-  expect(story).toContain('n5 had missed the later write of “ink”, which now replaces “pen”.');
+  expect(story).toContain('n5 was down and missed the write of “ink”, which now replaces “pen”.');
+});
+
+it('tells how a Merkle comparison narrows down a missed write, and what that saves', async () => {
+  const play = async (lab: ObservableLab) => {
+    await Promise.all(Array.from({ length: 10 }, (_, i) => lab.put(`key${i}`, 'x'.repeat(400))));
+    await lab.runFor(1000);
+    await lab.partition([['n3']]);
+    await lab.client('phone').put('cart', 'ink', { via: 'n1' });
+    await lab.runFor(1000);
+    await lab.heal();
+    await lab.runFor(10_000);
+  };
+  const story = await narrate(play, { settings: { nodes: 3, merkleBuckets: 4 }, view: 'merkle' });
+  expect(story.slice(story.indexOf('The network heals: no link is cut any more.') + 1)).toMatchInlineSnapshot(`
+    [
+      "n2 and n3 compare Merkle root hashes, which summarise the keys they share. The hashes differ, so some key differs.",
+      "Level 1: they split the keys into two groups, and skip the group whose hashes match.",
+      "Level 2: they split the differing group, and skip the matching half.",
+      "n2 and n3 find that only cart differs, so they exchange just that key.",
+      "n3 was cut off and missed the write of “ink”, which now replaces “pen”.",
+      "n2 and n3 made 1 repair by comparing 5 hashes: 747 B sent, instead of all 4.2 KiB.",
+    ]
+  `);
 });
 
 it('follows one round of a rebuild, and summarises the others', async () => {
@@ -195,8 +218,10 @@ it('states one total for the keys that a join moves', async () => {
     moved = new Set(lab.events({ node: 'n6' }).flatMap((event) => (event.kind === 'VersionStored' ? event.key : [])))
       .size;
   });
-  expect(story).toContain('The current replicas send n6 copies of those keys.');
-  expect(story).toContain(`n6 has joined the ring. In all, ${moved} keys were copied.`);
+  expect(story).toContain('Those nodes send n6 copies of only the keys in its new ranges.');
+  expect(story).toContain(
+    `n6 now has the keys of its ranges, so it has joined the ring. In all, ${moved} keys were copied.`,
+  );
 });
 
 it('says that a join waits only if it is blocked', async () => {

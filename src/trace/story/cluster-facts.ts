@@ -14,6 +14,8 @@ export interface Write {
   readonly client: string;
   /** The write's position among all writes. */
   readonly order: number;
+  /** The nodes that its coordinator could not reach when it made the write. */
+  readonly unreachable: ReadonlyMap<NodeId, 'down' | 'cut off'> | undefined;
   /** The replicas that had acknowledged it when the client got its response, and how many had to. */
   acknowledged?: { readonly by: readonly NodeId[]; readonly needed: number };
 }
@@ -47,10 +49,19 @@ export class ClusterFacts {
     return this.writes.get(`${versionId(dot)} ${key}`);
   }
 
-  recordWrite({ key, dot, value, context }: EventOf<'VersionMinted'>, client: string): Write {
-    const write = { value, dot, context, client, order: this.writeCount++ };
+  recordWrite({ node, key, dot, value, context }: NodeEvent<'VersionMinted'>, client: string): Write {
+    const unreachable = this.isHealthy ? undefined : this.unreachableFrom(node);
+    const write = { value, dot, context, client, order: this.writeCount++, unreachable };
     setBounded(this.writes, `${versionId(dot)} ${key}`, write, MAX_REMEMBERED);
     return write;
+  }
+
+  private unreachableFrom(sender: NodeId): Write['unreachable'] {
+    const unreachable = new Map<NodeId, 'down' | 'cut off'>();
+    for (const node of this.nodes)
+      if (this.down.has(node)) unreachable.set(node, 'down');
+      else if (this.cut.has(`${sender}>${node}`)) unreachable.set(node, 'cut off');
+    return unreachable;
   }
 
   apply(event: NodeEvent): void {

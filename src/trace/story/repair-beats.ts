@@ -3,7 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { SiblingSummary } from '../events/event';
-import { countText } from '../text/units';
+import { countText, sizeText } from '../text/units';
 import { setBounded } from '../views/bounded';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -201,11 +201,13 @@ export class RepairBeats {
         before !== undefined && versionsText(before) !== versionsText(siblings) && siblings.length === 1;
       const write = isReplaced && siblings[0] ? this.facts.write(key, siblings[0].dot) : undefined;
       const isMissed = cause === 'anti-entropy' && write && before?.every(({ dot }) => covers(write.context, dot));
+      const why = write?.unreachable?.get(node);
+      const missed = [...(why === undefined ? [] : [`was ${why} and missed the`]), 'had missed the later'];
       const text = [
         ...(isMissed && before
-          ? [
-              `${node} had missed the later write of ${versionsText(siblings)}, which now replaces ${versionsText(before)}.`,
-            ]
+          ? missed.map(
+              (how) => `${node} ${how} write of ${versionsText(siblings)}, which now replaces ${versionsText(before)}.`,
+            )
           : []),
         ...(isReplaced ? [`${now} in place of ${versionsText(before)}.`] : []),
         `${now}.`,
@@ -239,6 +241,7 @@ export class RepairBeats {
   private compare(event: Extract<NodeEvent, { round: string }>): void {
     const { node, peer, round, at } = event;
     const nodes = [node, peer];
+    const both = () => nodesText(nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
     const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], onlyIn?: 'merkle') =>
       void this.list.add({ kind, topic: 'anti-entropy', tone, text, nodes, onlyIn });
     const isFollowed = this.round?.id === round;
@@ -250,7 +253,7 @@ export class RepairBeats {
         say(
           'merkle-level',
           'neutral',
-          `Level ${event.level}: ${differing} of ${event.nodes.length} hashes ${differing === 1 ? 'differs' : 'differ'}.`,
+          `Level ${event.level}: ${levelText(event.level, differing, event.nodes.length)}.`,
           'merkle',
         );
       if (event.level > 0 || at - (this.round?.at ?? Number.NEGATIVE_INFINITY) < ROUND_TIMEOUT_US) return;
@@ -260,14 +263,14 @@ export class RepairBeats {
         say(
           'merkle-roots-differ',
           'waiting',
-          `${node} and ${peer} compare Merkle trees. The root hashes differ, so they follow the differing branches.`,
+          `${both()} compare Merkle root hashes, which summarise the keys they share. The hashes differ, so some key differs.`,
         );
       } else if (differing === 0 && at - this.agreedAt >= AGREED_ROUND_GAP_US && at - this.faultyAt >= AFTER_FAULT_US) {
         this.agreedAt = at;
         say(
           'merkle-roots-agree',
           'success',
-          `${node} and ${peer} have equal root hashes for one range, so it needs no repair.`,
+          `${both()} have equal root hashes for one range, so it needs no repair.`,
           'merkle',
         );
       }
@@ -281,7 +284,7 @@ export class RepairBeats {
             ? `only ${keyText(first.key)} differs, so they exchange just that key`
             : `${event.differing.length} keys differ, so they exchange just those`;
       this.differingHashes = 0;
-      say('merkle-keys-found', 'waiting', `${node} and ${peer} find that ${what}.`);
+      say('merkle-keys-found', 'waiting', `${both()} find that ${what}.`);
     } else if (event.kind === 'AntiEntropyEnded') {
       const repaired = event.repairedHere + event.repairedThere;
       if (repaired > 0) this.repairedAt = at;
@@ -290,7 +293,7 @@ export class RepairBeats {
         say(
           'merkle-repaired',
           'success',
-          `${node} and ${peer} made ${countText(repaired, 'repair')} by comparing ${countText(event.hashes, 'hash', 'hashes')}.`,
+          `${both()} made ${countText(repaired, 'repair')} by comparing ${countText(event.hashes, 'hash', 'hashes')}${savingText(event)}.`,
         );
       else if (isFollowed && event.outcome === 'silent')
         say('merkle-abandoned', 'failure', `${peer} stops responding, so ${node} abandons the comparison.`);
@@ -303,3 +306,14 @@ export class RepairBeats {
     }
   }
 }
+
+function levelText(level: number, differing: number, compared: number): string {
+  if (differing !== 1 || compared !== 2)
+    return `${differing} of ${compared} hashes ${differing === 1 ? 'differs' : 'differ'}`;
+  return level === 1
+    ? 'they split the keys into two groups, and skip the group whose hashes match'
+    : 'they split the differing group, and skip the matching half';
+}
+
+const savingText = ({ sentBytes, fullCopyBytes }: NodeEvent<'AntiEntropyEnded'>): string =>
+  sentBytes < fullCopyBytes ? `: ${sizeText(sentBytes)} sent, instead of all ${sizeText(fullCopyBytes)}` : '';

@@ -51,7 +51,8 @@ export class RingBeats {
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
     switch (event.kind) {
       case 'NodeAdded': {
-        const goal = event.replaces === undefined ? 'join the ring' : `replace ${event.replaces}`;
+        const goal =
+          event.replaces === undefined ? 'join the ring and store a share of the keys' : `replace ${event.replaces}`;
         const nodes = [event.subject, event.seed, ...(event.replaces === undefined ? [] : [event.replaces])];
         this.say('node-added', `A new node, ${event.subject}, asks ${event.seed} to let it ${goal}.`, nodes);
         return;
@@ -80,7 +81,11 @@ export class RingBeats {
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
         progress.hasStreams = true;
-        this.say('stream-started', `${node} asks the current replicas for the keys in its new ranges.`, [node]);
+        this.say(
+          'stream-started',
+          `${node} needs the keys in its new ranges, so it asks the nodes that store them now.`,
+          [node],
+        );
         return;
       case 'MessageSent':
         if (event.type === 'SendRange' && progress !== undefined) this.sendKeys(event, progress);
@@ -134,7 +139,7 @@ export class RingBeats {
     const text =
       change.kind === 'remove'
         ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-        : `${node} announces a new ring: ${subject} gets ${change.kind === 'add' ? 'some' : `${change.node}’s`} ranges of key hashes, so it needs the keys in them.`;
+        : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some of the other nodes’' : `${change.node}’s`} ranges of key hashes.`;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say('ring-change-begun', text, [node, subject, ...others]);
   }
@@ -144,7 +149,7 @@ export class RingBeats {
     if (progress.sources.has(node)) return;
     progress.sources.add(node);
     if (progress.sending !== undefined) this.list.addMessage(progress.sending, id);
-    const text = `The current replicas send ${to} copies of those keys.`;
+    const text = `Those nodes send ${to} copies of only the keys in its new ranges.`;
     progress.sending ??= this.list.add({ kind: 'keys-sent', topic: 'ring', text, nodes: [node, to] });
   }
 
@@ -161,7 +166,7 @@ export class RingBeats {
     this.waits.clear();
     const subject = subjectOf(change);
     const done = {
-      add: 'has joined the ring',
+      add: `${keys.size === 0 ? '' : 'now has the keys of its ranges, so it '}has joined the ring`,
       remove: 'is no longer in the ring',
       replace: 'has taken its place in the ring',
     };
