@@ -17,7 +17,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(headline(page)).toHaveText('No replica holds a key yet');
   await page.getByRole('button', { name: 'Make two replicas differ' }).click();
   await expect(headline(page)).toHaveText('n1 and n2 differ in 1 of 12 keys');
-  await expect(view(page)).toContainText(/The link between n\d and n\d is cut/);
+  await expect(view(page)).toContainText('n1 lacks the latest write of item:1. The link between n1 and n2 is cut');
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*10 in stock.*9 in stock/);
   await expect(page.getByRole('treeitem')).toHaveCount(13);
   const [, staleRoot = ''] = /n1 has (\w{16})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];
@@ -31,7 +31,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await inPage(page, (lab) => lab.speed(1));
   await page.getByRole('button', { name: 'Reconnect and watch the repair' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
-  await expect(headline(page)).toHaveText(/^The roots match/);
+  await expect(headline(page)).toHaveText(/^The roots match: n1 and n3/);
   await expect(page.getByText('You are viewing the past')).toBeHidden();
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is repaired.*had 10 in stock.*9 in stock/);

@@ -64,10 +64,13 @@ export async function watchRepair(lab: ObservableLab, actions: Actions, replicas
     if (state !== 'live') await actions.startNode(node);
     else if (paused) await actions.togglePause(node);
   }
-  if (whyRoundCannotRun(lab.trace.latest(), replicas.pair) !== undefined) await actions.healAll();
   const wasPlaying = lab.status().transport === 'playing';
   await lab.pause(); // otherwise playback could pass the round's start between two steps
+  // The other links heal once the round has begun. Otherwise a third replica could make the repair, in another tree.
+  const isCut = whyRoundCannotRun(lab.trace.latest(), replicas.pair) !== undefined;
+  if (isCut) await actions.healLink(...replicas.pair);
   const outcome = await skipToRepair(lab, replicas.range);
+  if (isCut && lab.view('links').cut.size > 0) await actions.healAll();
   if (outcome === 'equal') toast('A hint or a request updated the replica before anti-entropy reached it.');
   else if (outcome === 'none')
     toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');

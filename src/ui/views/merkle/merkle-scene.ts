@@ -73,7 +73,7 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
 /** Lists the two replicas by name, so that their rows do not swap when the other one starts a round. */
 export function inNameOrder(scene: TreeScene): TreeScene {
   const [a, b] = scene.pair;
-  if (a <= b) return scene;
+  if (a.localeCompare(b, 'en', { numeric: true }) <= 0) return scene;
   return {
     ...scene,
     pair: [b, a],

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
+import { truncateMiddle } from '../../format/truncate';
 import {
   bucketsUnder,
   isAboveRepair,
@@ -50,14 +51,15 @@ export function whyRoundCannotRun(
 
 export function roundHeadline(round: MerkleRoundView): string {
   const { node, peer, outcome, levels, buckets, keysDiffering } = round;
+  const both = replicasOfRange(`${node},${peer}`).join(' and ');
   const past = `Past round at ${clockText(round.startedAt)}:`;
   switch (outcome) {
     case 'running':
       if (levels.length === 0) return `${node} sends its root hash to ${peer}`;
-      if (levels.length === 1 && buckets > 1) return `${node} and ${peer} have compared their root hashes`;
+      if (levels.length === 1 && buckets > 1) return `${both} have compared their root hashes`;
       if (2 ** levels.length <= buckets)
-        return `${node} and ${peer} have compared level ${levels.length - 1} of ${Math.log2(buckets)}`;
-      return `${node} and ${peer} are exchanging the keys that differ`;
+        return `${both} have compared level ${levels.length - 1} of ${Math.log2(buckets)}`;
+      return `${both} are exchanging the keys that differ`;
     case 'agreed':
       return `${past} the roots of ${node} and ${peer} matched`;
     case 'exchanged':
@@ -75,7 +77,7 @@ export function roundHeadline(round: MerkleRoundView): string {
 export function roundDetail({ node, peer, range, outcome, repairedHere, repairedThere }: MerkleRoundView): string {
   const where = `the range stored on ${rangeReplicasText(range)}`;
   if (outcome === 'running')
-    return `An anti-entropy round is in progress on ${where}. It descends only where the hashes differ.`;
+    return `Anti-entropy, a regular background check, is comparing ${where}. Each box has both nodes’ hashes of the keys below it.`;
   const repairs = [
     [node, repairedHere],
     [peer, repairedThere],
@@ -149,4 +151,12 @@ export function describeKeyDifference(
   if (descendsFrom(a, b) === descendsFrom(b, a))
     return descendsFrom(a, b) ? 'equal clocks, data differs' : 'concurrent';
   return `${pair[descendsFrom(a, b) ? 1 : 0]} is stale`;
+}
+
+/** Gives the cause of the first listed difference, if one replica simply has an older version. */
+export function missedWriteText({ pair, listed }: MerkleComparison): string | undefined {
+  const row = listed.flatMap(({ keys }) => keys).find(({ differs }) => differs);
+  const difference = row?.versions && describeKeyDifference(pair, row.versions);
+  const stale = pair.find((node) => difference === `${node} is stale`);
+  return row && stale && `${stale} lacks the latest write of ${truncateMiddle(row.key, 24)}.`;
 }

@@ -19,7 +19,14 @@ import { makeReplicasDiffer, replayRound, watchRepair } from './merkle-actions';
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { PredictedCost, RoundCost } from './merkle-cost';
 import { differsAt, inNameOrder, type TreeScene } from './merkle-scene';
-import { comparisonHeadline, rangeReplicasText, roundDetail, roundHeadline, whyRoundCannotRun } from './merkle-text';
+import {
+  comparisonHeadline,
+  missedWriteText,
+  rangeReplicasText,
+  roundDetail,
+  roundHeadline,
+  whyRoundCannotRun,
+} from './merkle-text';
 import { MerkleTree } from './merkle-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
@@ -43,10 +50,7 @@ export function MerkleView() {
   const hiddenParts = useContext(HiddenParts);
   const [hidden, isLesson] = [hiddenParts ?? [], hiddenParts !== undefined];
   const onlyTotals = hidden.includes('difference-count');
-  const scene = useMemo(
-    () => shown.scene && { ...(isLesson ? inNameOrder(shown.scene) : shown.scene), onlyTotals },
-    [shown.scene, onlyTotals, isLesson],
-  );
+  const scene = useMemo(() => shown.scene && { ...inNameOrder(shown.scene), onlyTotals }, [shown.scene, onlyTotals]);
   const detail = useDetailText(shown);
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
@@ -83,7 +87,8 @@ export function MerkleView() {
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
     );
   const runAction = (task: () => Promise<void>): void => {
-    choose({});
+    // A pair that the user chose stays until the round that repairs it begins.
+    choose(differsAt(scene, 1) && choice.pair && comparison ? { range: comparison.range, pair: choice.pair } : {});
     run(task);
   };
   const summary = round ? (
@@ -154,6 +159,7 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
   return [
     `The range stored on ${rangeReplicasText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
     !differsAt(scene, 1) && scene.repaired === undefined && 'The root hashes match, so no other hash needs to be sent.',
+    !isLesson && missedWriteText(comparison),
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
     others > 0 && !isLesson && `${countText(others, 'other pair')} of replicas ${others === 1 ? 'differs' : 'differ'}.`,

@@ -3,12 +3,13 @@ import { type NodeId, nodeId, usFromMs } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView } from '../../../trace/views/views';
+import { whyRoundCannotRun } from './merkle-text';
 
 const MIN_STEP_MS = 10;
 const MAX_WAIT_US = 300_000_000;
 const INSPECTION_INTERVAL_US = 1_000_000;
 
-/** Advances lab time until a round starts between two replicas of `range` that differ, or until none differ. */
+/** Advances lab time until a round starts between two connected replicas of `range` that differ, or until none differ. */
 export async function skipToRepair(lab: ObservableLab, range: string): Promise<'started' | 'equal' | 'none'> {
   const replicas = range.split(',').map(nodeId);
   const until = lab.now() + MAX_WAIT_US;
@@ -16,7 +17,10 @@ export async function skipToRepair(lab: ObservableLab, range: string): Promise<'
     const from = lab.now();
     await lab.runFor(timeWithoutRoundUs(lab.trace.latest(), lab.config, replicas, from) / 1000);
     const started = [...lab.view('merkle').latest.values()].filter(
-      (round) => round.range === range && (round.startedAt >= from || round.outcome === 'running'),
+      (round) =>
+        round.range === range &&
+        (round.startedAt >= from || round.outcome === 'running') &&
+        whyRoundCannotRun(lab.trace.latest(), [round.node, round.peer]) === undefined,
     );
     if (started.length === 0 && lab.now() - inspectedAt < INSPECTION_INTERVAL_US) continue;
     inspectedAt = lab.now();
