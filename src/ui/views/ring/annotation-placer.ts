@@ -45,6 +45,8 @@ const topAndBottomEdgePoints = ({ x, y, width, height }: Box): readonly Point[] 
   [0, 0.25, 0.5, 0.75, 1].flatMap((across) => [y, y + height].map((edge) => ({ x: x + across * width, y: edge })));
 
 export class AnnotationPlacer {
+  /** The boxes of the labels placed so far. */
+  readonly placed: Box[] = [];
   private readonly obstacles: Obstacles & { readonly boxes: Box[] };
 
   constructor(
@@ -128,12 +130,15 @@ export class AnnotationPlacer {
         if (cost < lowest) [best, lowest] = [callout, cost];
       }
     }
-    if (best !== undefined) this.obstacles.boxes.push(best.box, ...boxesAlongLine(best));
+    if (best === undefined) return undefined;
+    this.reserve(best.box);
+    this.obstacles.boxes.push(...boxesAlongLine(best));
     return best;
   }
 
   private reserve(box: Box): Box {
     this.obstacles.boxes.push(box);
+    this.placed.push(box);
     return box;
   }
 

@@ -2,7 +2,7 @@
 import { drawLostMarks } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
 import type { Flow } from './flows';
-import { type Box, boxAround, centreOf } from './label-placement';
+import { type Box, boxAround, centreOf, distanceToBox } from './label-placement';
 import { pointOnPath } from './message-paths';
 import { interpolatePoint, type Point, pointAtAngle, TURN } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
@@ -15,29 +15,41 @@ const DIAL_PX = 22;
 const MAX_SIDE_PX = 10_000;
 /** Sideways offsets to try, in order. Those away from the ring's centre come first, so a moving label keeps its side. */
 const OFFSETS = [1, -1].flatMap((side) => Array.from({ length: 12 }, (_, i) => side * 3 * i));
-/** A timer stays for seconds, so it may also move along its link. These are fractions of the link. */
-const TIMER_SHIFTS = [0, -0.125, 0.125, -0.25, 0.25];
+const steps = (count: number): number[] => Array.from({ length: count }, (_, i) => 6 * i);
+/** If none of those is free, a label also moves along its link and further inwards. Nearer positions come first. */
+const DETOURS = steps(17)
+  .flatMap((along) => steps(19).map((across) => ({ along: along - 48, across: 30 - across })))
+  .sort((a, b) => Math.hypot(a.along, a.across) - Math.hypot(b.along, b.across));
+const SPOTS = [...OFFSETS.map((across) => ({ along: 0, across })), ...DETOURS];
 
-/** `marked` is the id of the selected or hovered message. `pills` are the nodes' values, which must stay readable. */
+/** The labels that do not move, and must stay readable. */
+export interface FixedLabels {
+  /** Values, hints, names and client cards. Arrows do not cross these either. */
+  readonly texts: readonly Box[];
+  /** Buttons, badges and other marks. */
+  readonly marks: readonly Box[];
+}
+
+/** `marked` is the id of the selected or hovered message. */
 export function drawFlows(
   context: Context,
   flows: readonly Flow[],
   { paths, points, layout: { centre, nodeRadius } }: RingFrame,
   theme: ResolvedTheme,
   marked: string | undefined,
-  pills: readonly Box[],
+  { texts, marks }: FixedLabels,
 ): void {
   if (flows.length === 0) return;
   const { scale } = theme;
   const placed: { readonly flow: Flow; readonly box: Box }[] = [];
-  const names = [...points.values()].map((point) => boxAround(point, 1.5 * nodeRadius, 1.2 * nodeRadius));
+  const names = [...points.values()].map((point) => boxAround(point, 1.9 * nodeRadius, 1.2 * nodeRadius));
   context.globalAlpha = 1;
   context.font = `600 ${FONT_PX * scale}px ${theme.sans}`;
-  // Keep the arrows off the pills. A rectangle that winds the other way is a hole in the clip.
+  // Keep the arrows off the texts. A rectangle that winds the other way is a hole in the clip.
   context.save();
   context.beginPath();
   context.rect(0, 0, MAX_SIDE_PX, MAX_SIDE_PX);
-  for (const { x, y, width, height } of pills) context.rect(x + width, y, -width, height);
+  for (const { x, y, width, height } of texts) context.rect(x + width, y, -width, height);
   context.clip();
   for (const flow of flows) {
     const [a, b] = [0, 1].map((along) => pointOnPath(paths, flow.from, flow.to, along));
@@ -47,25 +59,39 @@ export function drawFlows(
     drawArrow(context, flow, [a, at, b], angle, theme);
     // Digits are measured as zeros, so that a countdown does not change its label's width.
     const textWidth = Math.max(...flow.lines.map((line) => context.measureText(line.replace(/\d/g, '0')).width));
-    const width = textWidth + (flow.remaining === undefined ? 16 : 14 + DIAL_PX) * scale;
+    const width = textWidth + (flow.remaining ? 14 + DIAL_PX : 16) * scale;
     const height = (flow.lines.length * LINE_PX + 6) * scale;
     const side = (a.y - centre.y) * Math.cos(angle) >= (a.x - centre.x) * Math.sin(angle) ? 1 : -1;
-    const isTimer = flow.remaining !== undefined;
-    const candidates = (isTimer ? TIMER_SHIFTS : [0]).flatMap((shift) => {
-      const point = interpolatePoint(a, b, flow.along + shift);
-      return OFFSETS.map((offset) => boxAround(pointAtAngle(point, -side * offset * scale, angle), width, height));
-    });
-    placed.push({ flow, box: leastCovering(candidates, [...placed.map(({ box }) => box), ...pills, ...names]) });
+    const boxAt = ({ along, across }: (typeof SPOTS)[number]) =>
+      boxAround(
+        pointAtAngle(pointAtAngle(at, along * scale, angle + TURN / 4), -side * across * scale, angle),
+        width,
+        height,
+      );
+    const box = leastCovering(boxAt, [...placed.map(({ box }) => box), ...texts, ...marks, ...names]);
+    placed.push({ flow, box });
+    if (distanceToBox(box, at) === 0) continue;
+    // A line joins a displaced label to its place on the link.
+    context.lineWidth = scale;
+    context.beginPath();
+    for (const { x, y } of [at, centreOf(box)]) context.lineTo(x, y);
+    context.stroke();
   }
   context.restore();
   for (const { flow, box } of placed)
     drawLabel(context, flow, box, theme, marked !== undefined && flow.message?.id === marked);
 }
 
-/** Returns the first of the candidates that covers the smallest area of the obstacles. */
-function leastCovering(candidates: readonly Box[], obstacles: readonly Box[]): Box {
-  const covered = candidates.map((box) => obstacles.reduce((sum, other) => sum + overlapArea(box, other), 0));
-  return candidates[covered.indexOf(Math.min(...covered))] as Box;
+/** Returns the box at the first spot that covers the smallest area of the obstacles. */
+function leastCovering(boxAt: (spot: (typeof SPOTS)[number]) => Box, obstacles: readonly Box[]): Box {
+  let best = { box: boxAt({ along: 0, across: 0 }), covered: Number.POSITIVE_INFINITY };
+  for (const spot of SPOTS) {
+    const box = boxAt(spot);
+    const covered = obstacles.reduce((sum, other) => sum + overlapArea(box, other), 0);
+    if (covered < best.covered) best = { box, covered };
+    if (covered === 0) break;
+  }
+  return best.box;
 }
 
 const overlapArea = (a: Box, b: Box): number =>
@@ -121,16 +147,15 @@ function drawLabel(context: Context, flow: Flow, box: Box, theme: ResolvedTheme,
   context.fillStyle = remaining === undefined ? theme.bg : colour;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
-  const textX = centre.x + (remaining === undefined ? 0 : (DIAL_PX / 2) * scale);
+  const textX = centre.x + (remaining ? (DIAL_PX / 2) * scale : 0);
   for (const [i, line] of lines.entries())
     context.fillText(line, textX, centre.y + 0.5 + (i - (lines.length - 1) / 2) * LINE_PX * scale);
-  if (remaining === undefined) return;
+  if (!remaining) return; // an expired timer has no dial
   const dial = box.x + 15 * scale;
   context.lineWidth = 2 * scale;
   context.beginPath();
   context.arc(dial, centre.y, 9 * scale, 0, TURN);
   context.stroke();
-  if (remaining === 0) return;
   context.beginPath();
   context.moveTo(dial, centre.y);
   // A polygon, because the SVG export draws only whole circles.

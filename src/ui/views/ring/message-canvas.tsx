@@ -6,9 +6,8 @@ import { useLab, useStatus } from '../../context/lab-context';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
-import { drawFlows } from './draw-flows';
+import { drawFlows, type FixedLabels } from './draw-flows';
 import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
-import type { Box } from './label-placement';
 import { pointOnPath } from './message-paths';
 import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
@@ -82,7 +81,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     const context = beginDrawing(canvas.current, area.width, area.height);
     blank.current = isBlank;
     if (context === undefined) return;
-    const pills = flows.length === 0 ? [] : pillBoxes(canvas.current);
+    const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
@@ -94,7 +93,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
           if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
         }
       }
-      drawFlows(on, flows, frame, theme, props.hovered ?? selected, pills);
+      if (beneath !== undefined) drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath);
     });
   };
 
@@ -109,14 +108,11 @@ export function MessageCanvas(props: MessageCanvasProps) {
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
 }
 
-/** Returns where the label layer, which is beneath the canvas, has put the nodes' values and hints. */
-const pillBoxes = ({ parentElement }: HTMLCanvasElement): readonly Box[] =>
-  [...(parentElement?.querySelectorAll<SVGRectElement>('[data-pill]') ?? [])].map(({ x, y, width, height }) => ({
-    x: x.baseVal.value,
-    y: y.baseVal.value,
-    width: width.baseVal.value,
-    height: height.baseVal.value,
-  }));
+/** Returns where the label layer, which is beneath the canvas, has put its labels. */
+function labelsBeneath({ parentElement }: HTMLCanvasElement): FixedLabels {
+  const json = parentElement?.querySelector('[data-keep-clear]')?.getAttribute('data-keep-clear');
+  return json ? JSON.parse(json) : { texts: [], marks: [] };
+}
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
 function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {

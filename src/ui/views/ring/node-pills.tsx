@@ -111,7 +111,6 @@ function Pill({ text, box, callout, colour, isDashed, scale }: PillProps) {
       )}
       <rect
         {...box}
-        data-pill=""
         rx={box.height / 2}
         fill={colour === 'ink-2' ? 'var(--raised)' : `var(--${colour}-soft)`}
         stroke={ink}

@@ -10,7 +10,9 @@ import { useShownLesson, visibleComparisonRuns } from '../../state/lesson-player
 import { useRequestSettings } from '../../state/request-quorum';
 import { AnnotationPlacer, type CalloutStyle } from './annotation-placer';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './annotations';
+import { type ChangedRange, changedRanges, drawBandLegend } from './changed-ranges';
 import { ClientLabel, clientLabelSizes } from './client-label';
+import type { FixedLabels } from './draw-flows';
 import { BADGE_RADIUS } from './key-label';
 import { type Box, boxAround, centreOf } from './label-placement';
 import { linkLabelBox } from './link-lines';
@@ -48,7 +50,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const hidesAvailability = useIsQuestionPending();
   const lesson = useShownLesson();
   // The clients' last requests would distract from the keys that a ring change moves.
-  const isMovingKeys = scene.transfers === 'keys' && scene.request === undefined;
+  const isMovingKeys = (scene.transfers === 'keys' || scene.beat?.topic === 'ring') && scene.request === undefined;
   const hidden = [...(useLessonStepScene()?.hide ?? []), ...(isMovingKeys ? ['request'] : [])];
   const since = lesson?.story.steps[lesson.step]?.from;
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, { hidesAvailability, since, hidden });
@@ -59,9 +61,11 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   // The selected key's label is normally on the token band. If a lesson hides the band, name the key in a caption.
   const isAlone = lesson !== undefined && visibleComparisonRuns(lesson).length === 0;
   const caption = isAlone && !frame.hasBand && !frame.isCompact ? scene.selectedKey?.name : undefined;
+  const hasRangeLabels = lesson === undefined && frame.hasBand && !frame.isCompact;
+  const ranges = useStableValue(hasRangeLabels ? changedRanges(frame, scene.joined) : []);
   return (
     <LabelLayer
-      {...{ frame, annotations, replicas, quorums, caption, occupied, scale }}
+      {...{ frame, annotations, replicas, quorums, ranges, caption, occupied, scale }}
       hasButtons={scene.hasNodeButtons}
       isPlain={hidden.includes('quorum')}
     />
@@ -99,6 +103,7 @@ interface LabelLayerProps extends Pick<RingAnnotationsProps, 'frame' | 'scale'> 
   readonly annotations: Annotations;
   readonly replicas: readonly ReplicaLabel[];
   readonly quorums: readonly Quorum[];
+  readonly ranges: readonly ChangedRange[];
   readonly occupied: readonly Box[];
   readonly caption: string | undefined;
   readonly hasButtons: boolean;
@@ -106,7 +111,7 @@ interface LabelLayerProps extends Pick<RingAnnotationsProps, 'frame' | 'scale'> 
 }
 
 const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
-  const { frame, annotations, replicas, quorums, caption, occupied, hasButtons, isPlain, scale } = props;
+  const { frame, annotations, replicas, quorums, ranges, caption, occupied, hasButtons, isPlain, scale } = props;
   const { layout, points, groups, cards, isCompact } = frame;
   const { summaries, hints, clients } = annotations;
   const tokens = isCompact ? [] : tokensToLabel(frame);
@@ -118,6 +123,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     describeAnnotations(frame, annotations),
     ...replicas.map(({ node, text }) => `Replica ${node}: ${text}.`),
     ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
+    ranges.length === 0 ? '' : `Largest ranges with a new owner: ${ranges.map(({ text }) => text).join(', ')}.`,
     ...slots.map(({ node }, i) => `Remainder ${i} belongs to ${node}.`),
     tokens.length === 0 ? '' : `Tokens, clockwise: ${tokens.map(({ node }) => node).join(', ')}.`,
   ]
@@ -145,6 +151,8 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
       className="pointer-events-none absolute inset-0"
     >
       {title}
+      {ranges.length > 0 && drawBandLegend(placer, layout, frame.moves.length > 0, scale)}
+      {ranges.map((range) => draw(rangeLabel(range)))}
       {tokenLabels(frame, tokens, scale).map(draw)}
       {moduloSlotLabels(frame, slots, scale).map(draw)}
       {quorums.map((quorum) => draw(quorumLabel(frame, quorum, isPlain)))}
@@ -184,6 +192,13 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
         return null;
       })}
       {pills}
+      {/* Last, because it lists every label above. The message canvas keeps its own labels off these boxes. */}
+      <g
+        data-keep-clear={JSON.stringify({
+          texts: placer.placed,
+          marks: [...occupied, ...cards.values(), ...buttons],
+        } satisfies FixedLabels)}
+      />
     </svg>
   );
 });
@@ -227,6 +242,14 @@ const captionLabel = (key: string, isPlain: boolean, scale: number): TextLabel =
   texts: [`${isPlain ? 'Key' : 'Replicas of'} “${key}”`, `“${truncateToWidth(key, 90)}”`],
   fill: 'var(--ink)',
   place: (placer, size) => placer.reserveIfFree({ x: 14 * scale, y: 9 * scale, ...size }),
+});
+
+const rangeLabel = ({ angle, text }: ChangedRange): TextLabel => ({
+  part: 'range',
+  id: `range ${angle}`,
+  texts: [text],
+  fill: 'var(--ink)',
+  place: (placer, size) => placer.placeNearBand(angle, size),
 });
 
 function tokenLabels({ isAtTokens, indexOf, layout }: RingFrame, tokens: readonly Token[], scale: number) {

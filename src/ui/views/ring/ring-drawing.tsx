@@ -50,10 +50,10 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;
   const marked = hoveredNode ?? selectedNode;
   const step = useLessonStepScene();
-  // The band recedes while the story is about something else.
+  // The band recedes while the story is about something else, or about only the ranges that move.
   const isBandFaded =
     scene.active.size > 0 &&
-    scene.beat?.topic !== 'ring' &&
+    (scene.beat?.topic !== 'ring' || frame.moves.length > 0) &&
     step === undefined &&
     target?.kind !== 'range' &&
     !hoveredNode;
@@ -79,7 +79,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
             nodes={nodes}
             indexOf={frame.indexOf}
             faded={nodes.filter((node) => !isLive(node)).join(' ')}
-            highlighted={hoveredNode}
+            highlighted={hoveredNode ?? scene.joined}
             isGrey={step?.hide?.includes('owners') === true}
           />
         </g>
@@ -154,7 +154,14 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
     const at = points.get(node) ?? layout.centre;
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
     const role = roleOf(node);
-    const isBystander = scene.beat !== undefined && active.size > 0 && status.isPlain && !home.includes(node) && !role;
+    // Any node may send keys in a ring change, although the beat names only the first.
+    const isBystander =
+      scene.beat !== undefined &&
+      scene.transfers !== 'keys' &&
+      active.size > 0 &&
+      status.isPlain &&
+      !home.includes(node) &&
+      !role;
     return (
       <RingNode
         key={node}

@@ -102,6 +102,8 @@ export interface RingScene {
   readonly active: ReadonlySet<NodeId>;
   /** How a ring change is drawn: as a few named keys, or in a lesson as one arrow per finished transfer. */
   readonly transfers: 'keys' | 'arrows' | undefined;
+  /** The node whose join the caption announces. Its ranges stand out. */
+  readonly joined: NodeId | undefined;
   /** True while a live class hides what students typed. */
   readonly hidesUserText: boolean;
   readonly hasNodeButtons: boolean;
@@ -234,6 +236,10 @@ export function useRingScene(
     // Between a lesson's movements, emphasis could give away which node to choose.
     active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
     transfers: view.transfers.size === 0 ? undefined : transferStyle(view, beat, step),
+    joined:
+      beat?.kind === 'ring-changed'
+        ? beat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
+        : undefined,
     hidesUserText,
     hasNodeButtons:
       !isFirstScreen && !isLesson && frame.layout.size === 'full' && frame.nodes.length <= MAX_NODES_WITH_LINKS,

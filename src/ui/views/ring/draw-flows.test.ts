@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { nodeId } from '../../../base/ids';
+import type { ResolvedTheme } from '../common/use-theme';
+import { drawFlows } from './draw-flows';
+import type { Flow } from './flows';
+import { type Box, boxAround, boxesOverlap } from './label-placement';
+import { createMessagePaths } from './message-paths';
+import type { RingFrame } from './use-ring-scene';
+
+const [from, to] = [nodeId('n1'), nodeId('n2')];
+const points = new Map([
+  [from, { x: 100, y: 100 }],
+  [to, { x: 400, y: 100 }],
+]);
+const frame: Partial<RingFrame> = { points, paths: createMessagePaths(points, 30) };
+const layout = { centre: { x: 250, y: 250 }, nodeRadius: 30 };
+
+/** Draws a message halfway along its link, and returns the box of its label. */
+function labelAmong(texts: readonly Box[]): Box {
+  const boxes: Box[] = [];
+  const methods: Record<string | symbol, unknown> = {
+    measureText: (text: string) => ({ width: 6 * text.length }),
+    roundRect: (x: number, y: number, width: number, height: number) => boxes.push({ x, y, width, height }),
+  };
+  const context = new Proxy({} as CanvasRenderingContext2D, { get: (_, name) => methods[name] ?? (() => undefined) });
+  const flow: Flow = { from, to, along: 0.5, lines: ['write', 'pen'], tone: 'accent' };
+  const theme = { scale: 1 } as ResolvedTheme;
+  drawFlows(context, [flow], { ...frame, layout } as RingFrame, theme, undefined, { texts, marks: [] });
+  return boxes[0] as Box;
+}
+
+it.each([
+  ['a side’s name', boxAround({ x: 250, y: 102 }, 44, 14)],
+  ['a client’s card, which no sideways step clears', boxAround({ x: 250, y: 90 }, 150, 70)],
+])('a message’s label keeps clear of %s', (_, obstacle) => {
+  expect(boxesOverlap(labelAmong([]), obstacle)).toBe(true);
+  expect(boxesOverlap(labelAmong([obstacle]), obstacle)).toBe(false);
+});
