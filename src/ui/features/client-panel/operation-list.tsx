@@ -5,6 +5,7 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useIsLowProjector } from '../../state/use-screen';
 
 const OperationRow = prefetchedComponent(async () => (await import('./operation-row')).OperationRow);
 
@@ -30,10 +31,17 @@ export function OperationList() {
   useEffect(() => {
     if (newest !== undefined && isScrolled.current) list.current?.scrollTo({ top: 0 });
   }, [newest, list]);
+  // An audience cannot scroll, so on a projector the newest request takes the room that it needs from the node list.
+  const isCramped = useIsLowProjector();
+  const [newestHeight, setNewestHeight] = useState(0);
+  useEffect(() => {
+    if (isCramped) setNewestHeight(list.current?.querySelector('li')?.offsetHeight ?? 0);
+  });
   return (
     <section
       ref={list}
       aria-label="Recent operations"
+      style={isCramped && newestHeight > 0 ? { minHeight: `min(${newestHeight + 1}px, 48%)` } : undefined}
       onScroll={({ currentTarget }) => {
         isScrolled.current = currentTarget.scrollTop > 0;
         setAll(isScrolled.current);

@@ -18,6 +18,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { KEY_INPUT_ID } from '../../state/clients';
 import { useShownExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
+import { useIsLowProjector } from '../../state/use-screen';
 import { partitionSides } from '../../views/ring/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
@@ -85,13 +86,14 @@ interface ClientProps {
 }
 
 function ValueField({ client: { form, read, edit } }: ClientProps) {
+  const isCramped = useIsLowProjector();
   return (
     <div className="space-y-1">
       <TextArea
         aria-label="Value"
         aria-invalid={!read.ok}
         placeholder="value"
-        rows={2}
+        rows={isCramped ? 1 : 2}
         value={form.text}
         onChange={(text) => edit({ text })}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
@@ -101,7 +103,7 @@ function ValueField({ client: { form, read, edit } }: ClientProps) {
           event.currentTarget.form?.requestSubmit();
         }}
         spellCheck={false}
-        className="block max-h-40 min-h-13 resize-y py-1.5"
+        className={`block max-h-40 resize-y py-1.5 ${isCramped ? 'min-h-8' : 'min-h-13'}`}
       />
       {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}

@@ -10,6 +10,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useLastFault } from '../../state/fault-history';
 import { openDialog, useUiStore } from '../../state/ui-store';
+import { useIsLowProjector } from '../../state/use-screen';
 import { NodeRow } from './node-row';
 
 const DatacenterRows = lazyComponent(async () => (await import('./datacenter-rows')).DatacenterRows);
@@ -27,12 +28,13 @@ export function NodeList() {
   const datacenters = datacenterNames(lab.config);
   const canAct = useCanAct();
   const isFirstScreen = useIsFirstScreen();
+  const isCramped = useIsLowProjector(); // full rows would leave too little room for the latest request
   const lastFault = useLastFault(lab);
   const cuts = useViewSelector(({ view }) => countCutLinks(view.links.cut.values()));
   return (
     <section
       aria-label="Nodes"
-      className="flex max-h-[48%] min-h-44 flex-col border-t border-line pt-3 pb-2 max-sm:max-h-none max-sm:shrink-0"
+      className={`flex max-h-[48%] flex-col border-t border-line max-sm:max-h-none max-sm:shrink-0 ${isCramped ? 'min-h-28 py-1' : 'min-h-44 pt-3 pb-2'}`}
     >
       <div className="flex min-h-6 items-center gap-3 px-3.5">
         <h2 className="flex-1 text-xs font-semibold tracking-wider text-ink-2 uppercase">Nodes</h2>
@@ -50,7 +52,9 @@ export function NodeList() {
       <ul className="mt-1 min-h-0 overflow-auto px-2">
         {datacenters.length > 1
           ? datacenters.map((dc) => <DatacenterRows key={dc} dc={dc} nodes={listed} />)
-          : listed.map((node) => <NodeRow key={node} node={node} compact={nodes.length > COMPACT_THRESHOLD} />)}
+          : listed.map((node) => (
+              <NodeRow key={node} node={node} compact={isCramped || nodes.length > COMPACT_THRESHOLD} />
+            ))}
         {nodes.length > MAX_NODES && (
           <li className="px-1.5 py-1 text-ink-2">
             and {nodes.length - MAX_NODES} more: find them in the command palette (Ctrl K)
