@@ -41,6 +41,8 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
   await openQuiet(page);
   await putByHand(page, 'cart:alice', 'old');
   await expect(operations(page).first()).toContainText('ok');
+  await button(page, 'Appearance').click();
+  await page.getByRole('menuitemcheckbox', { name: /^Projector/ }).click();
   await button(page, 'Lower R').click();
   await button(page, 'Kill n3').click();
   await putByHand(page, 'cart:alice', 'new');
@@ -49,6 +51,7 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
   await chooseVia(page, 'n3');
   await button(page, 'Get').click();
   await expect(operations(page).first()).toContainText(/stale.*"old"/);
+  await expect(operations(page).first()).toBeInViewport({ ratio: 0.99 }); // the node list makes room for the whole card
 
   const expectCure = async () => {
     await expect(page.getByLabel('Name of this run')).toHaveValue(/^rerun with R = /);
@@ -62,6 +65,10 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
     expect(causes).toEqual(['replicated', 'recovered']);
   };
   await button(page, 'Rerun with R = W = 2').click();
+  await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('Playing the same faults');
+  await expect(operations(page).first()).toContainText(/^putcart:alice/);
+  await expect(page.getByText('You are viewing the past')).toHaveCount(0);
+  await button(page, 'Skip to the end').click();
   await expectCure();
   await button(page, 'Close this run').click();
   await button(page, 'Cluster').click();

@@ -8,6 +8,7 @@ import { clockText } from '../../format/numbers';
 import { useIsExercise } from '../../state/exercise-state';
 import { returnToLesson } from '../../state/lesson-experiment';
 import { type ActiveLesson, LESSON_RERUN, leaveLesson, useLessonPlayer } from '../../state/lesson-player';
+import { useIsPlayingRerun } from '../../state/rerun-playback';
 import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -65,7 +66,8 @@ function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
 
 function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { showMainRun } = usePage();
-  const { playFromStart } = useActions();
+  const { playFromStart, backToNow } = useActions();
+  const isPlayingRerun = useIsPlayingRerun();
   const { id, name, fork, isSame, skippedCommands } = run;
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
@@ -79,14 +81,23 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         onBlur={() => name.trim() === '' && renameRun(id, id)}
         className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-2/3 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
-      <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">{runOriginText(fork)} Your own cluster is not affected.</p>
-      <Button
-        title="Replay the run slowly enough to follow each message"
-        className={SECOND_LINE}
-        onClick={() => void playFromStart()}
-      >
-        Play from the beginning
-      </Button>
+      <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">
+        {isPlayingRerun ? 'Playing the same faults, write and read again.' : runOriginText(fork)} Your own cluster is
+        not affected.
+      </p>
+      {isPlayingRerun ? (
+        <Button className={SECOND_LINE} onClick={backToNow}>
+          Skip to the end
+        </Button>
+      ) : (
+        <Button
+          title="Replay the run slowly enough to follow each message"
+          className={SECOND_LINE}
+          onClick={() => void playFromStart()}
+        >
+          Play from the beginning
+        </Button>
+      )}
       <Button className={SECOND_LINE} onClick={showMainRun}>
         Back to my cluster
       </Button>

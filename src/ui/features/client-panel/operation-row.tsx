@@ -1,6 +1,5 @@
 // One request in the operation list: operation, key, outcome, replica responses and quorum progress.
 import { memo } from 'react';
-import { addTime } from '../../../base/ids';
 import type { RequestView } from '../../../trace/views/views';
 import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
@@ -12,6 +11,8 @@ import { valuePreviewText, vectorClockText } from '../../format/values';
 import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
 import { type Anomaly, anomalyOf } from '../../selectors/request-anomalies';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
+import { staleReadBeginsAt } from '../../selectors/stale-read-start';
+import { playRerun } from '../../state/rerun-playback';
 import { useInCourse } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { ReplicaTable } from '../request-details/replica-table';
@@ -54,7 +55,7 @@ function UnmemoisedOperationRow({ request }: { readonly request: RequestView }) 
       <ReplicaTable request={request} />
       {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
       {anomaly !== undefined && (
-        <p className="mt-0.5 break-words">
+        <p className="mt-0.5 break-words in-data-projector:text-xs">
           <GlossaryText skipTabStops text={`${anomaly.explanation}.`} />
         </p>
       )}
@@ -98,8 +99,10 @@ function useAnomaly(request: RequestView): Anomaly | undefined {
 }
 
 /** If a stale read's quorum need not overlap the write's, offers the same commands again with majorities. */
-function RerunButton({ request: { needed, missed, startedAt } }: { readonly request: RequestView }) {
-  const { n, replicasPerDc } = useLab().config;
+function RerunButton({ request }: { readonly request: RequestView }) {
+  const { needed, missed } = request;
+  const { config, trace } = useLab();
+  const { n, replicasPerDc } = config;
   const { branchWith } = useActions();
   const canAct = useCanAct();
   const written = useViewSelector(({ view }) => missed && view.requests.recent.get(missed.request)?.needed);
@@ -110,13 +113,13 @@ function RerunButton({ request: { needed, missed, startedAt } }: { readonly requ
   const rerun = () =>
     branchWith({ r: majority, w: majority }, `rerun with ${quorums}`, {
       quorums: 'cluster',
-      onShow: () => useUiStore.getState().goTo({ at: addTime(startedAt, -1), playing: true }),
+      onShow: () => playRerun(staleReadBeginsAt(trace, request)),
     });
   return (
     <Button
       size="small"
       className="relative z-10 mt-1"
-      title="Repeats the same faults, writes and reads in a separate run, and plays this read"
+      title="Repeats the same faults, writes and reads in a separate run, and plays them"
       disabled={!canAct}
       onClick={() => void rerun()}
     >

@@ -7,11 +7,13 @@ import { Button } from '../../components/button';
 import { useActions, useLab, useStatus, useView, useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { useShownLesson } from '../../state/lesson-player';
+import { useIsPlayingRerun } from '../../state/rerun-playback';
 
 export function HistoryBanner() {
   const lesson = useShownLesson();
   const live = useViewSelector((shown) => shown.live);
-  return live || lesson !== undefined ? null : <HistoryBannerContent />;
+  const isRerun = useIsPlayingRerun(); // the run strip describes it
+  return live || lesson !== undefined || isRerun ? null : <HistoryBannerContent />;
 }
 
 function HistoryBannerContent() {
