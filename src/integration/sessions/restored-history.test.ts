@@ -4,6 +4,7 @@ import { nodeId } from '../../base/ids';
 import type { RingLab } from '../../lab/facade/ring-lab';
 import { branchOf } from '../../lab/runs/branch';
 import { TraceLog } from '../../trace/log/trace-log';
+import { beatsOf } from '../../trace/story/story';
 import { replayJournal } from '../testing/replay-journal';
 import { Sessions } from '../testing/sessions';
 
@@ -54,6 +55,19 @@ it('a request and a load that the reload interrupted have ended', async () => {
     reason: expect.stringContaining('reloaded'),
   });
   expect([...lab.view('loads').all.values()]).toMatchObject([{ endedAt: lab.now() }]);
+});
+
+it('the story does not attribute gossip that is lost after a reload to an earlier request', async () => {
+  const { lab } = await reloadAfter(async (first) => {
+    await first.put('cart', 'pen');
+    await first.get('cart');
+    await first.runFor(100);
+    await first.partition([['n1', 'n2']]);
+  });
+  await lab.runFor(3000);
+  const kinds = beatsOf(lab.trace.events({ from: 0 })).map(({ kind }) => kind);
+  expect(kinds).toContain('reloaded');
+  expect(kinds).not.toContain('message-lost');
 });
 
 it.each([

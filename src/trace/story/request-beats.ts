@@ -44,6 +44,7 @@ export class RequestBeats {
     if (event.kind === 'LabOpened') {
       this.open.clear();
       this.followed.length = 0;
+      this.messages.clear(); // a new session uses the same message ids again
     } else if (event.kind === 'RequestReceived') this.receive(event);
     else if (event.kind === 'MessageLost') this.loseMessage(event);
     else if ('request' in event && event.request !== undefined) {
