@@ -70,13 +70,16 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
   return { pair: [round.node, round.peer], depth, hashes, pending, counts };
 }
 
+export const pairByName = ([a, b]: TreeScene['pair']): TreeScene['pair'] =>
+  a.localeCompare(b, 'en', { numeric: true }) <= 0 ? [a, b] : [b, a];
+
 /** Lists the two replicas by name, so that their rows do not swap when the other one starts a round. */
 export function inNameOrder(scene: TreeScene): TreeScene {
-  const [a, b] = scene.pair;
-  if (a.localeCompare(b, 'en', { numeric: true }) <= 0) return scene;
+  const pair = pairByName(scene.pair);
+  if (pair[0] === scene.pair[0]) return scene;
   return {
     ...scene,
-    pair: [b, a],
+    pair,
     hashes: new Map([...scene.hashes].map(([id, [mine, theirs]]) => [id, [theirs, mine]])),
   };
 }

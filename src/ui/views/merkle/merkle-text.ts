@@ -9,6 +9,7 @@ import {
   isAboveRepair,
   isEmptyAt,
   levelOf,
+  pairByName,
   sumBucketsUnder,
   type TreeScene,
   treeNodeState,
@@ -51,7 +52,7 @@ export function whyRoundCannotRun(
 
 export function roundHeadline(round: MerkleRoundView): string {
   const { node, peer, outcome, levels, buckets, keysDiffering } = round;
-  const both = replicasOfRange(`${node},${peer}`).join(' and ');
+  const both = pairByName([node, peer]).join(' and ');
   const past = `Past round at ${clockText(round.startedAt)}:`;
   switch (outcome) {
     case 'running':

@@ -10,7 +10,15 @@ import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
 import { findKeyRepair, type KeyRepair } from './key-repair';
 import { type MerkleChoice, NOW } from './merkle-controls';
-import { differsAt, latestRepair, runningRound, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
+import {
+  differsAt,
+  latestRepair,
+  pairByName,
+  runningRound,
+  sceneOfComparison,
+  sceneOfRound,
+  type TreeScene,
+} from './merkle-scene';
 
 export interface ShownMerkle {
   /** Undefined when the view shows the replicas' current state instead of a round. */
@@ -43,7 +51,9 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
   );
   const node = useUiStore((ui) => ui.selectedNode);
   // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
-  const { range, pair } = repaired ? { range: repaired.range, pair: [repaired.node, repaired.peer] as const } : choice;
+  const { range, pair } = repaired
+    ? { range: repaired.range, pair: pairByName([repaired.node, repaired.peer]) }
+    : choice;
   const first: readonly NodeId[] = [...(pair ?? []), ...(key ? preferenceListOf(config, key, changes) : [])];
   const subject =
     round === undefined
