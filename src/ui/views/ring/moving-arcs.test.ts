@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
+import { labTime, nodeId } from '../../../base/ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import { defaultSettings } from '../../../lab/settings/validate-settings';
 import { describeKeyMovement, movedKeyFraction } from '../../selectors/ring-change-summary';
-import { arcsMovedByRingChange, arcsWithChangedOwner } from './moving-arcs';
+import { arcsMovedByRingChange, arcsWithChangedOwner, showsRingChange } from './moving-arcs';
 import { TURN } from './ring-geometry';
 
 const token = (turns: number, node: string) => ({
@@ -46,4 +46,11 @@ describe('ranges moved by a ring change', () => {
     );
     expect(arcsMovedByRingChange(ringOf(modulo), ringOf(modulo, [add]))).toEqual([]);
   });
+});
+
+it('shows a finished ring change with its total, but neither long after it nor during the clean-up', () => {
+  const total = { topic: 'ring', kind: 'ring-changed', at: labTime(1_000_000) } as const;
+  expect(showsRingChange(total, 1_500_000)).toBe(true);
+  expect(showsRingChange(total, 20_000_000)).toBe(false);
+  expect(showsRingChange({ ...total, kind: 'key-handed-off' }, 1_500_000)).toBe(false);
 });

@@ -1,6 +1,7 @@
 // Computes the token ranges whose owner differs before and after a ring change (rule 5).
 import type { NodeId } from '../../../base/ids';
 import type { Ring } from '../../../lab/settings/ring-queries';
+import type { Beat } from '../../../trace/story/beat';
 import { angleOf, type Token, TURN } from './ring-geometry';
 
 export interface MovingArc {
@@ -9,6 +10,13 @@ export interface MovingArc {
   readonly start: number;
   readonly end: number;
 }
+
+/** A caption stays until the next beat, which may never come. The picture of a ring change stays only this long. */
+const LINGER_US = 3_000_000;
+
+/** Whether the ring should still illustrate a ring change. The clean-up that follows one has no such picture. */
+export const showsRingChange = (beat: Pick<Beat, 'topic' | 'kind' | 'at'> | undefined, at: number): boolean =>
+  beat?.topic === 'ring' && !['key-handed-off', 'node-left'].includes(beat.kind) && at - beat.at < LINGER_US;
 
 /** Returns no arcs for `modulo` placement, which has no token ranges. */
 export function arcsMovedByRingChange(before: Ring, after: Ring): readonly MovingArc[] {

@@ -6,7 +6,7 @@ import type { Settings } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
-import { useLab } from '../../context/lab-context';
+import { useLab, useViewSelector } from '../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../context/nodes';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames, nodesOfDatacenter } from '../../selectors/datacenters';
@@ -25,7 +25,7 @@ import { listStoredKeys } from './keys-held';
 import type { Box } from './label-placement';
 import { linksToShow, type ShownLink } from './link-lines';
 import { createMessagePaths, type MessagePaths } from './message-paths';
-import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
+import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
 import { inDifferentGroups, type NodeGroup, orderByGroup } from './node-groups';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
 import { partitionSides } from './partition-sides';
@@ -213,6 +213,7 @@ export function useRingScene(
   const hidesUserText = useTeaching(({ hidesStudentText }) => hidesStudentText) && !isLesson;
   const isFirstScreen = useIsFirstScreen();
   const beat = useCurrentBeat();
+  const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
   const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
   const inFocus = requestInFocus(view, beat?.request ?? selectedRequest, followedKey);
@@ -235,10 +236,10 @@ export function useRingScene(
     parts,
     // Between a lesson's movements, emphasis could give away which node to choose.
     active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
-    transfers: view.transfers.size === 0 ? undefined : transferStyle(view, beat, step),
+    transfers: view.transfers.size === 0 ? undefined : transferStyle(view, ringBeat, step),
     joined:
-      beat?.kind === 'ring-changed'
-        ? beat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
+      ringBeat?.kind === 'ring-changed'
+        ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
         : undefined,
     hidesUserText,
     hasNodeButtons:
@@ -258,12 +259,12 @@ function useCurrentBeat(): Beat | undefined {
   return useStoryStore(({ current }) => (isShown ? current : undefined));
 }
 
-function transferStyle({ ring, transfers }: ClusterView, beat: Beat | undefined, step: Scene | undefined) {
+function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
   const isSubject = step?.panels.includes('transfers') === true;
   if (ring.change !== undefined) return 'keys';
   if (isSubject && [...transfers.values()].filter(({ keys }) => keys > 0).length <= MAX_TRANSFER_ARROWS)
     return 'arrows';
-  return isSubject || (beat?.topic === 'ring' && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
+  return isSubject || (ringBeat !== undefined && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
 }
 
 /** Suspicion across a partition is expected, so it is drawn only for the focused node. */
