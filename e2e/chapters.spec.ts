@@ -9,6 +9,8 @@ const card = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: t
 const task = (page: Page) => page.locator('[data-task]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const status = (page: Page, chapter: number) => page.locator(`[data-chapter="${chapter}"]`);
+const topOf = async (page: Page, selector: string) =>
+  (await page.locator(selector).first().boundingBox())?.y ?? Number.NaN;
 
 test('a task explains a miss from the run, can be retried, and counts as solved or skipped', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -66,7 +68,11 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await button(page, 'Show me').click();
   await expect(disks.locator('[data-node=n1]')).toContainText(/42 %.*1,024 tokens/);
   await expect(disks).not.toContainText('too full');
+  await page.goto('/#chapter=1/2');
+  await expect(page.getByRole('img', { name: /^One server/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Key price. On n1: price = 10.' })).toBeVisible();
   await page.goto('/#chapter=8/2');
+  await expect(page.getByRole('img', { name: /Side A: X\. Side B: Y\.$/ })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Versions on X' })).toContainText(/pen, ink.*timestamp 0\.\d+ s/);
   await page.goto('/#chapter=9/3');
   await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^\["book","pen"\], written by phone\./);
@@ -135,9 +141,27 @@ test('on a phone, each customer’s card stays on their side of the partition', 
   await page.goto('/#chapter=6/4');
   await button(page, 'Show me').click();
   await expect(card(page)).toContainText('the ticket is sold twice', { timeout: 30_000 });
-  const topOf = async (selector: string) => (await page.locator(selector).first().boundingBox())?.y ?? Number.NaN;
-  expect(await topOf('[data-ring-client=Alice] rect')).toBeLessThan(await topOf('[data-node=n1] text >> nth=1'));
-  expect(await topOf('[data-ring-client=Bob] rect')).toBeGreaterThan(await topOf('[data-node=n3] [data-disc]'));
+  expect(await topOf(page, '[data-ring-client=Alice] rect')).toBeLessThan(
+    await topOf(page, '[data-node=n1] text >> nth=1'),
+  );
+  expect(await topOf(page, '[data-ring-client=Bob] rect')).toBeGreaterThan(
+    await topOf(page, '[data-node=n3] [data-disc]'),
+  );
+});
+
+test('on a phone, a card keeps off its node’s links, and the deepest Merkle tree fits', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/#chapter=11/1');
+  await button(page, 'Get the price').click();
+  await expect
+    .poll(
+      async () =>
+        (await topOf(page, '[data-ring-client=customer] rect')) - (await topOf(page, '[data-node=n2] [data-disc]')),
+    )
+    .toBeGreaterThan(0);
+  await page.goto('/#chapter=11/5');
+  await page.getByRole('slider').press('End');
+  await expect(page.getByText('bucket 255', { exact: true })).toBeInViewport();
 });
 
 for (const hasTouch of [false, true])

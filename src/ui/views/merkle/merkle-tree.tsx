@@ -1,6 +1,7 @@
 // Draws one Merkle tree with both replicas' hashes at each node, above a strip of all buckets.
-import { type KeyboardEvent, useMemo, useState } from 'react';
+import { type KeyboardEvent, useContext, useMemo, useState } from 'react';
 import { useSize } from '../../browser/use-size';
+import { HiddenParts } from '../common/view-frame';
 import {
   CAPTION_HEIGHT,
   countVisibleLevels,
@@ -37,7 +38,9 @@ export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) 
   const stripHeight = rows > ALWAYS_ROOMY_ROWS ? STRIP_HEIGHT : 0;
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
   const isNarrow = size !== undefined && size.width < NARROW_WIDTH * rem;
-  const compactHeight = rows * (isNarrow ? MIN_ROW.narrow : MIN_ROW.compact);
+  // A lesson has less height, and its tree must fit without scrolling.
+  const isLesson = useContext(HiddenParts) !== undefined;
+  const compactHeight = rows * (isNarrow && !isLesson ? MIN_ROW.narrow : MIN_ROW.compact);
   const treeHeight = stripHeight > 0 ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
   const minHeight = treeHeight + stripHeight + 2 * MARGIN;
   const drawing = useMemo(() => {

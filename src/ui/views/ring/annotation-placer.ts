@@ -28,6 +28,8 @@ export interface CalloutStyle {
   readonly overBandCost: number;
   readonly insideRingCost: number;
   readonly otherSideCost: number;
+  /** For covering a link of the label's own node, along which its messages travel. */
+  readonly overLinkCost?: number;
 }
 
 const DIRECTIONS = Array.from({ length: 36 }, (_, i) => ((i - 18) * TURN) / 36);
@@ -180,7 +182,11 @@ export class AnnotationPlacer {
     const isOnOtherSide = this.regions.some(
       ({ group, outline }) => !group.nodes.includes(node) && samples.some((at) => isInsidePolygon(at, outline)),
     );
+    const from = this.points.get(node) ?? onNode;
+    const coversLink = (to: Point) =>
+      boxesAlongLine({ onNode: from, onBox: to }).some((piece) => boxesOverlap(piece, box));
     return (
+      (style.overLinkCost && others.some(coversLink) ? style.overLinkCost : 0) +
       (crossesNode ? OVER_NODE_COST : 0) +
       OVER_LABEL_COST * crossedLabels.length +
       (isOnOtherSide ? style.otherSideCost : 0) +
@@ -191,7 +197,7 @@ export class AnnotationPlacer {
   }
 }
 
-const boxesAlongLine = ({ onNode, onBox }: Callout): readonly Box[] =>
+const boxesAlongLine = ({ onNode, onBox }: Omit<Callout, 'box'>): readonly Box[] =>
   [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].map((fraction) =>
     boxAround(interpolatePoint(onNode, onBox, fraction), 8, 8),
   );

@@ -71,7 +71,7 @@ export function annotationsOf(
     if (since > partitionedAt && inDifferentGroups(sides, from, to)) partitionedAt = since;
   return {
     summaries:
-      key === undefined
+      key === undefined || hidden.includes('sides')
         ? []
         : sides.map(({ nodes }) => ({
             ...summarizeSide(view, settings, nodes, key, ring),

@@ -107,6 +107,10 @@ describe('the ring during a request', () => {
     expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, FOLLOWED))).toEqual([
       'n4>n3 read repair: new',
     ]);
+    const untaught = { ...FOLLOWED, hidesRepairName: true };
+    expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, untaught))).toEqual([
+      'n4>n3 update: new',
+    ]);
     expect(shownAt(lab, lab.now()).client).toMatchObject({ response: 'returns new', quorum: { nodes: ['n4'] } });
     await lab.close();
   });

@@ -32,6 +32,8 @@ export interface Followed {
   readonly beat: Beat | undefined;
   readonly selected: string | undefined;
   readonly hidesValues: boolean;
+  /** For lessons that have not introduced read repair. */
+  readonly hidesRepairName?: boolean;
 }
 
 /** More labels than this would hide the ring. */
@@ -62,7 +64,8 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   const all = [...byLink.values()];
   const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
   return shown.map(({ flight, along }) => {
-    const { name, value } = messageLabel(flight, view);
+    const { name: term, value } = messageLabel(flight, view);
+    const name = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
     const lines = value === undefined || followed.hidesValues ? [name] : [name, value];
     const { from, to, type } = flight;
     return { from, to, along: labelPosition(along), lines, tone: messageTone(type), message: flight };

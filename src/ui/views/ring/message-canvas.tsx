@@ -48,7 +48,8 @@ export function MessageCanvas(props: MessageCanvasProps) {
   // Only a cluster with requests or keys has anything to label.
   const needsRoom = hasLabels && view.requests.recent.size + view.versions.size > 0;
   const area = useMemo(() => messageArea(frame, theme.scale, needsRoom), [frame, theme, needsRoom]);
-  const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText };
+  const hidesRepairName = hidden.includes('repair-name');
+  const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText, hidesRepairName };
   const waits = hasLabels && scene.request && !hidden.includes('timer') ? replicaWaits(view, scene.request) : [];
   const keys =
     hasLabels && scene.transfers === 'keys' && !hidesUserText

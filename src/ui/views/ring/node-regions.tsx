@@ -36,9 +36,9 @@ export function QuorumOutlines({ frame, quorums }: { readonly frame: RingFrame; 
       key={op}
       data-quorum={op}
       d={`${pathThrough([...frame.angles.keys()].flatMap((node) => (nodes.includes(node) && frame.points.get(node)) || []))}Z`}
-      fill="none"
+      fill={QUORUM_COLOURS[op]}
       stroke={QUORUM_COLOURS[op]}
-      strokeOpacity="0.24"
+      opacity="0.24"
       strokeWidth={frame.layout.nodeRadius * (op === 'write' ? 2.9 : 2.5)}
       strokeLinecap="round"
       strokeLinejoin="round"

@@ -197,11 +197,11 @@ export function latestQuorums({ requests }: ClusterView, key: string | undefined
   );
 }
 
-export function ringDescription(view: ClusterView, nodes: readonly NodeId[]): string {
+export function ringDescription(view: ClusterView, nodes: readonly NodeId[], hasBand: boolean): string {
   const notLive = nodes.filter((node) => view.nodes.get(node)?.state !== 'live');
   const cuts = view.links.cut.size;
   return [
-    `Ring of ${nodes.length} nodes`,
+    nodes.length === 1 ? 'One server' : `${hasBand ? 'Ring' : 'Cluster'} of ${nodes.length} nodes`,
     notLive.length === 0 ? 'all live' : `${notLive.length} not live: ${notLive.slice(0, 8).join(', ')}`,
     cuts === 0 ? 'no link cut' : `${cuts} link ${cuts === 1 ? 'direction' : 'directions'} cut`,
   ].join('; ');

@@ -121,7 +121,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
   const description = [
     caption === undefined ? '' : `${isPlain ? 'Key' : 'Replicas of'} ${caption}.`,
     describeAnnotations(frame, annotations),
-    ...replicas.map(({ node, text }) => `Replica ${node}: ${text}.`),
+    ...replicas.map(({ node, text }) => `${isPlain ? 'On' : 'Replica'} ${node}: ${text}.`),
     ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
     ranges.length === 0 ? '' : `Largest ranges with a new owner: ${ranges.map(({ text }) => text).join(', ')}.`,
     ...slots.map(({ node }, i) => `Remainder ${i} belongs to ${node}.`),
@@ -210,6 +210,7 @@ function clientStylesWithoutBand(scale: number): readonly CalloutStyle[] {
     gaps: CLIENT_STYLE.gaps.map((gap) => gap * scale),
     overBandCost: 0,
     insideRingCost: 20,
+    overLinkCost: 90 * scale,
   };
   return [{ ...style, otherSideCost: Number.POSITIVE_INFINITY }, style];
 }

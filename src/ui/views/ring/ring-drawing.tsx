@@ -61,7 +61,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   return (
     <svg
       role="img"
-      aria-label={ringDescription(view, nodes)}
+      aria-label={ringDescription(view, nodes, frame.hasBand)}
       width={layout.width}
       height={layout.height}
       className="absolute inset-0 block cursor-crosshair"
