@@ -6,6 +6,7 @@ import type { Move } from '../../lessons/task-schema';
 import { CODING_EXERCISES } from '../coding';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS, type ChapterName } from './chapters';
+import hintedHandoff from './hinted-handoff.json';
 import { LESSONS } from './index';
 
 const lessons = LESSONS.map((file) => validateLesson(file));
@@ -59,6 +60,7 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
   'vector-clocks': [
     [[...edits, { both: true }], 'returned only “blue”. Its writer had seen the previous version'],
     [[cut('X', 'Y'), ...edits, { both: true }], 'the link is cut'],
+    [[cut('X', 'Y'), ...edits, { both: true }, cut('X', 'Y')], 'It is healed now'],
   ],
   'merging-carts': [
     [[{ items: ['tea', 'jam', 'pen', 'ink', 'hat'] }], 'the phone removed it. Your cart brings it back'],
@@ -112,6 +114,12 @@ describe.each(CHAPTERS)('chapter $number, $name', ({ name }) => {
     }
     expect(texts.size).toBe(Math.max(2, MISTAKES[name].length));
   });
+});
+
+it('starts each attempt at the first step of chapter 7 afresh, so that only one node is down', async () => {
+  const lesson = validateLesson(hintedHandoff);
+  const [step] = await narrateAttempt(lesson, 0, new Map([[0, tap('n1', 'n4')]]));
+  expect(step?.task?.verdict).toEqual({ isMet: false, text: expect.stringContaining('n4 is not one of') });
 });
 
 it('lists every other lesson and every exercise under exactly one chapter', () => {

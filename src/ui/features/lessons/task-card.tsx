@@ -28,7 +28,7 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
       <p className={verdict?.isMet ? 'text-[0.875em] text-ink-2 max-sm:hidden' : 'font-semibold'}>
         {isChecked && (
-          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-1.5 max-sm:inline">Your turn</span>
+          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline">Your turn </span>
         )}
         {prompt}
       </p>
