@@ -18,6 +18,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await page.getByRole('button', { name: 'Make two replicas differ' }).click();
   await expect(headline(page)).toHaveText('n1 and n2 differ in 1 of 12 keys');
   await expect(view(page)).toContainText('n1 lacks the latest write of item:1. The link between n1 and n2 is cut');
+  await expect(view(page)).toContainText('n1 and n3 differ too.');
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*10 in stock.*9 in stock/);
   await expect(page.getByRole('treeitem')).toHaveCount(13);
   const [, staleRoot = ''] = /n1 has (\w{16})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];

@@ -115,7 +115,7 @@ it('tells how a Merkle comparison narrows down a missed write, and what that sav
     [
       "n2 and n3 compare Merkle root hashes, which summarise the keys they share. The hashes differ, so some key differs.",
       "Level 1: they split the keys into two groups, and skip the group whose hashes match.",
-      "Level 2: they split the differing group, and skip the matching half.",
+      "Level 2: one bucket, the smallest group, differs, so they compare its keys.",
       "n2 and n3 find that only cart differs, so they exchange just that key.",
       "n3 was cut off and missed the write of “ink”, which now replaces “pen”.",
       "n2 and n3 made 1 repair by comparing 5 hashes: 747 B sent, instead of all 4.2 KiB.",
@@ -214,10 +214,13 @@ it('states one total for the keys that a join moves', async () => {
   const story = await narrate(async (lab) => {
     await Promise.all(Array.from({ length: 40 }, (_, i) => lab.put(`key${i}`, i)));
     await lab.addNode();
-    await lab.runFor(1000);
+    await lab.runFor(2000);
     moved = new Set(lab.events({ node: 'n6' }).flatMap((event) => (event.kind === 'VersionStored' ? event.key : [])))
       .size;
   });
+  expect(story).toContainEqual(
+    expect.stringMatching(/^The new ring puts key\d+ on .*n6.* They have it, so n\d deletes/),
+  );
   expect(story).toContain('Those nodes send n6 copies of only the keys in its new ranges.');
   expect(story).toContain(
     `n6 now has the keys of its ranges, so it has joined the ring. In all, ${moved} keys were copied.`,

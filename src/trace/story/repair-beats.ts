@@ -253,7 +253,7 @@ export class RepairBeats {
         say(
           'merkle-level',
           'neutral',
-          `Level ${event.level}: ${levelText(event.level, differing, event.nodes.length)}.`,
+          `Level ${event.level}: ${levelText(event.level, differing, event.nodes.length, this.facts.settings?.merkleBuckets)}.`,
           'merkle',
         );
       if (event.level > 0 || at - (this.round?.at ?? Number.NEGATIVE_INFINITY) < ROUND_TIMEOUT_US) return;
@@ -307,9 +307,10 @@ export class RepairBeats {
   }
 }
 
-function levelText(level: number, differing: number, compared: number): string {
+function levelText(level: number, differing: number, compared: number, buckets: number | undefined): string {
   if (differing !== 1 || compared !== 2)
     return `${differing} of ${compared} hashes ${differing === 1 ? 'differs' : 'differ'}`;
+  if (2 ** level === buckets) return 'one bucket, the smallest group, differs, so they compare its keys';
   return level === 1
     ? 'they split the keys into two groups, and skip the group whose hashes match'
     : 'they split the differing group, and skip the matching half';

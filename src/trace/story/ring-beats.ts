@@ -101,7 +101,10 @@ export class RingBeats {
         if (event.hintFor !== undefined || !this.list.follows('handed off', `${node} ${event.key}`)) return;
         this.say(
           'key-handed-off',
-          `${node} is no longer a replica of ${keyText(event.key)}, so it hands its copy over and deletes it.`,
+          [
+            `The new ring puts ${keyText(event.key)} on ${nodesText(event.to)}. They have it, so ${node} deletes its copy.`,
+            `${node} is no longer a replica of ${keyText(event.key)}, so it deletes its copy.`,
+          ],
           [node],
           'neutral',
           event.key,

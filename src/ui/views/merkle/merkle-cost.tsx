@@ -10,7 +10,8 @@ export function RoundCost({ round, title }: { readonly round: MerkleRoundView; r
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
-  if (sentBytes === 0) return <CostBars title={`${title} so far`} own={[0, sent]} full={[0, '…']} />;
+  if (sentBytes === 0)
+    return <CostBars title={`${title} so far`} own={[0, sent]} full={[0, countText(round.keysHere, 'key')]} />;
   return (
     <CostBars
       title={title}

@@ -1,6 +1,6 @@
 // The Merkle view's sentences and captions.
 import type { NodeId } from '../../../base/ids';
-import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
+import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
@@ -160,4 +160,20 @@ export function missedWriteText({ pair, listed }: MerkleComparison): string | un
   const difference = row?.versions && describeKeyDifference(pair, row.versions);
   const stale = pair.find((node) => difference === `${node} is stale`);
   return row && stale && `${stale} lacks the latest write of ${truncateMiddle(row.key, 24)}.`;
+}
+
+/** Counts the differing pairs besides the displayed one, or names the only one. */
+export function otherPairsText(
+  { differing, differingCount }: MerkleSurvey,
+  shown: MerkleComparison,
+): string | undefined {
+  const count = differingCount - Number(shown.hashes[0][1] !== shown.hashes[1][1]);
+  if (count > 1) return `${countText(count, 'other pair')} of replicas differ.`;
+  const other = differing.find(
+    ({ range, pair }) => range !== shown.range || !pair.every((node) => shown.pair.includes(node)),
+  );
+  return (
+    other &&
+    `${other.pair.join(' and ')} differ ${other.range !== shown.range ? 'in another range' : count < differingCount ? 'too' : 'in this range'}.`
+  );
 }

@@ -9,7 +9,7 @@ import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { clockText, countText } from '../../format/numbers';
+import { clockText } from '../../format/numbers';
 import { asUserAction } from '../../state/story-store';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { HiddenParts, ViewFrame } from '../common/view-frame';
@@ -22,6 +22,7 @@ import { differsAt, inNameOrder, type TreeScene } from './merkle-scene';
 import {
   comparisonHeadline,
   missedWriteText,
+  otherPairsText,
   rangeReplicasText,
   roundDetail,
   roundHeadline,
@@ -155,14 +156,13 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
-  const others = survey.differingCount - Number(differsAt(scene, 1));
   return [
     `The range stored on ${rangeReplicasText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
     !differsAt(scene, 1) && scene.repaired === undefined && 'The root hashes match, so no other hash needs to be sent.',
     !isLesson && missedWriteText(comparison),
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
-    others > 0 && !isLesson && `${countText(others, 'other pair')} of replicas ${others === 1 ? 'differs' : 'differ'}.`,
+    !isLesson && otherPairsText(survey, comparison),
     comparison.counts === undefined && 'The range is too large to list its keys.',
     survey.problems[0],
   ]

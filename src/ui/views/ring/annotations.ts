@@ -47,6 +47,8 @@ interface AnnotationOptions {
   readonly since?: number | undefined;
   /** The parts that the lesson step hides. */
   readonly hidden?: readonly string[];
+  /** The request that the caption describes. It replaces its client's last request if that is for another key. */
+  readonly narrated?: RequestView | undefined;
 }
 
 const MAX_CLIENTS = 4;
@@ -61,9 +63,11 @@ export function annotationsOf(
   settings: Settings,
   { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
   selectedKey: string | undefined,
-  { hidesAvailability = false, since = 0, hidden = [] }: AnnotationOptions = {},
+  { hidesAvailability = false, since = 0, hidden = [], narrated }: AnnotationOptions = {},
 ): Annotations {
-  const requests = lastRequestPerClient(view);
+  const requests = lastRequestPerClient(view).map((last) =>
+    narrated !== undefined && narrated.client === last.client && narrated.key !== last.key ? narrated : last,
+  );
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
   let partitionedAt = 0;

@@ -1,4 +1,4 @@
-// Explains the token band during a ring change: names the owners of the largest ranges that move, and adds a legend.
+// Explains the token band during a ring change: names the new owners of the largest ranges that move, and adds a legend.
 import type { NodeId } from '../../../base/ids';
 import { truncateMiddle } from '../../format/truncate';
 import type { AnnotationPlacer } from './annotation-placer';
@@ -31,7 +31,7 @@ export function changedRanges(
       .toSorted((a, b) => b.end - b.start - (a.end - a.start))
       .slice(0, MAX_LABELS)
       .map((arc) => ({ angle: (arc.start + arc.end) / 2, text: textOf(arc) }));
-  if (moves.length > 0) return largest(moves, ({ from, to }) => `${name(from)} → ${name(to)}`);
+  if (moves.length > 0) return largest(moves, ({ to }) => `goes to ${name(to)}`);
   return largest(
     arcs.filter(({ node }) => node === joined),
     ({ node }) => `${name(node)}’s range`,
@@ -43,6 +43,7 @@ export function drawBandLegend(placer: AnnotationPlacer, layout: RingLayout, isC
   const lines = [
     'Dot at the rim: a key’s hash',
     'Arc: one node’s range of hashes',
+    'Arrows: up to 3 sample keys',
     ...(isChanging ? ['Inner arc: changes owner'] : []),
   ];
   const width = Math.max(...lines.map((line) => textWidth(line, 500))) * scale;

@@ -157,8 +157,22 @@ describe('the ring during a membership change', () => {
       );
     expect(keys).toHaveLength(3);
     expect(copied).toEqual(expect.arrayContaining(keys.map(({ key, to }) => `${key}>${to}`)));
-    expect(keyFlows(keys, sprites, view).map(({ tone }) => tone)).toEqual(['accent', 'accent', 'accent']);
+    const asking = shownAt(lab, timeOf(lab, 'StreamRange', 0, keys[0]?.from));
+    expect(texts(keyFlows(keys, asking.sprites, asking.view))[0]).toBe(`${keys[0]?.to}>${keys[0]?.from} request`);
+    const arrived = sprites.filter(({ flight }) => flight.type !== 'StreamRange');
+    expect(keyFlows(keys, arrived, view).map(({ tone }) => tone)).toEqual(['accent', 'accent', 'accent']);
     expect(keyFlows(keys, [], lab.trace.latest()).map(({ tone }) => tone)).toEqual(['ok', 'ok', 'ok']);
+    await lab.close();
+  });
+
+  it('shows the narrated request on its client’s card, if the client’s last request is for another key', async () => {
+    const lab = await create({}, { seed: 1 });
+    await Promise.all(['bread', 'kale'].map((key) => lab.put(key, 1)));
+    const view = lab.trace.latest();
+    const [narrated] = view.requests.recent.values();
+    const frame = { ring: ringOf(lab.config, []), sides: [] };
+    const cards = [{}, { narrated }].map((options) => annotationsOf(view, lab.config, frame, undefined, options));
+    expect(cards.map(({ clients }) => clients[0]?.request)).toEqual(['put kale', 'put bread']);
     await lab.close();
   });
 

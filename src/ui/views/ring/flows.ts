@@ -100,14 +100,20 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
   });
 }
 
-/** Each key waits at its old replica, travels with the batch on its link, and turns green once it is stored. */
+/** Each key is requested from its old replica, travels with the batch on its link, and turns green once it is stored. */
 export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSprite[], view: ClusterView): Flow[] {
   return keys.map(({ key, from, to }) => {
+    const request = sprites.find(
+      ({ flight, phase }) =>
+        flight.type === 'StreamRange' && flight.from === to && flight.to === from && phase === 'flying',
+    );
+    const isStored = view.versions.get(key)?.holders.has(to) === true;
+    if (request !== undefined && !isStored)
+      return { from: to, to: from, along: labelPosition(request.along), lines: ['request'], tone: 'ink2' };
     const batch = sprites.find(
       ({ flight, phase }) =>
         flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
     );
-    const isStored = view.versions.get(key)?.holders.has(to) === true;
     const name = truncateMiddle(key, 14);
     const along = 0.25 + 0.35 * (isStored ? 1 : (batch?.along ?? 0));
     return { from, to, along, lines: [isStored ? `✓ ${name}` : name], tone: isStored ? 'ok' : 'accent' };

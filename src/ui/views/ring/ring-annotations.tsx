@@ -53,7 +53,13 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const isMovingKeys = (scene.transfers === 'keys' || scene.beat?.topic === 'ring') && scene.request === undefined;
   const hidden = [...(useLessonStepScene()?.hide ?? []), ...(isMovingKeys ? ['request'] : [])];
   const since = lesson?.story.steps[lesson.step]?.from;
-  const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, { hidesAvailability, since, hidden });
+  const narrated = lesson === undefined && scene.request?.request === scene.beat?.request ? scene.request : undefined;
+  const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
+    hidesAvailability,
+    since,
+    hidden,
+    narrated,
+  });
   const annotations = useStableValue(scene.hidesUserText ? withoutUserText(shown) : shown);
   const occupied = useStableValue(occupiedBoxes(scene));
   const replicas = useStableValue(hidden.includes('replica') ? [] : (scene.selectedKey?.replicas.labels ?? []));
@@ -123,7 +129,7 @@ const LabelLayer = memo(function LabelLayer(props: LabelLayerProps) {
     describeAnnotations(frame, annotations),
     ...replicas.map(({ node, text }) => `${isPlain ? 'On' : 'Replica'} ${node}: ${text}.`),
     ...quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
-    ranges.length === 0 ? '' : `Largest ranges with a new owner: ${ranges.map(({ text }) => text).join(', ')}.`,
+    ranges.length === 0 ? '' : `Ranges: ${[...new Set(ranges.map(({ text }) => text))].join(', ')}.`,
     ...slots.map(({ node }, i) => `Remainder ${i} belongs to ${node}.`),
     tokens.length === 0 ? '' : `Tokens, clockwise: ${tokens.map(({ node }) => node).join(', ')}.`,
   ]
