@@ -219,7 +219,7 @@ it('states one total for the keys that a join moves', async () => {
       .size;
   });
   expect(story).toContainEqual(
-    expect.stringMatching(/^The new ring puts key\d+ on .*n6.* They have it, so n\d deletes/),
+    expect.stringMatching(/^key\d+ belongs on the next 3 range owners clockwise, now .*n6.* so n\d deletes/),
   );
   expect(story).toContain('Those nodes send n6 copies of only the keys in its new ranges.');
   expect(story).toContain(

@@ -27,6 +27,7 @@ export class RingBeats {
   private progress: Progress | undefined;
   /** A change has been asked for, and has been neither begun nor rejected. */
   private isRequested = false;
+  private hasAddedRack = false;
 
   /** The reasons for waiting that have been narrated for the current change. */
   private readonly waits = new Set<string>();
@@ -98,17 +99,7 @@ export class RingBeats {
           this.finish(progress);
         return;
       case 'KeyHandedOff':
-        if (event.hintFor !== undefined || !this.list.follows('handed off', `${node} ${event.key}`)) return;
-        this.say(
-          'key-handed-off',
-          [
-            `The new ring puts ${keyText(event.key)} on ${nodesText(event.to)}. They have it, so ${node} deletes its copy.`,
-            `${node} is no longer a replica of ${keyText(event.key)}, so it deletes its copy.`,
-          ],
-          [node],
-          'neutral',
-          event.key,
-        );
+        if (event.hintFor === undefined && this.list.follows('handed off', `${node} ${event.key}`)) this.dropKey(event);
         return;
       case 'NodeLeft':
         this.say('node-left', `${event.subject} has finished its handoffs and shuts down.`, [event.subject]);
@@ -136,6 +127,7 @@ export class RingBeats {
 
   private begin({ node, change, gains }: NodeEvent<'RingChangeBegun'>): void {
     this.progress = { change, keys: new Set(), hasStreams: false, sources: new Set() };
+    this.hasAddedRack ||= change.kind !== 'remove' && change.member.rack !== undefined;
     this.waits.clear();
     const gainers = gains.map((gain) => gain.node);
     const subject = subjectOf(change);
@@ -162,6 +154,26 @@ export class RingBeats {
     keys.add(key);
     if (!this.list.isSelected(key)) return; // the ring chooses a few other keys to draw
     this.say('key-copied', `${node} now stores ${keyText(key)}, which lies in its new ranges.`, [node], 'neutral', key);
+  }
+
+  private dropKey({ node, key, to }: NodeEvent<'KeyHandedOff'>): void {
+    const { settings } = this.facts;
+    // Racks, datacenters and modulo placement choose replicas in other ways.
+    const isClockwise =
+      settings !== undefined &&
+      settings.placement !== 'modulo' &&
+      settings.replicasPerDc === undefined &&
+      !this.hasAddedRack &&
+      settings.nodes.every(({ rack }) => rack === undefined);
+    const deletes = `so ${node} deletes its copy.`;
+    const text = [
+      ...(isClockwise && to.length > 1
+        ? [`${keyText(key)} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, ${deletes}`]
+        : []),
+      `The new ring puts ${keyText(key)} on ${nodesText(to)}, ${deletes}`,
+      `${node} is no longer a replica of ${keyText(key)}, so it deletes its copy.`,
+    ];
+    this.say('key-handed-off', text, [node], 'neutral', key);
   }
 
   private finish({ change, keys }: Progress): void {
