@@ -161,7 +161,8 @@ test('on a phone, a card keeps off its node’s links, and the deepest Merkle tr
     .toBeGreaterThan(0);
   await page.goto('/#chapter=11/5');
   await page.getByRole('slider').press('End');
-  await expect(page.getByText('bucket 255', { exact: true })).toBeInViewport();
+  await expect(page.getByText('bucket 255', { exact: true })).toBeVisible();
+  await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
 });
 
 for (const hasTouch of [false, true])
