@@ -15,8 +15,9 @@ import { expect, test } from './support/test';
  */
 const snapshotView = (page: Page): Promise<string> =>
   page.evaluate(() => {
+    // `keepClear` holds pixel positions, which differ because the run strip takes height from the ring.
     const ring = [...document.querySelectorAll<SVGElement>('[data-ring] svg *')].map((part) =>
-      JSON.stringify(part.dataset),
+      JSON.stringify({ ...part.dataset, keepClear: undefined }),
     );
     const parts = 'main section:not([aria-label=Timeline]), main [role=tabpanel], [data-testid=lab-clock]';
     const texts = [...document.querySelectorAll(parts)];
