@@ -94,7 +94,7 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(51104152)).toEqual([]);
   });
 
-  it.each([51202900, 51207060])(
+  it.each([51202900, 51207060, 51319198])(
     'under last-write-wins, a removed node cannot bring back an older concurrent value after a purge (seed %i; rule 28)',
     (seed) => expect(findingsOfSavedPlan(seed)).toEqual([]),
   );

@@ -102,6 +102,13 @@ export function areAllVersionsPurged(core: Core, key: string, { siblings }: Vers
   return tombstone !== undefined && siblings.every((one) => losesMergeWith(core, tombstone, one));
 }
 
+/** True if the versions all lose to the key's purged tombstone, but `withoutDeletedSiblings` would keep one of them. */
+export function wouldUndoPurge(core: Core, key: string, set: VersionSet): boolean {
+  const tombstone = purgedTombstone(core, key);
+  if (tombstone === undefined || !areAllVersionsPurged(core, key, set)) return false;
+  return set.siblings.some((one) => !isDeletedBy(core, tombstone, one));
+}
+
 /** Returns the key's purged tombstone, which hides older versions. Always undefined with `grace-only` purging. */
 export const purgedTombstone = ({ purgedKeys, settings }: Core, key: string): VersionSet | undefined =>
   preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined;

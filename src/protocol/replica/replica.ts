@@ -11,7 +11,7 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { usesOutdatedRing, writeUsesOutdatedRing } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAwaitingRebuild } from '../repair/amnesia';
-import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
+import { purgedTombstone, withoutDeletedSiblings, wouldUndoPurge } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
 import { purgedCounterOf, raiseCounterFloor } from '../versions/counter-floor';
@@ -42,6 +42,8 @@ export function onRepairReplica(core: Core, { key, set }: RepairReplica): void {
 }
 
 export function onDeliverHint(core: Core, from: NodeId, { key, set }: DeliverHint): void {
+  // A purge does not wait for a removed node's hints. That node deletes this one when it hands off its keys.
+  if (!core.ring.nodes.includes(from) && wouldUndoPurge(core, key, set)) return;
   mergeIntoReplica(core, key, set, 'hint-delivery', {
     release: (clock) => send(core, from, { kind: 'AcknowledgeHint', key, clock }),
   });
