@@ -34,7 +34,8 @@ const RingAnnotations = prefetchedComponent(async () => (await import('./ring-an
 /** A diagram shorter than this has no headline. In px at the default font size. */
 const MIN_HEIGHT_FOR_HEADLINE = 330;
 
-export function RingDiagram() {
+/** `compact` draws the small ring beside another view, without value labels. */
+export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
   const [whole, wholeSize] = useSize<HTMLDivElement>();
   const [container, size] = useSize<HTMLDivElement>();
   const { view, live } = useView();
@@ -45,7 +46,8 @@ export function RingDiagram() {
   const frame = useRingFrame(size, view, scale);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode, scale);
   const hasCaption = useStoryStore(({ captions }) => captions > 0); // the ring then needs the headline's space
-  const hasHeadline = !isLesson && (wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale);
+  const hasHeadline =
+    !compact && !isLesson && (wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale);
   return (
     <div ref={whole} data-diagram="ring" className="@container flex h-full min-h-0 w-full flex-col">
       {hasHeadline && (
