@@ -218,7 +218,7 @@ async function waitForReplicas(lab: ObservableLab, client: LabClient, request: R
     await client.wait(POLL_INTERVAL_MS);
 }
 
-/** Shows a toast with advice for a failed request, because the operation list may be off screen. */
+/** Shows a toast with advice for a failed request, because the story may be off screen. */
 function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: OperationResult): void {
   if (result.outcome === 'ok') return;
   const view = lab.trace.latest();

@@ -15,7 +15,6 @@ import { LessonLoadingPage } from '../features/lessons/lesson-loading-page';
 import { useRoute } from '../features/lessons/lesson-routes';
 import { useIsLessonLoading, useShownLesson } from '../state/lesson-player';
 import { useTeaching } from '../state/teaching';
-import { useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
@@ -36,7 +35,6 @@ const HandoutPage = lazyComponent(async () => (await import('../features/course/
 
 export function App() {
   const theme = useAppearance();
-  const isProjector = useUiStore((ui) => ui.projector);
   const screen = useScreen();
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
   useRunRoute();
@@ -67,8 +65,8 @@ export function App() {
       )}
       <Toaster
         theme={theme}
-        position={screen === 'phone' ? 'top-center' : isProjector ? 'bottom-right' : 'bottom-center'} // phones have their controls at the bottom
-        offset={isProjector ? { bottom: 160 } : {}} // above the caption, which is at the bottom without the timeline
+        position={screen === 'phone' ? 'top-center' : 'bottom-right'} // phones have their controls at the bottom
+        offset={{ bottom: '5.5rem' }} // above the player
         mobileOffset={{ top: 64 }}
       />
       <ChunkError />

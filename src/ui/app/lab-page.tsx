@@ -5,6 +5,7 @@ import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
+import { PlainPlayer } from '../features/playback/player';
 import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
 import { comparedRunIds, useRuns } from '../state/runs';
@@ -13,10 +14,8 @@ import { useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
 import { dialogFromUrl } from '../state/view-history';
 import { useShortcuts } from './keyboard/use-shortcuts';
-import { DesktopLayout } from './layout/desktop-layout';
-import { PhoneLayout } from './layout/phone-layout';
+import { LabLayout, PhoneLayout } from './layout/lab-layout';
 import { StagePanel } from './layout/stage-panel';
-import { TabletLayout } from './layout/tablet-layout';
 import { LazyDialogs } from './lazy-dialogs';
 import { RunStrip } from './top-bar/run-strip';
 import { StatusBanner } from './top-bar/status-banner';
@@ -49,11 +48,10 @@ export function LabPage() {
   const guided = useGuidedLesson();
   const isPractice = (useIsExercise() || lesson !== undefined) && guided === undefined && screen !== 'phone';
   const isLab = guided === undefined && !isPractice && !isRingOnly;
-  const isStandardLayout = isLab && !compares;
   return (
     <div className="flex h-full flex-col">
       <AccessibleNodeList />
-      {guided === undefined && <TopBar screen={screen} />}
+      {guided === undefined && <TopBar screen={screen} hasViews={!compares && !isRingOnly} />}
       {guided !== undefined && !isPresenting && <LessonBar isCompared={compares} />}
       {!isPresenting && <RunStrip />}
       <StatusBanner />
@@ -63,10 +61,9 @@ export function LabPage() {
         {guided !== undefined && <LessonLayout lesson={guided} />}
         {isPractice && !isRingOnly && <PracticeLayout />}
         {isLab && compares && <ComparisonLayout />}
-        {isStandardLayout && screen === 'desk' && <DesktopLayout />}
-        {isStandardLayout && screen === 'tablet' && <TabletLayout />}
-        {isStandardLayout && screen === 'phone' && <PhoneLayout />}
+        {isLab && !compares && (screen === 'phone' ? <PhoneLayout /> : <LabLayout />)}
       </main>
+      {(isRingOnly || (isLab && compares)) && <PlainPlayer />}
       <LazyDialogs />
       {!compares && <Narration />}
       {!isRingOnly && guided === undefined && <Announcer since={shownSince} />}

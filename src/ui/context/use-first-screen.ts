@@ -1,4 +1,4 @@
-// The simplified screen of a first visit: the welcome card replaces the inspector, and secondary controls are hidden.
+// The simplified screen of a first visit: the welcome card replaces the story, and secondary controls are hidden.
 import { useEffect } from 'react';
 import { useLastFault } from '../state/fault-history';
 import { MAIN_RUN, useRuns } from '../state/runs';

@@ -1,7 +1,7 @@
 // An embed's compact layout: a caption, the diagram beside one side panel, and a control bar. Where the diagram needs
 // the full width, the visitor switches between it and the panel. Spacing overrides are in embed.css.
 
-import { EllipsisVertical } from 'lucide-react';
+import { EllipsisVertical, Eye } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { Announcer } from '../app/announcer';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
@@ -17,19 +17,18 @@ import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
 import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { SideBySide } from '../features/branching/side-by-side';
-import { ClientPanel } from '../features/client-panel/client-panel';
-import { InspectorPanel } from '../features/inspector-panel/inspector-panel';
 import { chapterOf } from '../features/lessons/chapter-progress';
 import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
 import { LabClock } from '../features/playback/lab-clock';
 import { PlaybackControls } from '../features/playback/playback-controls';
 import { SpeedControl } from '../features/playback/speed-control';
 import { SettingsChip } from '../features/settings/settings-chip';
+import { SideColumn, SideTabs } from '../features/side-column/side-column';
 import { autoPause, autoResume } from '../state/auto-pause';
 import { useAreSettingsHidden } from '../state/exercise-state';
 import { useGuidedLesson } from '../state/lesson-player';
 import { comparedRunIds, shownRun, useInCourse, useRuns } from '../state/runs';
-import { openDialog, type PhoneTab, STAGE_NAMES, useUiStore } from '../state/ui-store';
+import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';
@@ -39,7 +38,7 @@ const MIN_SPLIT_WIDTH_PX = 600;
 
 const PANELS = [
   { value: 'client', label: 'Client' },
-  { value: 'inspect', label: 'Inspect' },
+  { value: 'inspect', label: 'Story' },
   { value: 'timeline', label: 'Timeline' },
 ] as const;
 
@@ -73,8 +72,8 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
                 (compares ? <SideBySide /> : inCourse ? <StagePanel /> : <StageSection stage={stage} />)}
               {panel !== 'ring' && (
                 <div className="embed-panel">
-                  {panel === 'client' && <ClientPanel />}
-                  {panel === 'inspect' && <InspectorPanel />}
+                  {panel === 'client' && <SideColumn />}
+                  {panel === 'inspect' && <SideTabs />}
                   {panel === 'timeline' && <TimelineDiagram />}
                 </div>
               )}
@@ -140,8 +139,9 @@ function EmbedControls() {
   return (
     <div className="flex flex-1 items-center gap-2">
       <PlaybackControls compact />
-      {live && <SpeedControl compact />}
+      <SpeedControl compact />
       <LabClock compact />
+      <ViewMenu />
       {live && <CompactClusterMenu />}
       {!live && (
         <Button title="Actions are disabled while you view the past" onClick={backToNow}>
@@ -149,6 +149,19 @@ function EmbedControls() {
         </Button>
       )}
     </div>
+  );
+}
+
+function ViewMenu() {
+  const shown = useUiStore((ui) => ui.stage);
+  return (
+    <Menu trigger={<IconButton icon={Eye} label="Choose a view" framed />} align="start">
+      {STAGES.map((stage) => (
+        <MenuItem key={stage} checked={stage === shown} onSelect={() => showTab(stage)}>
+          {STAGE_NAMES[stage]}
+        </MenuItem>
+      ))}
+    </Menu>
   );
 }
 

@@ -91,8 +91,8 @@ export function removeClient(name: string): void {
   choose({ clients: remaining, client: client === name ? next : client, forms: kept });
 }
 
-/** Focuses the client form, first opening the tab or drawer that contains it. */
+/** Focuses the client form, first opening the panel that contains it. */
 export function focusClientForm(): void {
-  useUiStore.getState().choose({ phoneTab: 'client', drawer: 'client' });
+  useUiStore.getState().choose({ phoneTab: 'client' });
   setTimeout(() => document.getElementById(KEY_INPUT_ID)?.focus(), 0);
 }

@@ -28,7 +28,7 @@ export function sceneOf({ version, steps }: PreparedLesson, step: number, isAski
   const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
   if (version >= 3) return { ...chosen, stage, panels, highlight };
-  // Formats before version 3 always show the inspector. Its tab and the selection persist until a step changes them.
+  // Formats before version 3 always show a second view. That tab and the selection persist until a step changes them.
   const shows = steps.slice(0, step + 1).flatMap((each) => each.show ?? []);
   const { key, node, request } = shows.findLast((each) => (each.key ?? each.node ?? each.request) !== undefined) ?? {};
   const tab = shows.findLast((each) => each.tab !== undefined)?.tab ?? 'versions';
@@ -43,10 +43,9 @@ export function showScene({ stage, tab, view, key, node, request }: Scene, run: 
   fillLessonForms(run, time, selectedKey);
   const { select, choose } = useUiStore.getState();
   select({ selectedKey, selectedNode: node, selectedRequest: request, selectedMessage: undefined });
-  // A phone fits only one panel, so show the inspector there if the step is about the Merkle or storage tab.
+  // A phone fits only one panel, so show the second view there if the step is about the Merkle or storage tab.
   const needsTab = stage === 'ring' && view !== 'ring' && (tab === 'merkle' || tab === 'storage');
   choose({ stage: parseStage(stage) ?? 'ring', phoneTab: needsTab ? 'inspect' : 'ring', explained: undefined });
-  if (tab !== undefined) choose({ inspectorTab: tab });
 }
 
 const keyOfRequest = ({ commands }: Run, request: RequestId | undefined): string | undefined =>

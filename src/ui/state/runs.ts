@@ -356,27 +356,26 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
 
 type RunUiState = Pick<
   UiState,
-  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'phoneTab' | 'drawer' | 'forms' | 'inspectorTab'
+  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'phoneTab' | 'forms' | 'sideTab'
 >;
 
-const INITIAL_STATE: Omit<RunUiState, 'inspectorTab'> = {
+const INITIAL_STATE: Omit<RunUiState, 'sideTab'> = {
   selectedKey: undefined,
   selectedNode: undefined,
   explained: undefined,
   stage: 'ring',
   phoneTab: 'ring',
-  drawer: undefined,
   forms: new Map(),
 };
 
 /** The saved UI state of runs that are not displayed, by root run id. Branches share the state of their root. */
 const savedStates = new Map<string, RunUiState>();
 
-/** Saves the UI state of run `from` and restores that of `to`. A new run inherits the main run's inspector tab. */
+/** Saves the UI state of run `from` and restores that of `to`. A new run inherits the main run's side tab. */
 function swapRunUiState(from: string, to: string): void {
-  const { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab } = useUiStore.getState();
-  savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, drawer, forms, inspectorTab });
-  const initial = { ...INITIAL_STATE, inspectorTab: savedStates.get(MAIN_RUN)?.inspectorTab ?? inspectorTab };
+  const { selectedKey, selectedNode, explained, stage, phoneTab, forms, sideTab } = useUiStore.getState();
+  savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, forms, sideTab });
+  const initial = { ...INITIAL_STATE, sideTab: savedStates.get(MAIN_RUN)?.sideTab ?? sideTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
 

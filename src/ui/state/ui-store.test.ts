@@ -7,13 +7,18 @@ afterEach(() => {
 });
 
 it.each([
-  ['{"inspectorTab":"versions"}', 'story'],
-  ['{"inspectorTab":"events"}', 'events'],
-  ['{"inspectorTab":"versions","waitsBetweenActions":false}', 'versions'],
-])('with the stored preferences %s, the side panel opens on %s', async (stored, tab) => {
-  vi.stubGlobal('localStorage', { getItem: () => stored });
-  vi.resetModules();
-  expect((await import('./ui-store')).useUiStore.getState().inspectorTab).toBe(tab);
+  ['{"inspectorTab":"versions"}', 'story', 'ring'],
+  ['{"inspectorTab":"events"}', 'events', 'ring'],
+  ['{"inspectorTab":"versions","waitsBetweenActions":false}', 'story', 'versions'],
+])('the former preferences %s open the tab %s and, once, the view %s', async (former, sideTab, stage) => {
+  let stored = former;
+  vi.stubGlobal('localStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) });
+  const load = async () => {
+    vi.resetModules();
+    return (await import('./ui-store')).useUiStore.getState();
+  };
+  expect(await load()).toMatchObject({ sideTab, stage });
+  expect(await load()).toMatchObject({ sideTab, stage: 'ring' });
 });
 
 it('the UI store saves a changed preference without overwriting changes from another tab', () => {

@@ -11,8 +11,8 @@ import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form'
 import type { StepMode } from './step-modes';
 
 export type Theme = 'system' | 'light' | 'dark';
-export const INSPECTOR_TABS = ['story', 'versions', 'gossip', 'merkle', 'storage', 'events', 'load'] as const;
-export type InspectorTab = (typeof INSPECTOR_TABS)[number];
+export const SIDE_TABS = ['story', 'events', 'load'] as const;
+export type SideTab = (typeof SIDE_TABS)[number];
 /** The views that can fill the centre of the page. */
 export const STAGES = ['ring', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
 export type Stage = (typeof STAGES)[number];
@@ -24,11 +24,11 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   merkle: 'Merkle',
   storage: 'Storage',
 };
+/** What a phone or an embed shows: the stage (`ring`) or a panel. On a phone, every panel is the side column. */
 export type PhoneTab = 'ring' | 'client' | 'inspect' | 'timeline';
 
 /** Validates a tab name read from a URL, a run or a lesson file. */
-export const parseInspectorTab = (name: string | undefined): InspectorTab | undefined =>
-  INSPECTOR_TABS.find((tab) => tab === name);
+export const parseSideTab = (name: string | undefined): SideTab | undefined => SIDE_TABS.find((tab) => tab === name);
 export const parseStage = (name: string | undefined): Stage | undefined => STAGES.find((stage) => stage === name);
 
 /** A span of history, such as a lesson step, that plays at its own tempo and pauses at its end. */
@@ -84,14 +84,14 @@ export type Dialog =
 interface Preferences {
   readonly theme: Theme;
   readonly projector: boolean;
-  readonly inspectorTab: InspectorTab;
+  readonly sideTab: SideTab;
   readonly hiddenEvents: readonly EventClass[];
   /** The user has closed the welcome card that appears on the first visit. */
   readonly promptDismissed: boolean;
   /** The client form shows value types, blind writes and request quorums. */
   readonly showsOptions: boolean;
-  /** The top bar shows the switch between running nodes in Web Workers and running them in-process. */
-  readonly showsExecutor: boolean;
+  /** The timeline's lanes are open below the player. */
+  readonly showsLanes: boolean;
   readonly stride: StepMode;
   /** The lab pauses when all that an action caused has happened, and resumes with the next action. */
   readonly waitsBetweenActions: boolean;
@@ -103,7 +103,6 @@ export interface UiState extends Selection, Preferences {
   readonly viewPosition: ViewPosition;
   readonly stage: Stage;
   readonly phoneTab: PhoneTab;
-  readonly drawer: 'client' | 'inspector' | undefined;
   readonly dialog: Dialog | undefined;
   /** The subject of the panel that explains ownership: the selected key, or the index of a token range. */
   readonly explained: 'key' | number | undefined;
@@ -126,11 +125,13 @@ const preferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
     projector: z.boolean(),
-    inspectorTab: z.enum(INSPECTOR_TABS),
+    sideTab: z.enum(SIDE_TABS),
+    /** Earlier releases had one row of tabs for the side tabs and the views. */
+    inspectorTab: z.string(),
     hiddenEvents: z.array(z.enum(EVENT_CLASS_NAMES)),
     promptDismissed: z.boolean(),
     showsOptions: z.boolean(),
-    showsExecutor: z.boolean(),
+    showsLanes: z.boolean(),
     stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
     waitsBetweenActions: z.boolean(),
     clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
@@ -144,11 +145,11 @@ function areValidClientNames(clients: readonly string[]): boolean {
 const DEFAULTS: Preferences = {
   theme: 'system',
   projector: false,
-  inspectorTab: 'story',
+  sideTab: 'story',
   hiddenEvents: ['gossip', 'network', 'storage'],
   promptDismissed: false,
   showsOptions: false,
-  showsExecutor: false,
+  showsLanes: false,
   stride: 'event',
   waitsBetweenActions: false,
   clients: ['phone', 'laptop'],
@@ -162,22 +163,27 @@ const NOTHING_SELECTED: Selection = {
   selectedEventIndex: undefined,
 };
 
+/** Returns the stored preferences, and the view that an earlier release last showed beside the ring. */
 function loadPreferences() {
-  const stored = omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
+  const { inspectorTab, ...stored } = omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
   // Releases without the story also stored their default tab, which was not a choice of the user.
-  const hasOldDefault = stored.waitsBetweenActions === undefined && stored.inspectorTab === 'versions';
-  return hasOldDefault ? { ...stored, inspectorTab: DEFAULTS.inspectorTab } : stored;
+  const hasOldDefault = stored.waitsBetweenActions === undefined && inspectorTab === 'versions';
+  return {
+    stored: { ...omitUndefined({ sideTab: parseSideTab(inspectorTab) }), ...stored },
+    formerView: hasOldDefault ? undefined : parseStage(inspectorTab),
+  };
 }
 
-const preferences: Preferences = { ...DEFAULTS, ...loadPreferences() };
+const { stored, formerView } = loadPreferences();
+const preferences: Preferences = { ...DEFAULTS, ...stored };
+if (formerView !== undefined) writeStored(STORAGE_KEY, preferences); // from now on, the address holds the view
 
 export const useUiStore = create<UiState>()((set) => ({
   ...preferences,
   ...NOTHING_SELECTED,
   viewPosition: 'live',
-  stage: 'ring',
+  stage: formerView ?? 'ring',
   phoneTab: 'ring',
-  drawer: undefined,
   dialog: undefined,
   explained: undefined,
   term: undefined,
@@ -194,11 +200,14 @@ export function openDialog(dialog: Dialog, selection: Partial<Selection> = {}): 
   useUiStore.setState({ ...selection, dialog });
 }
 
-/** Opens an inspector tab, unless the centre of the page already shows that view. */
-export function showTab(inspectorTab: InspectorTab): void {
-  const { stage, choose } = useUiStore.getState();
-  if (stage === inspectorTab) choose({ phoneTab: 'ring' });
-  else choose({ inspectorTab, stage: 'ring', drawer: 'inspector', phoneTab: 'inspect', promptDismissed: true });
+/** Brings a view or a tab of the side column on screen. */
+export function showTab(tab: Stage | SideTab): void {
+  const sideTab = parseSideTab(tab);
+  useUiStore.setState(
+    sideTab === undefined
+      ? { stage: parseStage(tab) ?? 'ring', phoneTab: 'ring' }
+      : { sideTab, phoneTab: 'inspect', promptDismissed: true },
+  );
 }
 
 useUiStore.subscribe((now, before) => {
@@ -208,5 +217,5 @@ useUiStore.subscribe((now, before) => {
   const pickPreferences = (names: readonly (keyof Preferences)[]) =>
     Object.fromEntries(names.map((name) => [name, now[name]]));
   // Overwrite only changed preferences, because another tab may have changed the others.
-  writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences(), ...pickPreferences(changed) });
+  writeStored(STORAGE_KEY, { ...pickPreferences(keys), ...loadPreferences().stored, ...pickPreferences(changed) });
 });

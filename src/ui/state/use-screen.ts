@@ -11,10 +11,8 @@ const breakpointsFor = (scale: number) => {
   return {
     desk: minSizeQuery(1200, 560),
     tablet: minSizeQuery(640, 560),
-    /** Wide enough to keep the client panel open beside the ring. */
-    wide: minSizeQuery(1000, 560),
-    /** In a shorter window, the client panel needs the full window height. */
-    high: minSizeQuery(0, 800),
+    /** Wide enough for the full ring beside another view. */
+    double: minSizeQuery(1700, 560),
   };
 };
 type Breakpoint = keyof ReturnType<typeof breakpointsFor>;
@@ -42,10 +40,4 @@ export function useScreen(): Screen {
   const desk = useBreakpoint('desk');
   const tablet = useBreakpoint('tablet');
   return desk ? 'desk' : tablet ? 'tablet' : 'phone';
-}
-
-/** True in projector mode if the window is too short for both a large diagram and the secondary panels. */
-export function useIsLowProjector(): boolean {
-  const isHigh = useBreakpoint('high');
-  return useUiStore((ui) => ui.projector) && !isHigh;
 }

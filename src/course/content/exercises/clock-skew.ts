@@ -51,7 +51,7 @@ export const FIND_THE_LIAR: Exercise = {
   show: { panels: ['client', 'timeline'] },
   par: 2,
   hints: [
-    'Inspect the history: drag the playhead back or open the client’s operations.',
+    'Inspect the history: drag the playhead back or open a request in the story.',
     'The phone wrote each cart twice: “pen”, then “pen and ink”. Later pairs may overwrite the same cart, so check each put.',
     'Find the “pen and ink” puts that lost to an earlier write. Their coordinators had the slow clocks.',
   ],

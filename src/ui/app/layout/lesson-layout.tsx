@@ -3,18 +3,21 @@
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { ClientTabs } from '../../features/client-panel/client-tabs';
-import { OperationList } from '../../features/client-panel/operation-list';
 import { RequestForm } from '../../features/client-panel/request-form';
-import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
 import { LessonCaption } from '../../features/lessons/lesson-caption';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
 import { TaskControls } from '../../features/lessons/task-controls';
 import { NodeList } from '../../features/node-list/node-list';
+import { EventsTab } from '../../features/side-column/events-tab';
+import { SelectionCards } from '../../features/side-column/side-column';
+import { SelectedRequest } from '../../features/story/request-line';
+import { StoryList } from '../../features/story/story-list';
 import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../state/lesson-player';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
-import { useUiStore } from '../../state/ui-store';
+import { parseStage, useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
+import { StageView } from '../../views/stage-view';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
 import { CourseCard } from './course-card';
 
@@ -44,7 +47,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
     !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers|clocks/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
-  const isBelowText = hasColumn && scene.tab === undefined; // the inspector (`scene.tab`) gets its own column
+  const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
   // Feedback must not move the diagram while the learner is tapping it.
   const cardHeight =
     task !== undefined && isNarrow ? 'h-[36%]' : lesson.phase === 'asking' ? 'max-h-[55%]' : 'max-h-[45%]';
@@ -100,6 +103,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
 }
 
 function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
+  const view = parseStage(tab);
   return (
     <>
       {panels.includes('history') && (
@@ -117,13 +121,20 @@ function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Sce
           <ClientTabs>
             <RequestForm />
           </ClientTabs>
-          <OperationList />
+          <StoryList requestsOnly />
         </>
       )}
       {panels.includes('nodes') && <NodeList />}
       {tab !== undefined && (
-        <div className="min-h-64 flex-1 basis-0 border-t border-line">
-          <InspectorPanel />
+        <div
+          className="flex min-h-64 flex-1 basis-0 flex-col overflow-auto border-t border-line"
+          data-second-view={tab}
+        >
+          {!panels.includes('client') && <SelectedRequest />}
+          <SelectionCards />
+          <div className="flex shrink-0 grow flex-col">
+            {view === undefined ? <EventsTab /> : <StageView stage={view} />}
+          </div>
         </div>
       )}
     </>

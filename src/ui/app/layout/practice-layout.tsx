@@ -1,93 +1,58 @@
-// Layout of an exercise or a finished lesson on a desktop or tablet: the task, the main diagram, and the panels that
-// the task needs. The student can open the other panels.
+// Layout of an exercise or a finished lesson on a desktop or tablet: the task, the stage with its player, and the side
+// column if the task needs it. The student can open and close that column.
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
 import { SideBySide } from '../../features/branching/side-by-side';
-import { ClientPanel } from '../../features/client-panel/client-panel';
-import { InspectorPanel } from '../../features/inspector-panel/inspector-panel';
+import { HistoryBanner } from '../../features/playback/history-banner';
+import { PlainPlayer } from '../../features/playback/player';
+import { SideColumn } from '../../features/side-column/side-column';
 import { useShownExercise } from '../../state/exercise-state';
 import { comparedRunIds, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { useBreakpoint } from '../../state/use-screen';
-import { RingDiagram } from '../../views/ring/ring-diagram';
-import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
 import { CourseCard } from './course-card';
+import { PlayerWithLanes, SmallRing } from './lab-layout';
 import { StagePanel } from './stage-panel';
-
-const PANELS = { client: 'Client', timeline: 'Timeline', inspector: 'Inspector' };
-type Panel = keyof typeof PANELS;
 
 export function PracticeLayout() {
   const exercise = useShownExercise()?.task.exercise;
   const compared = useRuns((runs) => comparedRunIds(runs).length);
   const hasColumn = useBreakpoint('desk') && compared < 3;
-  const [panels, setPanels] = useState<readonly Panel[]>(exercise?.show?.panels ?? ['client']);
-  const drawer = useUiStore((ui) => ui.drawer);
-  const stage = useUiStore((ui) => ui.stage);
-  // Shortcuts and menus open a panel by setting `drawer`. This layout has no drawers, so show the panel instead.
+  const [hasSide, setSide] = useState(exercise?.show?.panels?.includes('client') ?? true);
+  const isRing = useUiStore((ui) => ui.stage === 'ring');
+  // Shortcuts and menus ask for the side column as they do on a phone.
+  const isSideWanted = useUiStore((ui) => ui.phoneTab !== 'ring');
   useEffect(() => {
-    if (drawer === undefined) return;
-    setPanels((open) => [...open, drawer]);
-    useUiStore.getState().choose({ drawer: undefined });
-  }, [drawer]);
-  const hasInspector = panels.includes('inspector');
-  const toggles = (
-    <fieldset
-      aria-label="Panels"
-      className="flex shrink-0 items-center gap-1 border-y border-line bg-panel px-3.5 py-1.5"
-    >
-      <span className="mr-1 text-ink-2">Show</span>
-      {(['client', 'timeline', 'inspector'] as const).map((panel) => (
-        <Button
-          key={panel}
-          look="quiet"
-          size="small"
-          aria-pressed={panels.includes(panel)}
-          onClick={() =>
-            setPanels(panels.includes(panel) ? panels.filter((open) => open !== panel) : [...panels, panel])
-          }
-        >
-          {PANELS[panel]}
-        </Button>
-      ))}
-    </fieldset>
-  );
-  const inspector = hasInspector && (
-    <div className={hasColumn ? 'min-h-72 flex-1 basis-0' : 'w-80 shrink-0 border-l border-line'}>
-      <InspectorPanel />
-    </div>
-  );
+    if (!isSideWanted) return;
+    setSide(true);
+    useUiStore.getState().choose({ phoneTab: 'ring' });
+  }, [isSideWanted]);
   return (
     <div className={`flex h-full ${hasColumn ? '' : 'flex-col'}`}>
       <div
         className={
-          hasColumn ? 'flex w-[22rem] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel' : 'contents'
+          hasColumn ? 'flex w-[21rem] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel' : 'contents'
         }
       >
         <CourseCard className={hasColumn ? 'course-column' : 'max-h-[40%]'} />
-        {toggles}
-        {hasColumn && inspector}
-        {hasColumn && !hasInspector && stage !== 'ring' && compared === 0 && (
-          <section aria-label="Ring" className="max-h-88 min-h-52 flex-1 [container-type:size]">
-            <RingDiagram />
-          </section>
-        )}
+        <div className="shrink-0 border-y border-line bg-panel px-2.5 py-1">
+          <Button look="quiet" size="small" onClick={() => setSide(!hasSide)}>
+            {hasSide ? 'Hide' : 'Show'} the client and the story
+          </Button>
+        </div>
+        {hasColumn && !isRing && compared === 0 && <SmallRing />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <div className="flex min-w-0 flex-1 flex-col">
           <div className="flex min-h-0 flex-1">{compared > 0 ? <SideBySide /> : <StagePanel />}</div>
-          {panels.includes('timeline') && compared === 0 && (
-            <div className="h-44 max-h-[30%] shrink-0 border-t border-line">
-              <TimelineDiagram />
-            </div>
-          )}
+          {compared === 0 && !hasSide && <HistoryBanner />}
+          {compared > 0 ? <PlainPlayer /> : <PlayerWithLanes />}
         </div>
-        {panels.includes('client') && (
+        {hasSide && (
           <div className="w-72 shrink-0 border-l border-line">
-            <ClientPanel />
+            <SideColumn>{compared === 0 && <HistoryBanner />}</SideColumn>
           </div>
         )}
-        {!hasColumn && inspector}
       </div>
     </div>
   );

@@ -21,7 +21,7 @@ interface ResizablePanelProps {
   readonly storageKey: string;
   readonly name: string;
   /** The edge that has the resize handle. */
-  readonly edge: 'left' | 'right' | 'top';
+  readonly edge: 'right' | 'top';
   readonly label: string;
   /** CSS size used until the user resizes the panel. */
   readonly defaultSize: string;

@@ -1,9 +1,9 @@
-// Menu for the theme and projector mode.
-import { SunMoon } from 'lucide-react';
+// Menus for the theme and projector mode. In the laboratory, they share one with the help.
+import { CircleHelp, SunMoon } from 'lucide-react';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
-import { type Theme, useUiStore } from '../../state/ui-store';
+import { openDialog, type Theme, useUiStore } from '../../state/ui-store';
 
 const THEMES: readonly { readonly value: Theme; readonly label: string }[] = [
   { value: 'system', label: 'System theme' },
@@ -13,6 +13,16 @@ const THEMES: readonly { readonly value: Theme; readonly label: string }[] = [
 
 export const AppearanceMenu = () => (
   <Menu trigger={<IconButton icon={SunMoon} label="Appearance" framed />}>
+    <AppearanceItems />
+  </Menu>
+);
+
+export const HelpMenu = () => (
+  <Menu trigger={<IconButton icon={CircleHelp} label="Help and appearance" framed />}>
+    <MenuItem hint="?" onSelect={() => openDialog('help')}>
+      Help
+    </MenuItem>
+    <hr className="my-1 border-line" />
     <AppearanceItems />
   </Menu>
 );

@@ -22,12 +22,12 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const lastFault = useLastFault(lab);
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = (
-    <Button className={compact ? 'max-sm:-ml-1.5 max-sm:px-1.5! max-sm:text-xs max-sm:tracking-tight' : ''}>
+    <Button className={compact ? 'max-sm:px-1.5! max-sm:text-xs max-sm:tracking-tight' : ''}>
       Cluster {!compact && <ChevronDown aria-hidden size="0.875rem" />}
     </Button>
   );
   return (
-    <Menu trigger={trigger} align={compact ? 'end' : 'start'}>
+    <Menu trigger={trigger}>
       <div className="gap-x-2 sm:columns-2">
         <MenuGroup label="Add data">
           <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
@@ -49,9 +49,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
         <MenuGroup label="Configure">
           <ClusterActionMenuItem onSelect={createDialogOpener('add-node')}>Add a node…</ClusterActionMenuItem>
           <MenuItem onSelect={createDialogOpener('new-cluster')}>New cluster…</MenuItem>
-          <MenuItem onSelect={() => choose({ dialog: 'switch-executor', showsExecutor: true })}>
-            Workers or Simulation…
-          </MenuItem>
+          <MenuItem onSelect={createDialogOpener('switch-executor')}>Workers or Simulation…</MenuItem>
           <MenuItem onSelect={createDialogOpener('settings')}>All settings</MenuItem>
         </MenuGroup>
         <MenuGroup label="Investigate">
@@ -82,7 +80,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <AppearanceItems />
         </>
       )}
-      {!isDesk && <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>}
+      {compact && <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>}
     </Menu>
   );
 }

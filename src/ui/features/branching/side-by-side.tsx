@@ -11,8 +11,8 @@ import { comparedRunIds, labOf, runName, showRun, useRuns } from '../../state/ru
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
-import { OperationList } from '../client-panel/operation-list';
 import { HistoryBanner } from '../playback/history-banner';
+import { StoryList } from '../story/story-list';
 
 export function SideBySide() {
   const leader = useLab();
@@ -22,7 +22,7 @@ export function SideBySide() {
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <HistoryBanner />
-      <div className="not-first:mt-3 grid min-h-0 flex-1 auto-cols-[minmax(18rem,1fr)] grid-flow-col overflow-x-auto">
+      <div className="grid min-h-0 flex-1 auto-cols-[minmax(18rem,1fr)] grid-flow-col overflow-x-auto">
         {ids.map((id) => {
           const lab = labOf(id);
           if (lab === undefined) return null;
@@ -72,8 +72,8 @@ function RunColumn({ id, first }: RunColumnProps) {
       <div className="min-h-0 flex-3">
         <RingDiagram />
       </div>
-      <div className="flex min-h-0 flex-2 flex-col bg-bg">
-        <OperationList />
+      <div className="flex min-h-0 flex-1 flex-col border-t border-line bg-bg">
+        <StoryList requestsOnly />
       </div>
     </section>
   );

@@ -1,12 +1,11 @@
 // One tab per client, above the active client's form. Each client has its own fields and causal contexts.
 
-import { Ellipsis, Plus } from 'lucide-react';
+import { ChevronDown, ChevronUp, Plus } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { Menu } from '../../components/menu';
-import { MenuItem } from '../../components/menu-item';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { MAX_CLIENTS } from '../../state/client-form';
 import { activateClient, addClient, removeClient, renameClient } from '../../state/clients';
@@ -16,6 +15,8 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
   const clients = useUiStore((ui) => ui.clients);
   const client = useUiStore((ui) => ui.client);
   const isFirstScreen = useIsFirstScreen();
+  const showsOptions = useUiStore((ui) => ui.showsOptions);
+  const Chevron = showsOptions ? ChevronUp : ChevronDown;
   const [naming, setNaming] = useState<'new' | 'old'>();
   const list = useRef<HTMLDivElement>(null);
   const isNamedByKey = useRef(false);
@@ -34,7 +35,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
   };
   return (
     <Tabs.Root value={client} onValueChange={activateClient} className="shrink-0">
-      <div className="flex min-h-9.5 items-start gap-0.5 px-2.5 pt-2.5">
+      <div className="flex min-h-8.5 items-start gap-0.5 px-2.5 pt-1.5">
         {naming !== undefined ? (
           <ClientNameInput key={client} name={client} isNew={naming === 'new'} onDone={finishRename} />
         ) : (
@@ -57,18 +58,31 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
             )}
             <span className="flex-1" />
             {!isFirstScreen && (
-              <Menu trigger={<IconButton icon={Ellipsis} label={`More actions for ${client}`} small />}>
-                <MenuItem onSelect={() => setNaming('old')}>Rename {client}…</MenuItem>
-                <MenuItem disabled={clients.length === 1} onSelect={() => removeClient(client)}>
-                  Remove {client}
-                </MenuItem>
-              </Menu>
+              <Button
+                look="quiet"
+                size="small"
+                className="text-xs"
+                aria-expanded={showsOptions}
+                onClick={() => useUiStore.getState().choose({ showsOptions: !showsOptions })}
+              >
+                Options <Chevron aria-hidden size="0.75rem" />
+              </Button>
             )}
           </>
         )}
       </div>
       <Tabs.Content value={client} tabIndex={-1}>
         {children}
+        {showsOptions && (
+          <p className="flex flex-wrap gap-x-3 px-3.5 pb-2 text-xs">
+            <Button look="link" onClick={() => setNaming('old')}>
+              Rename {client}…
+            </Button>
+            <Button look="link" disabled={clients.length === 1} onClick={() => removeClient(client)}>
+              Remove {client}
+            </Button>
+          </p>
+        )}
       </Tabs.Content>
     </Tabs.Root>
   );

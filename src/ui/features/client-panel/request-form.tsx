@@ -1,6 +1,6 @@
 // The active client's form: key, value, put/get/delete buttons and causal context.
 
-import { ChevronDown, ChevronRight } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import type { FormEvent } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
@@ -18,7 +18,6 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { KEY_INPUT_ID } from '../../state/clients';
 import { useShownExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
-import { useIsLowProjector } from '../../state/use-screen';
 import { partitionSides } from '../../views/ring/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
@@ -45,7 +44,7 @@ export function RequestForm() {
     if (canAct && !noKey && read.ok) void client.put();
   };
   return (
-    <form onSubmit={submit} aria-label="Client" className="space-y-2 px-3.5 pt-2 pb-2.5">
+    <form onSubmit={submit} aria-label="Client" className="space-y-1.5 px-3.5 pt-1.5 pb-2">
       <Input
         id={KEY_INPUT_ID}
         aria-label="Key"
@@ -81,19 +80,52 @@ export function RequestForm() {
   );
 }
 
+/** The form in one row, which a phone shows below the stage. */
+export function QuickForm() {
+  const client = useClient();
+  const { form, read, edit } = client;
+  const canSend = useCanAct() && form.key !== '';
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (canSend && read.ok) void client.put();
+  };
+  const field = { autoComplete: 'off', spellCheck: false, className: 'min-w-0 flex-1' };
+  return (
+    <form
+      onSubmit={submit}
+      aria-label="Client"
+      className="flex shrink-0 items-center gap-1 border-t border-line px-2 py-1"
+    >
+      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={(key) => edit({ key })} />
+      <Input
+        {...field}
+        aria-label="Value"
+        aria-invalid={!read.ok}
+        value={form.text}
+        onChange={(text) => edit({ text })}
+      />
+      <Button look="primary" size="narrow" type="submit" disabled={!canSend || !read.ok}>
+        Put
+      </Button>
+      <Button size="narrow" disabled={!canSend} onClick={() => void client.get()}>
+        Get
+      </Button>
+    </form>
+  );
+}
+
 interface ClientProps {
   readonly client: ReturnType<typeof useClient>;
 }
 
 function ValueField({ client: { form, read, edit } }: ClientProps) {
-  const isCramped = useIsLowProjector();
   return (
     <div className="space-y-1">
       <TextArea
         aria-label="Value"
         aria-invalid={!read.ok}
         placeholder="value"
-        rows={isCramped ? 1 : 2}
+        rows={1}
         value={form.text}
         onChange={(text) => edit({ text })}
         title="Press Ctrl Enter (⌘ Enter) to put this value"
@@ -103,7 +135,7 @@ function ValueField({ client: { form, read, edit } }: ClientProps) {
           event.currentTarget.form?.requestSubmit();
         }}
         spellCheck={false}
-        className={`block max-h-40 resize-y py-1.5 ${isCramped ? 'min-h-8' : 'min-h-13'}`}
+        className="block max-h-32 min-h-8 resize-y py-1.5 field-sizing-content"
       />
       {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
       {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}
@@ -146,26 +178,17 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
   });
 }
 
-/** A collapsible section for the value type, blind writes and quorums. When collapsed, it lists the active options. */
+/** The value type, blind writes and quorums. While these options are closed, it lists those that are in use. */
 function RequestOptions({ client }: ClientProps) {
   const { form, read, edit } = client;
   const isOpen = useUiStore((ui) => ui.showsOptions);
-  const choose = useUiStore((ui) => ui.choose);
   const needsQuorum = useShownExercise()?.task.exercise.actions.includes('quorum') ?? false;
   const type = form.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === form.type)?.label}`;
   const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum ? '' : quorumOptionsText(form.quorum)}`;
-  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  if (!isOpen && !needsQuorum && inUse === '') return null;
   return (
     <div className="space-y-2 text-xs">
-      <button
-        type="button"
-        aria-expanded={isOpen}
-        onClick={() => choose({ showsOptions: !isOpen })}
-        className="-mt-1 flex min-h-6 items-center gap-1 text-left text-ink-2 last:-mb-1 hover:text-ink"
-      >
-        <Chevron aria-hidden size="0.75rem" className="shrink-0" />
-        <span>Options{!isOpen && <span className="text-ink">{inUse}</span>}</span>
-      </button>
+      {!isOpen && inUse !== '' && <p>Options{inUse}</p>}
       {isOpen && (
         <>
           <div className="flex items-center gap-2">

@@ -15,10 +15,11 @@ import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../state/ui-stor
 import { isCodeUnsaved, readSavedCode, type StoredCode, updateSavedCode } from '../../state/work-store';
 import { StageView } from '../../views/stage-view';
 import { HandInForm } from '../exercises/hand-in-form';
-import { EventsTab } from '../inspector-panel/events-tab/events-tab';
 import { CodeEditor } from '../merging/code-editor';
 import { LabClock } from '../playback/lab-clock';
 import { PlaybackControls } from '../playback/playback-controls';
+import { SpeedControl } from '../playback/speed-control';
+import { EventsTab } from '../side-column/events-tab';
 import { CheckResult, FunctionCallDetails } from './check-result';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
 
@@ -244,6 +245,7 @@ function CodingRun({ exercise: { functionName }, failure, onOpenInLab }: CodingR
         <div className="ml-auto flex items-center gap-2">
           <LabClock compact />
           <PlaybackControls compact />
+          <SpeedControl compact />
         </div>
         <p className="flex basis-full flex-wrap gap-x-3">
           {failure === undefined ? (

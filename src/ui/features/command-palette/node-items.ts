@@ -63,12 +63,12 @@ function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): rea
   const disabled = !canAct;
   const hints = hintsHeldBy(view.hints, node);
   const showForNode = (choice: Partial<UiState>) =>
-    useUiStore.setState({ selectedNode: node, drawer: 'inspector', phoneTab: 'inspect', ...choice });
+    useUiStore.setState({ selectedNode: node, phoneTab: 'inspect', ...choice });
   return [
     { label: `Wipe the disk of ${node}`, disabled, run: () => void actions.wipeNode(node) },
     { label: `Flip a bit in the log of ${node}`, disabled, run: () => void actions.flipBit(node, 'log') },
     { label: `Export the disk of ${node}`, disabled, run: () => void actions.exportDisk(node) },
-    { label: `Import a disk for ${node}…`, disabled, run: () => showForNode({ inspectorTab: 'storage' }) },
+    { label: `Import a disk for ${node}…`, disabled, run: () => showForNode({ stage: 'storage', phoneTab: 'ring' }) },
     ...(hints.length === 0
       ? []
       : [

@@ -13,7 +13,7 @@ import { DEFAULT_FORM, MAX_CLIENTS } from '../../state/client-form';
 import { activateClient, addClient, focusClientForm } from '../../state/clients';
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
-import { INSPECTOR_TABS, openDialog, STAGE_NAMES, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
+import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
 import { clientRequestHandlers } from '../client-panel/use-client';
 import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 import { nodeItems } from './node-items';
@@ -146,13 +146,10 @@ function messageItems({ view, actions, canAct }: PaletteContext): readonly Palet
 }
 
 function pageItems(): readonly PaletteItem[] {
-  const { choose, projector } = useUiStore.getState();
+  const { choose, projector, showsLanes } = useUiStore.getState();
   return [
-    ...INSPECTOR_TABS.map((tab) => ({ label: `Show ${tab}`, run: () => showTab(tab) })),
-    ...STAGES.map((stage) => ({
-      label: `Full-size view: ${STAGE_NAMES[stage]}`,
-      run: () => choose({ stage, phoneTab: 'ring' }),
-    })),
+    ...[...STAGES, ...SIDE_TABS].map((tab) => ({ label: `Show ${tab}`, run: () => showTab(tab) })),
+    { label: showsLanes ? 'Hide the timeline' : 'Show the timeline', run: () => choose({ showsLanes: !showsLanes }) },
     ...THEMES.map((theme) => ({ label: `Theme: ${theme}`, run: () => choose({ theme }) })),
     { label: projector ? 'Projector off' : 'Projector on', run: () => choose({ projector: !projector }) },
     { label: 'Help and keyboard shortcuts', key: '?', run: () => openDialog('help') },

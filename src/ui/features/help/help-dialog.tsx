@@ -34,7 +34,7 @@ const MARKS: readonly string[] = [
   'A dotted arrow points from a node to the peer it suspects.',
   'A pill under a node is its value of the selected key: green if current, amber if stale or a sibling. A dashed pill is a hint.',
   'Arcs inside the ring are ranges moving to a new owner. They are dashed until streaming completes.',
-  'In the Versions tab, a tombstone is a deletion, a struck-out value was discarded by last-write-wins, and a dashed box is a possible or completed merge.',
+  'In Versions, a tombstone is a deletion, a struck-out value was discarded by last-write-wins, and a dashed box is a possible or completed merge.',
 ];
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -50,12 +50,12 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
         <li>
           Click the link between two nodes to cut it, or an arrowhead to cut one direction. Click again to heal it.
         </li>
-        <li>Click a node to select it. Kill, start or wipe it from the node list or its menu.</li>
+        <li>Click a node to select it. Kill, start or wipe it from its card.</li>
         <li>
-          Drag the timeline’s playhead to view an earlier state. This does not change the run. Press Escape to return to
-          now.
+          Drag the slider below the caption to view an earlier state. This does not change the run. Press Escape to
+          return to now.
         </li>
-        <li>Scroll or pinch to zoom the timeline, and drag to pan.</li>
+        <li>Open the timeline to see every message. Scroll or pinch to zoom it, and drag to pan.</li>
         <li>
           Get a key before you put it: the get returns a causal context, which identifies the versions your write
           replaces.

@@ -35,9 +35,9 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
   return (
     <aside
       aria-label="Welcome"
-      className={`flex flex-col bg-panel ${compact ? 'mx-3.5 mt-2 max-h-[45%] shrink-0 gap-2 rounded-xl border border-line p-3' : 'h-full gap-5 p-6'} overflow-y-auto`}
+      className={`flex flex-col bg-panel ${compact ? 'max-h-[45%] shrink-0 gap-1.5 border-b border-line px-2 py-1.5' : 'gap-3 p-3.5'} overflow-y-auto`}
     >
-      <h2 className={compact ? 'font-semibold' : 'text-lg leading-snug font-semibold'}>
+      <h2 className={`font-semibold ${compact ? '' : 'text-sm'}`}>
         Ringside runs a Dynamo-style distributed database in your browser, so you can break it and watch it recover.
       </h2>
       <div className={compact ? 'flex flex-wrap gap-1.5' : 'grid gap-2'}>
@@ -78,7 +78,7 @@ function UseCaseButton({ icon: Icon, label, detail, open }: Use) {
     <button
       type="button"
       onClick={open}
-      className="flex items-center gap-3 rounded-xl border border-line p-3 text-left hover:border-accent hover:bg-raised"
+      className="flex items-center gap-3 rounded-xl border border-line px-3 py-2 text-left hover:border-accent hover:bg-raised"
     >
       <Icon aria-hidden size="1.25rem" className="shrink-0 text-accent" />
       <span>
@@ -103,7 +103,7 @@ function SuggestedCut() {
     </>
   ) : (
     <>
-      Select <NodeName node={first} /> in the list, then its link to <NodeName node={second} />
+      Select <NodeName node={first} />, then its link to <NodeName node={second} />
     </>
   );
 }

@@ -88,7 +88,7 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   const { goTo, select, choose } = useUiStore.getState();
   goTo('live');
   select({ selectedKey: CART_KEY, selectedRequest: undefined });
-  choose({ inspectorTab: 'versions', promptDismissed: true });
+  choose({ stage: 'ring', sideTab: 'story', promptDismissed: true });
   await lab.speed(1);
   await lab.play();
   await emptyCartOncePerRoom(teacher.room?.code ?? '', () => emptyCart(lab));

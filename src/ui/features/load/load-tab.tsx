@@ -1,4 +1,4 @@
-// Inspector tab for generating load and viewing its metrics, all of which are derived from the trace.
+// The side column's tab for generating load and viewing its metrics, all of which are derived from the trace.
 import { useState } from 'react';
 import { isLoadRunning } from '../../../trace/projections/loads';
 import { ignoreDoubleClick } from '../../browser/single-click';

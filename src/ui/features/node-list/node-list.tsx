@@ -10,7 +10,6 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useLastFault } from '../../state/fault-history';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { useIsLowProjector } from '../../state/use-screen';
 import { NodeRow } from './node-row';
 
 const DatacenterRows = lazyComponent(async () => (await import('./datacenter-rows')).DatacenterRows);
@@ -28,7 +27,7 @@ export function NodeList() {
   const datacenters = datacenterNames(lab.config);
   const canAct = useCanAct();
   const isFirstScreen = useIsFirstScreen();
-  const isCramped = useIsLowProjector(); // full rows would leave too little room for the latest request
+  const isCramped = false as boolean; // full rows would leave too little room for the latest request
   const lastFault = useLastFault(lab);
   const cuts = useViewSelector(({ view }) => countCutLinks(view.links.cut.values()));
   return (

@@ -1,5 +1,4 @@
 // Banner shown while viewing history. Lessons omit it, because their steps always play from history.
-import { History } from 'lucide-react';
 import { useEffect } from 'react';
 import { HISTORY_TOAST, REQUEST_TOAST } from '../../actions/actions';
 import { toast } from '../../browser/toast';
@@ -29,25 +28,16 @@ function HistoryBannerContent() {
     return () => void toast.dismiss(HISTORY_TOAST);
   }, []);
   return (
-    <aside className="mx-4 mt-3 flex shrink-0 flex-wrap items-center gap-x-3 gap-y-2 rounded-xl border border-warn bg-panel px-4 py-2.5 shadow-raised">
-      <History aria-hidden size="1.125rem" className="shrink-0 text-warn" />
-      <p className="min-w-0 flex-1 basis-56">
-        <strong className="font-semibold">You are viewing the past</strong>{' '}
-        <span className="text-ink-2">
-          <span className="font-mono">{clockText(at)}</span>
-          <span> · now is </span>
-          <span className="font-mono">{clockText(now)}</span>
-          {isFirst && (
-            <span> · earlier history is not retained{isTruncated && ', but branching from here replays it'}</span>
-          )}
-          <span> · actions are disabled</span>
-        </span>
+    <aside className="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1.5 border-y border-warn bg-warn-soft px-3.5 py-1.5">
+      <p className="min-w-0 flex-1 basis-56" title="Actions are disabled in the past">
+        <strong className="font-semibold">You are viewing the past</strong> · now is {clockText(now)}
+        {isFirst && <> · earlier history is not retained{isTruncated && ', but branching from here replays it'}</>}
       </p>
-      <Button title="Continue from this moment in a separate run (b)" onClick={() => void branchHere()}>
-        Branch from here
-      </Button>
-      <Button look="primary" onClick={backToNow}>
+      <Button size="small" look="primary" onClick={backToNow}>
         Back to now
+      </Button>
+      <Button size="small" title="Continue from this moment in a separate run (b)" onClick={() => void branchHere()}>
+        Branch from here
       </Button>
     </aside>
   );

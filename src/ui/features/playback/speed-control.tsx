@@ -1,33 +1,31 @@
-// Shows the playback speed (lab seconds per wall second) and opens the speed panel.
-
+// Opens the player's options: speed, step size and Wait.
+import { ChevronDown, Hourglass } from 'lucide-react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { Popover } from '../../components/popover';
 import { useViewSelector } from '../../context/lab-context';
-import { usePage } from '../../context/page-context';
 import { speedText } from '../../format/numbers';
+import { useUiStore } from '../../state/ui-store';
 
 const SpeedPanel = prefetchedComponent(async () => (await import('./speed-panel')).SpeedPanel);
 
 export function SpeedControl({ compact }: { readonly compact: boolean }) {
-  const speed = useViewSelector((_, status) => status.speed);
-  const pace = useViewSelector((_, status) => (status.transport === 'playing' ? status.pace : 0));
-  const { watching } = usePage();
-  const shown = speed === 'auto' && pace > 0 && !compact ? `auto ${speedText(pace)}` : speedText(speed);
+  const speed = speedText(useViewSelector((_, status) => status.speed));
+  const waits = useUiStore((ui) => ui.waitsBetweenActions);
   return (
     <Popover
       label="Speed"
-      className="w-72 p-4 pointer-coarse:w-80"
+      className="max-h-(--radix-popover-content-available-height) w-72 overflow-y-auto p-4 pointer-coarse:w-80"
       trigger={
         <Button
-          look="quiet"
-          size="small"
-          className={`font-mono text-xs text-ink ${compact ? 'min-w-11 px-1' : 'min-w-[calc(12ch+1rem)]'}`}
-          title="Speed of lab time"
-          disabled={watching}
-          aria-label={`Speed ${shown}`}
+          look={compact ? 'quiet' : 'plain'}
+          size={compact ? 'tiny' : 'narrow'}
+          title="Speed, step size and waiting"
+          aria-label={`Speed ${speed}${waits ? ', waiting between actions' : ''}`}
         >
-          {shown}
+          {waits && <Hourglass aria-hidden size="0.875rem" className="text-accent" />}
+          {compact ? speed : `Speed: ${speed}`}
+          {!compact && <ChevronDown aria-hidden size="0.875rem" />}
         </Button>
       }
     >

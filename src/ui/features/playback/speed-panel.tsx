@@ -1,10 +1,16 @@
-// Speed settings: a logarithmic slider, presets, and the auto and max modes.
+// The player's options: Wait, the speed, and stepping by single events.
 import { Slider } from 'radix-ui';
 import type { Speed } from '../../../lab/api/lab-api';
 import { MESSAGE_SECONDS } from '../../../lab/playback/replay-pace';
 import { Button } from '../../components/button';
+import { Checkbox } from '../../components/fields';
 import { useActions, useViewSelector } from '../../context/lab-context';
+import { usePage } from '../../context/page-context';
 import { speedText } from '../../format/numbers';
+import { truncateMiddle } from '../../format/truncate';
+import type { StepMode } from '../../state/step-modes';
+import { useUiStore } from '../../state/ui-store';
+import { useCanAdvance } from './playback-controls';
 
 /** The slider's ends, as powers of ten. */
 const RANGE = { min: -2, max: 2 } as const;
@@ -17,6 +23,67 @@ const PRESETS = [0.01, 0.05, 0.25, 1, 5, 25, 100] as const;
 const speedForExponent = (exponent: number): number => Number((10 ** exponent).toPrecision(2));
 
 export function SpeedPanel() {
+  const waits = useUiStore((ui) => ui.waitsBetweenActions);
+  const { watching } = usePage();
+  return (
+    <div className="space-y-3 *:not-last:border-b *:not-last:border-line *:not-last:pb-3">
+      {!watching && (
+        <>
+          <div>
+            <Checkbox checked={waits} onChange={(on) => useUiStore.getState().choose({ waitsBetweenActions: on })}>
+              Wait between actions
+            </Checkbox>
+            <p className="mt-1 text-xs text-ink-2">
+              The clock stops after each action, so nothing is repaired while you talk.
+            </p>
+          </div>
+          <div>
+            <SpeedFields />
+          </div>
+        </>
+      )}
+      <StepFields />
+    </div>
+  );
+}
+
+function StepFields() {
+  const { step, back } = useActions();
+  const canAdvance = useCanAdvance();
+  const stride = useUiStore((ui) => ui.stride);
+  const key = useUiStore((ui) => ui.selectedKey);
+  const modes: readonly (readonly [StepMode, string])[] = [
+    ['event', 'Each event'],
+    ['message', 'Each delivered or lost message'],
+    ['key', `Each event on ${key === undefined ? 'the selected key' : truncateMiddle(key, 24)}`],
+    ['decision', 'Each decision, such as a response'],
+    ['fault', 'Each fault'],
+  ];
+  return (
+    <div className="grid grid-cols-2 gap-2">
+      <select
+        aria-label="Step size"
+        value={stride}
+        onChange={({ target }) => useUiStore.getState().choose({ stride: modes[target.selectedIndex]?.[0] ?? stride })}
+        className="col-span-full h-8 rounded-md border border-field-line bg-panel px-2"
+      >
+        {modes.map(([mode, label]) => (
+          <option key={mode} value={mode} disabled={mode === 'key' && key === undefined}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <Button title="Step back (←)" onClick={() => void back()}>
+        Step back
+      </Button>
+      <Button title="Step forward (→)" disabled={!canAdvance} onClick={() => void step()}>
+        Step forward
+      </Button>
+    </div>
+  );
+}
+
+function SpeedFields() {
   const speed = useViewSelector((_, status) => status.speed);
   const { setSpeed } = useActions();
   const chosen = typeof speed === 'number' ? speed : undefined;

@@ -7,7 +7,7 @@ export function WaterfallButton({ request }: { readonly request: RequestId }) {
   return (
     <Button
       look="link"
-      className="relative z-10 text-xs"
+      className="text-xs"
       title="Show request and response timing for each replica"
       onClick={() => openDialog('request', { selectedRequest: request })}
     >

@@ -1,12 +1,12 @@
-// Captures and restores the view state stored with a shared run: playhead, selection, main diagram and inspector tab.
+// Captures and restores the view state stored with a shared run: playhead, selection, view and side tab.
 import type { Run, RunSelection } from '../../../lab/runs/run-file';
 import type { Page } from '../../context/page-context';
 import { changeForm } from '../../state/clients';
 import { labOf, useRuns } from '../../state/runs';
-import { parseInspectorTab, parseStage, useUiStore } from '../../state/ui-store';
+import { parseSideTab, parseStage, useUiStore } from '../../state/ui-store';
 
 export function captureViewState(): RunSelection {
-  const { viewPosition, selectedKey, selectedNode, selectedRequest, inspectorTab, stage } = useUiStore.getState();
+  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
   const { at, index } = viewPosition === 'live' ? {} : viewPosition;
   return {
     at,
@@ -14,7 +14,7 @@ export function captureViewState(): RunSelection {
     key: selectedKey,
     node: selectedNode,
     request: selectedRequest,
-    tab: inspectorTab,
+    tab: sideTab,
     stage: stage === 'ring' ? undefined : stage,
   };
 }
@@ -32,8 +32,9 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
     goTo({ at: viewPosition.at, index });
   select({ selectedKey: key, selectedNode: node, selectedRequest: request });
   if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
-  const inspectorTab = parseInspectorTab(tab);
-  choose({ stage: parseStage(stage) ?? 'ring', ...(inspectorTab === undefined ? {} : { inspectorTab }) });
+  const sideTab = parseSideTab(tab);
+  // Earlier releases could name a view in `tab`, which they showed beside the ring.
+  choose({ stage: parseStage(stage) ?? parseStage(tab) ?? 'ring', ...(sideTab === undefined ? {} : { sideTab }) });
   return true;
 }
 

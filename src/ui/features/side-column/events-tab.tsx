@@ -1,9 +1,9 @@
 // The event log, newest last. Clicking an event seeks to it and selects its node.
 import { ToggleGroup } from 'radix-ui';
 import { memo, useLayoutEffect, useRef } from 'react';
-import { nodeId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { LAB, type LabEvent } from '../../../../trace/events/event';
+import { nodeId } from '../../../base/ids';
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import { LAB, type LabEvent } from '../../../trace/events/event';
 import {
   classOf,
   EVENT_CLASS_NAMES,
@@ -11,13 +11,13 @@ import {
   type EventClass,
   type Severity,
   severityOf,
-} from '../../../../trace/events/event-class';
-import { describeEvent } from '../../../../trace/text/describe-event';
-import { NodeName } from '../../../components/node-name';
-import { useLab, useView } from '../../../context/lab-context';
-import { clockText } from '../../../format/numbers';
-import { useUiStore } from '../../../state/ui-store';
-import { traceIndexOf } from '../../../state/view-at';
+} from '../../../trace/events/event-class';
+import { describeEvent } from '../../../trace/text/describe-event';
+import { NodeName } from '../../components/node-name';
+import { useLab, useView } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
+import { useUiStore } from '../../state/ui-store';
+import { traceIndexOf } from '../../state/view-at';
 
 export function EventsTab() {
   const lab = useLab();
@@ -45,7 +45,7 @@ export function EventsTab() {
         aria-label="Event filter"
         value={EVENT_CLASS_NAMES.filter((value) => !hidden.includes(value))}
         onValueChange={setShownEventClasses}
-        className="flex shrink-0 flex-wrap gap-1 px-3.5 pt-3 pb-2"
+        className="flex shrink-0 flex-wrap gap-1 px-3.5 pt-1 pb-2"
       >
         {EVENT_CLASS_NAMES.map((value) => (
           <ToggleGroup.Item
@@ -60,14 +60,14 @@ export function EventsTab() {
       {feed.length === 0 ? (
         <p className="px-3.5 text-ink-2">
           {end - lab.trace.firstIndex > MAX_SCANNED_EVENTS
-            ? `No matching events among the last ${MAX_SCANNED_EVENTS.toLocaleString('en')}. Drag the playhead back to see earlier ones.`
+            ? `No matching events among the last ${MAX_SCANNED_EVENTS.toLocaleString('en')}. Go back in time to see earlier ones.`
             : 'No matching events yet.'}
         </p>
       ) : (
         <ol
           ref={list}
           aria-label="Events, newest last"
-          className="min-h-0 flex-1 overflow-auto border-t border-line pb-2"
+          className="min-h-0 flex-1 basis-0 overflow-auto border-t border-line pb-2"
           onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
             isAtBottom.current = scrollHeight - scrollTop - clientHeight < 24;
           }}

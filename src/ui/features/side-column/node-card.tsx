@@ -1,12 +1,12 @@
 // Card for the selected node: status, stored keys and hints, and cut links.
-import type { NodeId } from '../../../../base/ids';
-import type { ClusterView, HintView } from '../../../../trace/views/views';
-import { Button } from '../../../components/button';
-import { NodeName } from '../../../components/node-name';
-import { useActions, useLab, useView } from '../../../context/lab-context';
-import { useCanAct } from '../../../context/page-context';
-import { clockText, countText } from '../../../format/numbers';
-import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from '../../../selectors/held-hints';
+import type { NodeId } from '../../../base/ids';
+import type { ClusterView, HintView } from '../../../trace/views/views';
+import { Button } from '../../components/button';
+import { NodeName } from '../../components/node-name';
+import { useActions, useLab, useView } from '../../context/lab-context';
+import { useCanAct } from '../../context/page-context';
+import { clockText, countText } from '../../format/numbers';
+import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from '../../selectors/held-hints';
 import {
   clockOffsetText,
   diskFullText,
@@ -15,9 +15,9 @@ import {
   keyCountText,
   rebuildingText,
   ringRole,
-} from '../../../selectors/node-conditions';
-import { summarizeNode } from '../../../selectors/node-summary';
-import { useUiStore } from '../../../state/ui-store';
+} from '../../selectors/node-conditions';
+import { summarizeNode } from '../../selectors/node-summary';
+import { useUiStore } from '../../state/ui-store';
 import { DetailCard, WrappedText } from './detail-card';
 
 const MAX_HINTS = 8;

@@ -1,16 +1,16 @@
 // Card for the selected message: type, sender, receiver, and send and delivery times.
 
-import type { MessageId } from '../../../../base/ids';
-import { LOSS_REASONS } from '../../../../trace/text/message-names';
-import type { MessageView } from '../../../../trace/views/views';
-import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
-import { Button } from '../../../components/button';
-import { NodeName } from '../../../components/node-name';
-import { useActions, useView } from '../../../context/lab-context';
-import { useCanAct } from '../../../context/page-context';
-import { clockText, durationText } from '../../../format/numbers';
-import { useUiStore } from '../../../state/ui-store';
-import { WaterfallButton } from '../../request-details/waterfall-button';
+import type { MessageId } from '../../../base/ids';
+import { LOSS_REASONS } from '../../../trace/text/message-names';
+import type { MessageView } from '../../../trace/views/views';
+import { MESSAGE_ACTIONS } from '../../actions/message-actions';
+import { Button } from '../../components/button';
+import { NodeName } from '../../components/node-name';
+import { useActions, useView } from '../../context/lab-context';
+import { useCanAct } from '../../context/page-context';
+import { clockText, durationText } from '../../format/numbers';
+import { useUiStore } from '../../state/ui-store';
+import { WaterfallButton } from '../request-details/waterfall-button';
 import { DetailCard, WrappedText } from './detail-card';
 
 function deliveryStatusText({ end }: MessageView): string {

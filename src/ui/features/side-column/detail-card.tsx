@@ -1,8 +1,8 @@
 // A card that shows the selected item's properties in two columns, with a deselect button.
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { GlossaryText } from '../../../components/glossary-text';
-import { IconButton } from '../../../components/icon-button';
+import { GlossaryText } from '../../components/glossary-text';
+import { IconButton } from '../../components/icon-button';
 
 interface DetailCardProps {
   readonly title: ReactNode;
@@ -15,7 +15,7 @@ interface DetailCardProps {
 
 export function DetailCard({ title, label, facts, onClose, children }: DetailCardProps) {
   return (
-    <aside aria-label={label} className="mx-3.5 mt-2.5 shrink-0 rounded-lg border border-line px-3 py-2">
+    <aside aria-label={label} className="mx-2 mt-2 shrink-0 rounded-lg border border-line px-3 py-2">
       <div className="flex items-center gap-2">
         <p className="min-w-0 flex-1 truncate font-semibold">{title}</p>
         <IconButton icon={X} label={`Deselect ${label}`} small onClick={onClose} />

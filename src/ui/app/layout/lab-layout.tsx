@@ -1,0 +1,119 @@
+// The laboratory: one side column, the stage and the player. A phone shows the column or the stage, one at a time.
+import { useState } from 'react';
+import { prefetchedComponent } from '../../browser/lazy-component';
+import { useViewSelector } from '../../context/lab-context';
+import { useIsFirstScreen } from '../../context/use-first-screen';
+import { QuickForm } from '../../features/client-panel/request-form';
+import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
+import { WelcomeCard } from '../../features/help/welcome-card';
+import { HistoryBanner } from '../../features/playback/history-banner';
+import { Player } from '../../features/playback/player';
+import { SideColumn } from '../../features/side-column/side-column';
+import { useShownExercise } from '../../state/exercise-state';
+import { useUiStore } from '../../state/ui-store';
+import { useBreakpoint } from '../../state/use-screen';
+import { RingDiagram } from '../../views/ring/ring-diagram';
+import { CourseCard } from './course-card';
+import { ResizablePanel } from './resizable-panel';
+import { StagePanel } from './stage-panel';
+
+const TimelineDiagram = prefetchedComponent(
+  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
+);
+
+/** Projector mode saves its panel sizes separately. */
+const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ? 'projector' : 'desk'))}.sizes`;
+
+export function LabLayout() {
+  const storageKey = useSizesKey();
+  const isRing = useUiStore((ui) => ui.stage === 'ring');
+  const hasTwoViews = useBreakpoint('double') && !isRing;
+  return (
+    // A new `key` remounts the panels, so that they read the sizes saved for that layout.
+    <div key={storageKey} className="flex h-full">
+      <ResizablePanel
+        storageKey={storageKey}
+        name="client"
+        edge="right"
+        label="Resize the side column"
+        defaultSize="18.75rem"
+        className="max-w-[32rem] min-w-[15rem]"
+      >
+        <SideColumn>
+          <HistoryBanner />
+          {!isRing && !hasTwoViews && <SmallRing />}
+        </SideColumn>
+      </ResizablePanel>
+      <div className="flex min-w-[360px] flex-1 flex-col">
+        <div className="flex min-h-0 flex-1">
+          {hasTwoViews && (
+            <section aria-label="Ring" className="relative w-[52%] border-r border-line bg-stage [container-type:size]">
+              <RingDiagram />
+              <GuaranteeSlot isOverRing />
+            </section>
+          )}
+          <StagePanel />
+        </div>
+        <PlayerWithLanes />
+      </div>
+    </div>
+  );
+}
+
+export function PhoneLayout() {
+  const isStage = useUiStore((ui) => ui.phoneTab === 'ring');
+  const live = useViewSelector((shown) => shown.live);
+  const isFirstScreen = useIsFirstScreen();
+  return (
+    <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
+      <CourseCard className="max-h-[35%] border-b border-line" />
+      {isStage && isFirstScreen && <WelcomeCard compact />}
+      <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
+      {live ? isStage && <QuickForm /> : <HistoryBanner />}
+      <PlayerWithLanes />
+    </div>
+  );
+}
+
+/** The ring beside another view, below the guarantees. */
+export function SmallRing() {
+  return (
+    <div className="flex h-[min(16rem,34vh)] shrink-0 flex-col border-t border-line">
+      <div className="flex shrink-0 px-2.5 pt-1.5">
+        <GuaranteeSlot />
+      </div>
+      <section aria-label="Ring" className="min-h-0 flex-1 [container-type:size]">
+        <RingDiagram compact />
+      </section>
+    </div>
+  );
+}
+
+/** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
+export function PlayerWithLanes() {
+  const storageKey = useSizesKey();
+  const exercise = useShownExercise()?.task.exercise;
+  const remembered = useUiStore((ui) => ui.showsLanes);
+  const [inExercise, setInExercise] = useState<boolean>();
+  const isOpen =
+    exercise === undefined ? remembered : (inExercise ?? exercise.show?.panels?.includes('timeline') === true);
+  const toggle = () =>
+    exercise === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
+  return (
+    <>
+      <Player areLanesOpen={isOpen} onToggleLanes={toggle} />
+      {isOpen && (
+        <ResizablePanel
+          storageKey={storageKey}
+          name="timeline"
+          edge="top"
+          label="Resize the timeline"
+          defaultSize="max(22%, 9rem)"
+          className="max-h-[60%] min-h-[5rem]"
+        >
+          <TimelineDiagram />
+        </ResizablePanel>
+      )}
+    </>
+  );
+}

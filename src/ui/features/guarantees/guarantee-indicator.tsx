@@ -1,0 +1,116 @@
+// One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
+import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
+import type { GuaranteeState } from '../../../checks/guarantee-status';
+import { Popover } from '../../components/popover';
+import { useGuarantees } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
+import { useUiStore } from '../../state/ui-store';
+import { guaranteeHeadline } from './guarantee-headline';
+
+interface Style {
+  readonly icon: LucideIcon;
+  readonly ink: string;
+  readonly word: string;
+  /** The indicator's colours while this is the most important state. */
+  readonly look: string;
+}
+
+const PLAIN = 'border-line bg-panel';
+const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
+  broken: { icon: X, ink: 'text-bad', word: 'violated', look: 'border-bad bg-bad font-semibold text-bg' },
+  'not-yet': {
+    icon: Hourglass,
+    ink: 'text-warn',
+    word: 'pending',
+    look: 'border-warn bg-warn-soft font-medium text-warn',
+  },
+  undecided: { icon: CircleHelp, ink: 'text-ink-2', word: 'inconclusive', look: `${PLAIN} text-ink-2` },
+  holds: { icon: Check, ink: 'text-ok', word: 'holds', look: `${PLAIN} text-ok` },
+  'not-checked': { icon: CircleDashed, ink: 'text-ink-2', word: 'not checked', look: `${PLAIN} text-ink-2` },
+};
+
+export function GuaranteeIndicator() {
+  const { guarantees, stale, without } = useGuarantees();
+  const { state, text } = guaranteeHeadline(guarantees);
+  const { icon: Icon, look } = STYLES[state];
+  return (
+    <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">
+      <Popover
+        label="Guarantees in detail"
+        className="max-h-[min(28rem,70vh)] w-96 max-w-[calc(100vw-1rem)] overflow-auto px-3"
+        trigger={
+          <button
+            type="button"
+            data-indicator={state}
+            title={text}
+            className={`inline-flex min-h-7 min-w-0 items-center gap-1.5 rounded-full border px-2.5 text-xs ${look} ${stale ? 'border-dashed' : ''}`}
+          >
+            <Icon aria-hidden size="0.875rem" className="shrink-0" />
+            <span className="line-clamp-2 text-left leading-tight">{text}</span>
+          </button>
+        }
+      >
+        {(close) => (
+          <div className="divide-y divide-line *:py-2.5">
+            {guarantees.length === 0 && <p>{without ?? 'No request has tested a guarantee yet.'}</p>}
+            {guarantees.map((guarantee) => (
+              <GuaranteeDetails key={guarantee.name} guarantee={guarantee} onGo={close} />
+            ))}
+          </div>
+        )}
+      </Popover>
+      <p aria-live="polite" className="sr-only">
+        {!stale && state === 'broken' && text}
+      </p>
+    </section>
+  );
+}
+
+function GuaranteeDetails({ guarantee, onGo }: { readonly guarantee: GuaranteeState; readonly onGo: () => void }) {
+  const { name, state, meaning, because, examined, moments } = guarantee;
+  const { icon: Icon, ink, word } = STYLES[state];
+  return (
+    <details data-promise={state} open={state !== 'holds' && state !== 'not-checked'}>
+      <summary className="flex items-center gap-1.5">
+        <Icon aria-hidden size="0.875rem" className={ink} />
+        <span className="flex-1 font-medium">{name}</span> <span className={ink}>{word}</span>
+      </summary>
+      <p className="mt-1 text-ink-2">{meaning}</p>
+      {because !== undefined && <p className={`mt-1 break-words ${ink}`}>{because}</p>}
+      {state !== 'undecided' && (
+        <p className="mt-1 text-xs text-ink-2">
+          {state === 'not-checked'
+            ? 'Not checked: no request since the page loaded has tested this guarantee.'
+            : `Checked ${examined}.`}
+        </p>
+      )}
+      <RelatedEvents moments={moments} onGo={onGo} />
+    </details>
+  );
+}
+
+function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { readonly onGo: () => void }) {
+  const { select, goTo } = useUiStore.getState();
+  const seekTo = ({ at, key, node }: (typeof moments)[number]) => {
+    select({ selectedKey: key, selectedNode: node, selectedRequest: undefined });
+    goTo({ at });
+    onGo();
+  };
+  return (
+    <ul className="-mx-1.5 mt-1">
+      {moments.map((moment) => (
+        <li key={`${moment.at} ${moment.node} ${moment.sentence}`}>
+          <button
+            type="button"
+            title="Go to this moment"
+            onClick={() => seekTo(moment)}
+            className="flex w-full gap-2 rounded-md px-1.5 py-1 text-left text-xs hover:bg-raised"
+          >
+            <span className="shrink-0 font-mono text-ink-2">{clockText(moment.at)}</span>
+            <span className="min-w-0 break-words">{moment.sentence}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

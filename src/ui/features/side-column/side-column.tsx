@@ -1,0 +1,82 @@
+// The side column: the client form above the story, the event log and a generated load.
+import { Tabs } from 'radix-ui';
+import type { ReactNode } from 'react';
+import { prefetchedComponent } from '../../browser/lazy-component';
+import { useViewSelector } from '../../context/lab-context';
+import { useIsFirstScreen } from '../../context/use-first-screen';
+import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../state/ui-store';
+import { ClientTabs } from '../client-panel/client-tabs';
+import { RequestForm } from '../client-panel/request-form';
+import { WelcomeCard } from '../help/welcome-card';
+
+const MessageCard = prefetchedComponent(async () => (await import('./message-card')).MessageCard);
+const NodeCard = prefetchedComponent(async () => (await import('./node-card')).NodeCard);
+const EventsTab = prefetchedComponent(async () => (await import('./events-tab')).EventsTab);
+const LoadTab = prefetchedComponent(async () => (await import('../load/load-tab')).LoadTab);
+const StoryList = prefetchedComponent(async () => (await import('../story/story-list')).StoryList);
+
+const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Events', load: 'Load' };
+
+/** `children` stay in view at the bottom of the column. */
+export function SideColumn({ children }: { readonly children?: ReactNode }) {
+  const isFirstScreen = useIsFirstScreen();
+  return (
+    <div className="flex h-full flex-col bg-panel">
+      <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
+        <ClientTabs>
+          <RequestForm />
+        </ClientTabs>
+        <div className="flex flex-1 flex-col border-t border-line">
+          {isFirstScreen ? <WelcomeCard /> : <SideTabs />}
+        </div>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+export function SideTabs() {
+  const tab = useUiStore((ui) => ui.sideTab);
+  const choose = useUiStore((ui) => ui.choose);
+  const hasLoad = useViewSelector(({ view }) => view.loads.all.size > 0) || tab === 'load';
+  return (
+    <Tabs.Root
+      value={tab}
+      onValueChange={(value) => choose({ sideTab: parseSideTab(value) ?? tab })}
+      className="flex h-full flex-1 flex-col bg-panel"
+    >
+      <SelectionCards />
+      <Tabs.List aria-label="Side column" className="flex shrink-0 gap-0.5 px-2.5 pt-1.5">
+        {SIDE_TABS.filter((value) => value !== 'load' || hasLoad).map((value) => (
+          <Tabs.Trigger
+            key={value}
+            value={value}
+            className="rounded-md px-2 py-1 text-ink-2 hover:text-ink data-[state=active]:font-semibold data-[state=active]:text-ink"
+          >
+            {LABELS[value]}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      <Tabs.Content value="story" tabIndex={-1} className="flex min-h-24 flex-1 flex-col data-[state=inactive]:hidden">
+        <StoryList />
+      </Tabs.Content>
+      <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
+        <EventsTab />
+      </Tabs.Content>
+      <Tabs.Content value="load" tabIndex={-1}>
+        <LoadTab />
+      </Tabs.Content>
+    </Tabs.Root>
+  );
+}
+
+/** Details of the selected message and node. The storage view describes its node itself. */
+export function SelectionCards() {
+  const isStorage = useUiStore((ui) => ui.stage === 'storage');
+  return (
+    <>
+      <MessageCard />
+      {!isStorage && <NodeCard />}
+    </>
+  );
+}

@@ -1,0 +1,97 @@
+// A story line for a fault or a repair, and the parts that it shares with a request's line.
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { useState } from 'react';
+import type { Beat } from '../../../trace/story/beat';
+import { clockText } from '../../format/numbers';
+import { useStoryStore } from '../../state/story-store';
+import type { StoryLine } from './story-lines';
+
+const TONES: Readonly<Record<Beat['tone'], string>> = {
+  neutral: '',
+  failure: 'text-bad',
+  waiting: 'text-warn',
+  success: 'text-ok',
+};
+
+export const LINE_CLASS = 'rounded-lg data-current:bg-accent-soft data-later:text-ink-2';
+export const HEADING_CLASS =
+  'flex w-full items-baseline gap-1 rounded-lg py-1 pr-2 pl-1 text-left -outline-offset-2 wrap-anywhere hover:bg-ink/5';
+
+interface BeatsLineProps {
+  readonly line: StoryLine;
+  /** The id of the caption's beat, if it is on this line. */
+  readonly currentId: number | undefined;
+  /** The line lies after the playhead. */
+  readonly isLater: boolean;
+}
+
+export function BeatsLine({ line: { beats, title }, currentId, isLater }: BeatsLineProps) {
+  const [chosen, setChosen] = useState<boolean>();
+  const isCurrent = currentId !== undefined;
+  const isOpen = chosen ?? isCurrent;
+  const last = beats.at(-1);
+  if (last === undefined) return null;
+  return (
+    <li data-current={isCurrent ? '' : undefined} data-later={isLater ? '' : undefined} className={LINE_CLASS}>
+      {title === undefined ? (
+        <BeatButton beat={last} isCurrent={isCurrent} className={`${HEADING_CLASS} pl-5 ${TONES[last.tone]}`} />
+      ) : (
+        <>
+          <button type="button" aria-expanded={isOpen} onClick={() => setChosen(!isOpen)} className={HEADING_CLASS}>
+            <Disclosure isOpen={isOpen} />
+            <span className="line-clamp-2">
+              <span className={isOpen ? 'font-semibold' : ''}>{title}</span>
+              {!isOpen && <span className={TONES[last.tone] || 'text-ink-2'}>: {last.text}</span>}
+            </span>
+          </button>
+          {isOpen && <BeatList beats={beats} currentId={currentId} />}
+        </>
+      )}
+    </li>
+  );
+}
+
+export function Disclosure({ isOpen }: { readonly isOpen: boolean }) {
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return <Chevron aria-hidden size="0.75rem" className="shrink-0 translate-y-px text-ink-2" />;
+}
+
+export function BeatList({
+  beats,
+  currentId,
+}: {
+  readonly beats: readonly Beat[];
+  readonly currentId: number | undefined;
+}) {
+  return (
+    <div className="pb-1">
+      {beats.map((beat) => (
+        <BeatButton
+          key={beat.id}
+          beat={beat}
+          isCurrent={beat.id === currentId}
+          className="block min-h-6 w-full rounded-lg py-0.5 pr-2 pl-5 text-left text-xs text-ink-2 -outline-offset-2 wrap-anywhere hover:text-ink aria-[current]:text-ink"
+        />
+      ))}
+    </div>
+  );
+}
+
+interface BeatButtonProps {
+  readonly beat: Beat;
+  readonly isCurrent: boolean;
+  readonly className: string;
+}
+
+const BeatButton = ({ beat, isCurrent, className }: BeatButtonProps) => (
+  <button
+    type="button"
+    data-beat={beat.kind}
+    aria-current={isCurrent ? 'step' : undefined}
+    title={`Go to ${clockText(beat.at)}`}
+    onClick={() => useStoryStore.getState().navigator?.goTo(beat)}
+    className={className}
+  >
+    {beat.text}
+  </button>
+);
