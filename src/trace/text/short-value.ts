@@ -1,37 +1,296 @@
-// The short form of a value, which the diagrams and their captions share.
+// The short form of a value or key, which all views and captions share. A value is shortened against the key's other
+// values: the short form keeps what differs, and two different values never get the same one.
 import { truncateMiddle } from '../../base/text/truncate';
 import type { ValueSummary } from '../events/event';
+import type { ClusterView } from '../views/views';
+import { partsOfJson, type ValueParts } from './value-parts';
 
-/** Formats a value without quotes, and a flat list as `pen, cup`. An undefined value is a tombstone. */
-export function shortValueText(value: ValueSummary | undefined, characters = 16): string {
-  if (value === undefined) return 'deleted';
-  const items = flatListItems(value);
-  const text = (items?.join(', ') ?? value.preview).replace(/\s+/g, ' ');
-  // The end of a truncated preview is not the end of the list, so only its start is worth showing.
-  if (items !== undefined && value.preview.endsWith('…'))
-    return `${text.slice(0, characters - 1).replace(/[\ud800-\udbff]$/, '')}…`;
-  const isList = items !== undefined || value.type === 'string';
-  const wholeItems = isList && text.length > characters ? withoutMiddleItems(text.split(', '), characters) : undefined;
-  if (wholeItems !== undefined) return wholeItems;
-  return text.trim() === '' ? `"${value.preview}"` : truncateMiddle(text, characters);
+export interface ShortText {
+  /** The parts joined, for captions, titles and measuring. */
+  readonly text: string;
+  /** A marked part is what distinguishes the value from the others. */
+  readonly parts: readonly { readonly text: string; readonly isMarked: boolean }[];
 }
 
-/** Shortens a list to its first items and its last, such as `pen, …, mug`. Undefined if not even two of them fit. */
-function withoutMiddleItems(items: readonly string[], characters: number): string | undefined {
-  for (let kept = items.length - 2; kept > 0; kept--) {
-    const text = [...items.slice(0, kept), '…', items.at(-1)].join(', ');
-    if (text.length <= characters) return text;
+/** A key's values, oldest first. Tombstones and repeated values are ignored. */
+export type OtherValues = readonly (ValueSummary | undefined)[];
+
+const MIN_CHARACTERS = 8;
+/** A value is compared with the most similar of this many neighbours in the key's history. */
+const MAX_NEIGHBOURS = 8;
+const MAX_COMPARED_KEYS = 200;
+const MAX_CACHED_SETS = 64;
+const TOMBSTONE = 'deleted';
+
+/** Returns the values to shorten a value of `key` against: its versions, then puts that have created no version. */
+export function valuesOfKey(
+  { versions, requests }: Pick<ClusterView, 'versions' | 'requests'>,
+  key: string,
+): OtherValues {
+  const values = Array.from(versions.get(key)?.versions.values() ?? [], ({ value }) => value);
+  for (const request of requests.recent.values()) if (request.key === key) values.push(request.value);
+  return values;
+}
+
+const cachedSets = new Map<string, readonly ShortText[]>();
+
+/**
+ * Shortens a value to `characters` (at least 8), without quotes: `pen, cup` if it fits, otherwise what differs, such as
+ * `qty: 3`, `+ stapler` or `…the blue one…`. Values that still look alike, for example because they differ only beyond
+ * the preview, end in the start of their digest: `#3fa2`. An undefined value is a tombstone.
+ *
+ * Different members of `others` get different texts, so pass the same `others` for values that appear together.
+ */
+export function shortValue(value: ValueSummary | undefined, others: OtherValues, characters = 16): ShortText {
+  if (value === undefined) return unmarked(TOMBSTONE);
+  const distinct = new Map<string, Subject>();
+  for (const each of [...others, value]) {
+    const subject = each && subjectOf(each);
+    if (subject !== undefined && !distinct.has(subject.identity)) distinct.set(subject.identity, subject);
   }
-  return undefined;
+  const subjects = [...distinct.values()];
+  const width = Math.max(MIN_CHARACTERS, Math.floor(characters));
+  const name = `${width} ${subjects.map(({ serial }) => serial).join()}`;
+  const texts = cachedSets.get(name) ?? makeDistinct(subjects, width, (one) => contrast(one, subjects, width));
+  if (cachedSets.size >= MAX_CACHED_SETS) cachedSets.clear();
+  cachedSets.set(name, texts);
+  return texts[[...distinct.keys()].indexOf(subjectOf(value).identity)] ?? unmarked('');
+}
+
+/** The plain text of `shortValue`. Leave out `others` only where no other value of the key can appear. */
+export const shortValueText = (value: ValueSummary | undefined, characters = 16, others: OtherValues = []): string =>
+  shortValue(value, others, characters).text;
+
+/** Shortens a key to both its ends or, if one of `others` has the same ends, to the part that differs. */
+export function shortKey(key: string, others: Iterable<string>, characters = 24): ShortText {
+  const width = Math.max(MIN_CHARACTERS, Math.floor(characters));
+  if (key.length <= width && /^[!-~]+$/.test(key)) return unmarked(key);
+  const ends = (text: string) => truncateMiddle(oneLine(text), width);
+  const keys = [...new Set(others).add(key)];
+  if (keys.length > MAX_COMPARED_KEYS) {
+    const [head = '', tail = ''] = ends(key).split('…');
+    const isAmbiguous = keys.some((other) => other !== key && other.startsWith(head) && other.endsWith(tail));
+    return isAmbiguous ? withDigest(keySubject(key), 8, width) : unmarked(ends(key));
+  }
+  const texts = makeDistinct(keys.map(keySubject), width, ({ line }) => unmarked(ends(line)));
+  return texts[keys.indexOf(key)] ?? unmarked('');
+}
+
+/** A value or key, parsed for comparison. */
+interface Subject {
+  readonly value: Pick<ValueSummary, 'type' | 'preview' | 'digest'>;
+  /** Equal for equal values. */
+  readonly identity: string;
+  /** Identifies this object in the cache. */
+  readonly serial: number;
+  /** The whole preview on one line, with a flat list as `pen, cup`. */
+  readonly line: string;
+  readonly items: readonly string[] | undefined;
+  readonly parts: ValueParts | undefined;
+}
+
+const subjects = new WeakMap<ValueSummary, Subject>();
+let serials = 0;
+
+function subjectOf(value: ValueSummary): Subject {
+  const subject = subjects.get(value) ?? parse(value);
+  subjects.set(value, subject);
+  return subject;
+}
+
+function parse(value: Subject['value']): Subject {
+  const { type, preview, digest } = value;
+  const items = flatListItems(value);
+  const line = items === undefined ? oneLine(preview) : [...items, ...(preview.endsWith('…') ? ['…'] : [])].join(', ');
+  return {
+    value,
+    identity: `${digest}${type}${preview.slice(0, 100)}`,
+    serial: serials++,
+    line: line.trim() === '' ? exactText(value) : line,
+    items,
+    parts: type === 'json' ? partsOfJson(preview) : undefined,
+  };
+}
+
+function keySubject(key: string): Subject {
+  let hash = 0x811c9dc5; // FNV-1a
+  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
+  return parse({ type: 'string', preview: key, digest: (hash >>> 0).toString(16).padStart(8, '0') });
 }
 
 /** Returns the items of a list of primitives. Of a truncated preview, returns those before its last comma. */
-function flatListItems({ type, preview }: ValueSummary): readonly string[] | undefined {
+function flatListItems({ type, preview }: Subject['value']): readonly string[] | undefined {
   if (type !== 'json' || !/^\[[^[{]+[\]…]$/.test(preview)) return undefined;
   try {
     const items: unknown = JSON.parse(preview.replace(/,[^,]*…$/, ']'));
-    return Array.isArray(items) ? items.map(String) : undefined;
+    return Array.isArray(items) ? items.map((item) => oneLine(String(item))) : undefined;
   } catch {
     return undefined; // the last comma is inside a string
   }
+}
+
+/** Starts from each subject's `first` text, and replaces the texts that look alike with more exact ones. */
+function makeDistinct(all: readonly Subject[], width: number, first: (one: Subject) => ShortText): ShortText[] {
+  const texts = new Map(all.map((one) => [one, first(one)]));
+  const refinements: ((one: Subject, alike: readonly Subject[]) => ShortText)[] = [
+    (one, alike) => contrast(one, alike, width),
+    (one, alike) => {
+      const rivals = alike.filter((other) => other !== one).map(({ value }) => exactText(value));
+      return excerpt(exactText(one.value), rivals, width);
+    },
+    ...[4, 6, 16, 16].map((digits) => (one: Subject) => withDigest(one, digits, width)),
+  ];
+  for (const refine of refinements) {
+    const byLook = new Map<string, Subject[]>();
+    for (const [one, { text }] of texts) {
+      const look = lookOf(text);
+      byLook.set(look, [...(byLook.get(look) ?? []), one]);
+    }
+    const groups = [...byLook].filter(([look, alike]) => alike.length > 1 || look === TOMBSTONE);
+    if (groups.length === 0) break;
+    for (const [, alike] of groups) for (const one of alike) texts.set(one, refine(one, alike));
+  }
+  return [...texts.values()];
+}
+
+/** Shortens a value so that it keeps what distinguishes it from its most similar neighbour in `all`. */
+function contrast(one: Subject, all: readonly Subject[], width: number): ShortText {
+  const index = all.indexOf(one);
+  const isFirst = index === 0;
+  const neighbours = isFirst
+    ? all.slice(1, 1 + MAX_NEIGHBOURS)
+    : all.slice(Math.max(0, index - MAX_NEIGHBOURS), index).reverse();
+  const [change] = neighbours.flatMap((other) => changeFrom(other, one) ?? []).sort((a, b) => a.size - b.size);
+  const fits = one.line.length <= width;
+  if (change === undefined || (fits && one.items === undefined)) {
+    const rivals = neighbours.map(({ line }) => line);
+    const found = excerpt(one.line, rivals, width);
+    return found.parts.some(({ isMarked }) => isMarked) ? found : unmarked(shortenAlone(one, width));
+  }
+  // The oldest value is the baseline: it has neither gained nor lost items, unless a later one has others instead.
+  const isBaseline = isFirst && (change.own.length === 0 || change.isSuperset);
+  const own = isBaseline ? [] : change.own;
+  if (fits && one.items !== undefined) {
+    const isOwn = (item: string) =>
+      own.length < (one.items?.length ?? 0) && own.some(({ text }) => oneLine(text) === item);
+    return joined(
+      one.items.flatMap((item, i) => [[i === 0 ? '' : ', ', false] as const, [item, isOwn(item)] as const]),
+    );
+  }
+  const isUnrelated = own.length === one.parts?.size && own.every(({ isItem }) => isItem);
+  if (isBaseline || isUnrelated) return unmarked(shortenAlone(one, width));
+  if (change.size === 0)
+    return excerpt(
+      one.line,
+      neighbours.map(({ line }) => line),
+      width,
+    );
+  const texts = own.length > 0 ? own.map(({ text, isItem }) => (isItem ? `+ ${text}` : text)) : change.removed;
+  return joined([[listWithin(texts.map(oneLine), width), true]]);
+}
+
+/** Compares two JSON arrays or two JSON objects. Returns undefined for other values. */
+function changeFrom(base: Subject, one: Subject) {
+  const [before, after] = [base.parts, one.parts];
+  if (before === undefined || after === undefined || base.value.preview[0] !== one.value.preview[0]) return undefined;
+  const own = [...after].filter(([name, { text }]) => before.get(name)?.text !== text);
+  const removed = [...before].filter(([name]) => !after.has(name)).map(([, { text }]) => `− ${text}`);
+  return {
+    own: own.map(([, part]) => part),
+    removed,
+    // A removal weighs slightly more, so that a sibling is compared with its parent and not with the other sibling.
+    size: own.length + 1.1 * removed.length,
+    isSuperset: removed.length === 0 && own.every(([name]) => !before.has(name)),
+  };
+}
+
+/** Joins as many of `texts` as fit. */
+function listWithin(texts: readonly string[], width: number): string {
+  for (let kept = Math.min(texts.length, width); kept > 0; kept--) {
+    const text = [...texts.slice(0, kept), ...(kept < texts.length ? ['…'] : [])].join(', ');
+    if (text.length <= width) return text;
+  }
+  return truncateMiddle(texts[0] ?? '', width);
+}
+
+/** Shows the words of `text` that differ from the most similar of `rivals`, with as much around them as fits. */
+function excerpt(text: string, rivals: readonly string[], width: number): ShortText {
+  const [closest] = rivals.map((rival) => sharedEnds(text, rival)).sort((a, b) => b.head + b.tail - a.head - a.tail);
+  if (closest === undefined || rivals.includes(text)) return unmarked(truncateMiddle(text, width));
+  let [start, end] = [closest.head, text.length - closest.tail];
+  // Extend the difference to whole words, if they are short.
+  const reach = Math.min(8, Math.floor(width / 4));
+  start -= /(?<![\p{L}\p{N}])[\p{L}\p{N}]*$/u.exec(text.slice(Math.max(0, start - reach), start))?.[0].length ?? 0;
+  end += /^[\p{L}\p{N}\p{M}]*/u.exec(text.slice(end, end + reach))?.[0].length ?? 0;
+  if (start === 0 && end === text.length) return unmarked(truncateMiddle(text, width));
+  const spare = Math.max(0, width - 2 - (end - start));
+  const from = Math.max(0, Math.min(start - Math.ceil(spare / 2), text.length - width + 1));
+  const isAtStart = from <= 1 || text.length <= width;
+  const first = isAtStart ? 0 : from;
+  const room = width - (isAtStart ? 0 : 1);
+  const last = text.length - first <= room ? text.length : first + room - 1;
+  const slice = (a: number, b: number) =>
+    text.slice(boundary(text, a, first), boundary(text, Math.min(b, last), first));
+  return joined([
+    [isAtStart ? '' : '…', false],
+    [slice(first, start), false],
+    [slice(start, end), true],
+    [slice(end, last), false],
+    [last < text.length ? '…' : '', false],
+  ]);
+}
+
+/** Moves an index out of a surrogate pair, towards the inside of an excerpt that begins at `first`. */
+const boundary = (text: string, index: number, first: number): number =>
+  /[\udc00-\udfff]/.test(text[index] ?? '') ? index + (index === first ? 1 : -1) : index;
+
+function sharedEnds(a: string, b: string): { readonly head: number; readonly tail: number } {
+  const most = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < most && a[head] === b[head]) head++;
+  while (head + tail < most && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail++;
+  return { head, tail };
+}
+
+/** Shortens a value that has nothing to be compared with. A list keeps whole items: `pen, …, mug`. */
+function shortenAlone({ value, line, items }: Subject, width: number): string {
+  if (line.length <= width) return line;
+  // The end of a truncated preview is not the end of the value, so only its start is worth showing.
+  if (value.preview.endsWith('…')) return `${line.slice(0, boundary(line, width - 1, 0))}…`;
+  const all = items ?? (value.type === 'string' ? line.split(', ') : []);
+  for (let kept = Math.min(all.length - 2, width); kept > 0; kept--) {
+    const text = [...all.slice(0, kept), '…', all.at(-1)].join(', ');
+    if (text.length <= width) return text;
+  }
+  return truncateMiddle(line, width);
+}
+
+function withDigest(one: Subject, digits: number, width: number): ShortText {
+  const tag = `#${one.value.digest.slice(0, digits)}`;
+  const room = width - tag.length - 1;
+  return joined([
+    [room < 2 ? '' : `${shortenAlone(one, room)} `, false],
+    [tag, true],
+  ]);
+}
+
+/** A form that shows the value's type, its white space and its invisible characters. */
+function exactText({ type, preview }: Subject['value']): string {
+  if (type === 'bytes') return `0x${preview}`;
+  return (type === 'string' ? JSON.stringify(preview) : preview)
+    .replace(/[^\S ]|[\p{C}\p{M}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`)
+    .replace(/ {2,}/g, (spaces) => '␣'.repeat(spaces.length));
+}
+
+const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
+
+/** Equal for texts that a reader cannot tell apart. */
+const lookOf = (text: string): string =>
+  oneLine(text.normalize('NFKC').replace(/[\p{Cc}\p{Default_Ignorable_Code_Point}]/gu, '')).trim();
+
+const unmarked = (text: string): ShortText => joined([[text, false]]);
+
+function joined(pieces: readonly (readonly [text: string, isMarked: boolean])[]): ShortText {
+  const parts = pieces.filter(([text]) => text !== '').map(([text, isMarked]) => ({ text, isMarked }));
+  return { text: parts.map(({ text }) => text).join(''), parts };
 }

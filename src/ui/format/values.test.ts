@@ -88,8 +88,8 @@ describe('a value in a diagram', () => {
     ['json', '["pen","ink","cup","mug"]', 'pen, ink, …, mug'],
     ['json', '["a fountain pen","ink"]', 'a fountai…n, ink'],
     ['json', '["pen","ink","cup","mug","ja…', 'pen, ink, cup, …'],
-    ['json', '["pen","a long na…', 'pen…'],
-    ['json', '["pen, ink, cup, m…', '["pen, in…up, m…'],
+    ['json', '["pen","a long na…', 'pen, …'],
+    ['json', '["pen, ink, cup, m…', '["pen, ink, cup…'],
     ['string', 'two\nlines', 'two lines'],
     ['string', '', '""'],
   ] as const)('shortens the %s %j to %s', (type, preview, short) => {

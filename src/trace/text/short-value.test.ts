@@ -1,0 +1,126 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { summarise, valueFrom } from '../../protocol/value';
+import { type ShortText, shortKey, shortValue } from './short-value';
+
+const marked = ({ parts }: ShortText) => parts.map(({ text, isMarked }) => (isMarked ? `«${text}»` : text)).join('');
+function shorten(values: readonly unknown[], characters: number): ShortText[] {
+  const all = values.map((value) => summarise(valueFrom(value)));
+  return all.map((value) => shortValue(value, all, characters));
+}
+/** What a browser shows of a text. */
+const visible = ({ text }: ShortText) => text.normalize().replaceAll('\u200b', '').replace(/\s+/g, ' ').trim();
+
+const CART = ['pen', 'ink', 'cup'];
+const CARTS = [CART, [...CART, 'notebook'], [...CART, 'stapler']];
+const alice = (qty: number, city = 'Oslo') => ({ name: 'Alice', qty, city });
+
+describe('a value shortened against the other versions of its key', () => {
+  it.each([
+    [CARTS, 30, ['pen, ink, cup', 'pen, ink, cup, «notebook»', 'pen, ink, cup, «stapler»']],
+    [CARTS, 16, ['pen, ink, cup', '«+ notebook»', '«+ stapler»']],
+    [CARTS.slice(1), 16, ['«+ notebook»', '«+ stapler»']],
+    [
+      [
+        [...CART, 'mug', 'jar'],
+        ['pen', 'ink', 'mug', 'jar'],
+      ],
+      16,
+      ['pen, ink, …, jar', '«− cup»'],
+    ],
+    [[alice(2), alice(3), alice(2, 'Bergen')], 16, ['«qty: 2»', '«qty: 3»', '«city: Bergen»']],
+    [[[{ sku: 'pen', count: 1 }], [{ sku: 'pen', count: 2 }]], 16, ['«pen.count: 1»', '«pen.count: 2»']],
+    [
+      ['please send the red one by Friday', 'please send the blue one by Friday'],
+      16,
+      ['…d the «red» one …', '… the «blue» one …'],
+    ],
+    [['v1', 'v2'], 16, ['v1', 'v2']],
+    [[1, '1'], 16, ['1', '"1"']],
+    [['deleted'], 16, ['"deleted"']],
+  ])('shortens %j to %i characters', (values, characters, expected) => {
+    expect(shorten(values, characters).map(marked)).toEqual(expected);
+  });
+
+  it('ends in its digest if the difference lies beyond the preview', () => {
+    const [first, second] = shorten([`${'a'.repeat(300)}1`, `${'a'.repeat(300)}2`], 16).map(marked);
+    expect(first).toMatch(/^a{9}… «#[0-9a-f]{4}»$/);
+    expect(second).not.toBe(first);
+  });
+
+  const word = fc.constantFrom(
+    'a',
+    'b',
+    '1',
+    ' ',
+    '  ',
+    '\n',
+    ', ',
+    '…',
+    '"',
+    '\u200b',
+    'é',
+    'e\u0301',
+    '😀',
+    '😁',
+    '+ a',
+  );
+  const text = fc.array(word, { maxLength: 4 }).map((words) => words.join(''));
+  const padding = fc.constantFrom('', 'x'.repeat(30), 'long text '.repeat(30));
+  const family = fc.tuple(padding, padding).chain(([before, after]) =>
+    fc.array(
+      fc.oneof(
+        text.map((middle) => before + middle + after),
+        fc.array(fc.oneof(text, fc.nat(2)), { maxLength: 3 }).map((items) => [before, ...items, after].filter(Boolean)),
+        fc.record({
+          before: fc.constant(before),
+          qty: fc.oneof(text, fc.nat(2)),
+          tags: fc.array(text, { maxLength: 2 }),
+        }),
+        fc.nat(2).map((last) => Uint8Array.from([...new Uint8Array(before.length), last])),
+        fc.nat(2),
+      ),
+      { minLength: 2, maxLength: 14 },
+    ),
+  );
+
+  it('never looks like a different value, fits, and splits no character', () => {
+    fc.assert(
+      fc.property(family, fc.integer({ min: 8, max: 40 }), (values, characters) => {
+        const texts = shorten(values, characters);
+        const digests = values.map((value) => summarise(valueFrom(value)).digest);
+        const looks = texts.map(visible);
+        expect(looks.map((look) => looks.indexOf(look))).toEqual(digests.map((digest) => digests.indexOf(digest)));
+        for (const { text, parts } of texts) {
+          expect([...new Intl.Segmenter().segment(text)].length).toBeLessThanOrEqual(characters);
+          for (const part of parts) expect(part.text).not.toMatch(/\p{Surrogate}/u);
+        }
+      }),
+      { seed: 1, numRuns: 300 },
+    );
+  });
+
+  it('gives different keys different texts', () => {
+    const key = fc.tuple(text, padding, text, padding, text).map((pieces) => `k${pieces.join('')}`);
+    fc.assert(
+      fc.property(fc.uniqueArray(key, { minLength: 2, maxLength: 8 }), (keys) => {
+        expect(new Set(keys.map((one) => visible(shortKey(one, keys)))).size).toBe(keys.length);
+      }),
+      { seed: 1, numRuns: 100 },
+    );
+  });
+});
+
+describe('a long key', () => {
+  const keyOf = (user: number) => `tenant/europe/west/user/${user}/shopping-cart/items`;
+
+  it('keeps its ends, unless another key has the same ones', () => {
+    expect(marked(shortKey(keyOf(17), ['cart']))).toBe('tenant/europe/…art/items');
+    expect(marked(shortKey(keyOf(17), [keyOf(17), keyOf(42)]))).toBe('…west/user/«17»/shopping-…');
+  });
+
+  it('is distinct among hundreds of similar keys', () => {
+    const keys = Array.from({ length: 300 }, (_, user) => keyOf(user));
+    expect(new Set(keys.map((key) => shortKey(key, keys).text)).size).toBe(300);
+  });
+});

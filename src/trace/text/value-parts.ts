@@ -1,0 +1,46 @@
+// Splits a JSON array or object into its items and fields, so that two versions can be compared part by part.
+import { findIdentityField, itemIdOf } from '../../base/identity-field';
+
+export interface ValuePart {
+  /** `qty: 3` for a field, `stapler` or `tags: red` for an item of an array. */
+  readonly text: string;
+  readonly isItem: boolean;
+}
+
+/** Maps the name of each part, which is stable across versions, to the part. */
+export type ValueParts = ReadonlyMap<string, ValuePart>;
+
+/** Returns undefined unless `json` is the complete text of an array or object. */
+export function partsOfJson(json: string): ValueParts | undefined {
+  if (!/^[[{].*[\]}]$/s.test(json)) return undefined;
+  const parts = new Map<string, ValuePart>();
+  try {
+    flatten(JSON.parse(json), '', parts);
+  } catch {
+    return undefined; // not JSON, although it is in brackets
+  }
+  return parts;
+}
+
+function flatten(value: unknown, path: string, into: Map<string, ValuePart>): void {
+  const withPath = (part: unknown) =>
+    `${path === '' ? '' : `${path}: `}${typeof part === 'string' && part.trim() !== '' ? part : JSON.stringify(part)}`;
+  const childPath = (name: string) => (path === '' ? name : `${path}.${name}`);
+  if (typeof value !== 'object' || value === null) into.set(path, { text: withPath(value), isItem: false });
+  else if (!Array.isArray(value))
+    for (const [name, field] of Object.entries(value)) flatten(field, childPath(name), into);
+  else {
+    const field = findIdentityField([value]);
+    const counts = new Map<string, number>();
+    for (const item of value) {
+      if (field !== undefined && Object.keys(item).length > 1) {
+        const { [field]: _, ...rest } = item;
+        flatten(rest, childPath(itemIdOf(item, field)), into);
+        continue;
+      }
+      const text = withPath(item);
+      counts.set(text, (counts.get(text) ?? 0) + 1);
+      into.set(`${text}\n${counts.get(text)}`, { text, isItem: true });
+    }
+  }
+}
