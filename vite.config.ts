@@ -1,24 +1,11 @@
-import { parse } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { clusterWorkers, moduleId, pageChunks, STARTUP, WORKER_STARTUP } from './scripts/vite/chunks.ts';
+import { moduleId, pageChunks, STARTUP, WORKER_STARTUP } from './scripts/vite/chunks.ts';
 import { retryableImports } from './scripts/vite/retryable-imports.ts';
 import { serviceWorker } from './scripts/vite/service-worker.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle) => Object.values(bundle).filter((file) => file.type === 'chunk');
-
-/** WebKit evaluates a worker's entry file a second time if another chunk imports it, so the entry must export nothing. */
-const checkWorkerEntries = (): Plugin => ({
-  name: 'check-worker-entries',
-  generateBundle(_, bundle) {
-    const chunks = chunksOf(bundle);
-    const imported = chunks.flatMap((chunk) => [...chunk.imports, ...chunk.dynamicImports]);
-    for (const { facadeModuleId, fileName } of chunks)
-      if (facadeModuleId?.endsWith('.worker.ts') && imported.includes(fileName))
-        this.error(`A chunk imports the worker entry ${fileName}, so WebKit would evaluate it twice.`);
-  },
-});
 
 /** Lists the start-up chunks in index.html, so that they load in parallel. */
 const resourceHints: Plugin = {
@@ -49,17 +36,7 @@ const resourceHints: Plugin = {
   },
 };
 
-const bundlerOptions = (groups: Rolldown.CodeSplittingGroup[]) => ({
-  checks: { bundlerTimings: false },
-  output: {
-    codeSplitting: { groups },
-    // Some static servers have no MIME type for .mjs.
-    assetFileNames: ({ names }: Rolldown.PreRenderedAsset) =>
-      `assets/[name]-[hash].${names[0]?.endsWith('.mjs') ? 'js' : '[ext]'}`,
-  },
-});
-
-const sharedQuickJs = {
+const prebuiltQuickJs = {
   find: /^@jitl\/quickjs-singlefile-mjs-release-sync$/,
   replacement: moduleId('scripts/vite/quickjs-variant.ts'),
 };
@@ -69,29 +46,24 @@ export default defineConfig(({ command }) => ({
   plugins: [
     react(),
     tailwindcss(),
-    clusterWorkers,
-    checkWorkerEntries(),
+    pageChunks(),
     resourceHints,
     retryableImports([...STARTUP, ...WORKER_STARTUP]),
     serviceWorker,
   ],
-  resolve: { alias: command === 'build' ? [sharedQuickJs] : [] },
-  worker: {
-    format: 'es', // workers start workers: only module workers keep `import.meta.url` for that
-    plugins: () => [
-      checkWorkerEntries(),
-      { name: 'strict-entry', options: (options) => ({ ...options, preserveEntrySignatures: 'strict' }) },
-    ],
-    rolldownOptions: bundlerOptions([
-      { name: (id, graph) => (graph.getModuleInfo(id)?.isEntry ? `${parse(id).name}-main` : null) },
-    ]),
-  },
+  resolve: { alias: command === 'build' ? [prebuiltQuickJs] : [] },
   build: {
     target: 'es2023',
     sourcemap: true,
     license: { fileName: 'licenses.md' },
     chunkSizeWarningLimit: 1200,
     modulePreload: { polyfill: false }, // every browser of the target has it
-    rolldownOptions: bundlerOptions(pageChunks()),
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      output: {
+        // Some static servers have no MIME type for .mjs.
+        assetFileNames: ({ names }) => `assets/[name]-[hash].${names[0]?.endsWith('.mjs') ? 'js' : '[ext]'}`,
+      },
+    },
   },
 }));

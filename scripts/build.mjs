@@ -46,7 +46,7 @@ function build() {
     });
     if (run.status !== 0) return false;
   }
-  const licensesPath = join(dist, 'licenses.md'); // add what Vite omits: packages used by style sheets and workers
+  const licensesPath = join(dist, 'licenses.md'); // add what Vite omits: packages used by style sheets, sw.js and join.html
   const licensed = readFileSync(licensesPath, 'utf8');
   for (const name of [...bundledPackageNames(), ...FONTS]) {
     if (licensed.includes(`\n## ${name} - `)) continue;

@@ -1,5 +1,4 @@
-// Loads QuickJS from one asset that the page and all workers share. Vite bundles each worker separately, so a normal
-// import would ship QuickJS several times.
+// Loads QuickJS's engine as an asset. It is 590 kB of minified code, which a normal import would bundle and map again.
 /// <reference types="vite/client" />
 import engineUrl from '@jitl/quickjs-singlefile-mjs-release-sync/emscripten-module?url';
 import { QuickJSFFI } from '@jitl/quickjs-singlefile-mjs-release-sync/ffi';
