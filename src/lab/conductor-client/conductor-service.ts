@@ -15,6 +15,8 @@ import type {
   OpenResult,
 } from './conductor-port';
 
+type FeedListener = (part: Feed) => void | PromiseLike<void>;
+
 /** Backpressure limit on events that the façade has not consumed, about as many as a page handles in one frame. */
 const MAX_PENDING_EVENTS = 1000;
 
@@ -30,18 +32,14 @@ export class ConductorService implements ConductorPort {
   private delivered: Promise<void> = Promise.resolve();
 
   private constructor(
-    private readonly feed: (part: Feed) => void | PromiseLike<void>,
+    private readonly feed: FeedListener,
     private readonly ports: ConductorPorts,
   ) {
     this.conductor = new Conductor(ports);
   }
 
   /** Rejects with a LabError if a node's storage cannot be opened. */
-  static async open(
-    options: OpenOptions,
-    feed: ConductorService['feed'],
-    ports: ConductorPorts,
-  ): Promise<ConductorService> {
+  static async open(options: OpenOptions, feed: FeedListener, ports: ConductorPorts): Promise<ConductorService> {
     const { mergeFunction } = options.cluster.settings;
     if (options.resume === undefined && mergeFunction !== undefined) {
       const { validateMergeFunction } = await import('../settings/validate-merge-function');

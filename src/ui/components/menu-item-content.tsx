@@ -3,7 +3,7 @@ import { Check } from 'lucide-react';
 import { Menu } from 'radix-ui/internal';
 import type { ReactNode } from 'react';
 
-interface MenuItemContentProps {
+export interface MenuItemContentProps {
   readonly onSelect: () => void;
   readonly disabled?: boolean;
   readonly checked?: boolean;
