@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { CODING_EXERCISES } from '../src/course/content/coding/index';
 import { startHostSite } from './support/host-site';
-import { client, clientTab, inPage, openQuiet, operations } from './support/lab-page';
+import { client, clientTab, inPage, openQuiet, operations, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const SIBLINGS = 'Concurrent writes and siblings';
@@ -101,13 +101,13 @@ async function enrol(page: Page, name: string, id: string): Promise<void> {
 
 async function send(page: Page, button: string, response: RegExp): Promise<void> {
   await client(page).getByRole('button', { name: button, exact: true }).click();
-  await expect(operations(page).first()).toContainText(response);
+  await expect(operations(page).last()).toContainText(response);
 }
 
 async function readSiblings(page: Page): Promise<void> {
   await clientTab(page, 'laptop').click();
   await client(page).getByLabel('Value').fill('ink');
-  await send(page, 'Put', /^put.*now 2 siblings/);
+  await send(page, 'Put', /put .*now 2 siblings/);
   await send(page, 'Get', /^get.*2 siblings/);
   await press(page, 'Check');
   await followLink(page, 'Back to the assignment');
@@ -116,15 +116,14 @@ async function readSiblings(page: Page): Promise<void> {
 async function startSiblings(page: Page): Promise<void> {
   await followLink(page, SIBLINGS);
   await expect(card(page)).toContainText(/Use the key cart:.*Hint 1 of 2/);
-  if (page.viewportSize()?.width === PHONE.viewport.width)
-    await page.getByRole('tab', { name: 'Client', exact: true }).tap();
-  await send(page, 'Put', /^put.*ok/);
+  if (page.viewportSize()?.width === PHONE.viewport.width) await viewTab(page, 'Story').tap();
+  await send(page, 'Put', /put .*ok/);
 }
 
 async function solveOthers(page: Page): Promise<void> {
   await followLink(page, 'Store a hint');
   await expect(card(page)).toContainText(/hint for [a-z]{3}\./);
-  await send(page, 'Put', /^put.*ok/);
+  await send(page, 'Put', /put .*ok/);
   await inPage(page, async (lab) => {
     await lab.pause();
     await lab.runFor(1000);
@@ -223,7 +222,7 @@ test('an assignment is built, submitted by three students and exported to Canvas
   await expect(page.getByText('flagged')).toHaveCount(0);
   await page.getByText('<i>Zoë</i>').click();
   await press(page, 'Open run');
-  await expect(operations(page)).toHaveText([/^put.*cart:[a-z]+\d{3}/]);
+  await expect(operations(page)).toHaveText([/put .*cart:[a-z]+\d{3}/]);
   await press(page, 'Back to grades');
   await expect(page.getByText('Students: 3')).toBeVisible();
 });

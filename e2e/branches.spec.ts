@@ -1,6 +1,17 @@
 // Branches: a run forks at an earlier time and continues alongside the user's own cluster.
 import type { Page } from '@playwright/test';
-import { client, createLab, inPage, liveNodes, openPage, openQuiet, operations, putByHand } from './support/lab-page';
+import {
+  client,
+  createLab,
+  goToResponse,
+  inPage,
+  liveNodes,
+  openLanes,
+  openPage,
+  openQuiet,
+  operations,
+  putByHand,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
 const tracks = (page: Page) => page.getByRole('list', { name: 'Runs' }).getByRole('listitem');
@@ -27,8 +38,9 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
     await lab.heal();
     await lab.runFor(3000);
   });
+  await openLanes(page); // they list the runs
   for (const i of [0, 1]) {
-    await operations(page).nth(i).getByTitle('Go to this moment').click();
+    await goToResponse(operations(page).nth(1 - i));
     const own = await inPage(page, (lab) => ({ now: lab.now(), commands: lab.commandLog().length }));
     const whole = await traceUntil(page, own.now);
     await page.getByRole('button', { name: 'Branch from here' }).click();
@@ -43,15 +55,15 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
 
     await putByHand(page, `branch ${i}`, 'only here');
     await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await expect(operations(page).first()).toContainText(`putbranch ${i}ok`);
+    await expect(operations(page).last()).toContainText(`put branch ${i} = only hereok`);
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await expect(strip(page)).toBeHidden();
-    await expect(operations(page).first()).toContainText('putcart:alice');
+    await expect(operations(page).last()).toContainText('put cart:alice');
     expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(own.commands);
   }
 
   await tracks(page).nth(1).getByRole('button').first().click();
-  await expect(operations(page).first()).toContainText('putbranch 0');
+  await expect(operations(page).last()).toContainText('put branch 0');
   expect(await branchDisks(page)).toBe(12); // two runs, each with five nodes and a journal
   await strip(page).getByRole('button', { name: 'Close this run' }).click();
   await expect(tracks(page)).toHaveCount(2);
@@ -59,7 +71,7 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
   await tracks(page).nth(1).getByRole('button').first().click();
-  await expect(operations(page).first()).toContainText('putbranch 1');
+  await expect(operations(page).last()).toContainText('put branch 1');
   await expect.poll(() => branchDisks(page)).toBe(6); // the disks from before the reload are removed
   await strip(page).getByRole('button', { name: 'Close this run' }).click();
   await expect(tracks(page)).toHaveCount(0);
@@ -84,14 +96,15 @@ test('a rerun with W = 1 changes a put’s outcome and can be renamed; at most f
     await lab.partition([['n1']]);
     await lab.put('k', 'v', { via: 'n1' });
   });
-  await expect(operations(page).first()).toContainText('unknown · 1 ack (W=2)');
+  await expect(operations(page).last()).toContainText('unknown · 1 ack (W=2)');
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
   await page.getByLabel('W: write quorum').fill('1');
   await page.getByRole('button', { name: 'Rerun' }).click();
   const name = page.getByRole('textbox', { name: 'Name of this run' });
   await expect(name).toHaveValue('rerun with W = 1');
-  await expect(operations(page).first()).toContainText('ok · 1 ack (W=1)');
+  await expect(operations(page).last()).toContainText('ok · 1 ack (W=1)');
+  await openLanes(page);
   await name.fill('<b>one</b>');
   await expect(tracks(page).nth(1)).toHaveText('<b>one</b>');
 
@@ -111,6 +124,7 @@ test('a rerun with W = 1 changes a put’s outcome and can be renamed; at most f
 test('a branch can be cancelled while it is being created', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(2_000_000));
+  await openLanes(page);
   await page.keyboard.press('b');
   await page.getByRole('region', { name: 'Opening a run' }).getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('region', { name: 'Opening a run' })).toBeHidden();
@@ -132,6 +146,7 @@ test('two runs appear side by side at one lab time, with a link to their first d
   await page.getByLabel('Consistency').selectOption('cp');
   await page.getByRole('button', { name: 'Rerun' }).click();
   await expect(strip(page)).toBeVisible();
+  await openLanes(page);
   await page.getByRole('button', { name: 'side by side' }).click();
 
   const ap = page.getByRole('region', { name: 'my cluster' });
@@ -139,8 +154,8 @@ test('two runs appear side by side at one lab time, with a link to their first d
   await expect(ap).toContainText('N3 R2 W2 · AP sloppy');
   await expect(cp).toContainText('N3 R2 W2 · CP strict');
   await expect(operations(page)).toHaveCount(4);
-  await expect(ap.getByRole('listitem').first()).toContainText('now 2 siblings');
-  await expect(cp.getByRole('listitem').first()).toContainText('unavailable');
+  await expect(operations(ap).last()).toContainText('now 2 siblings');
+  await expect(operations(cp).last()).toContainText('unavailable');
 
   await cp.getByRole('button', { name: 'First different response' }).click();
   const clock = page.getByTestId('lab-clock');

@@ -1,6 +1,17 @@
 // Multiple clients in the UI: each keeps its own causal context, so concurrent writes can be made by mouse alone.
 import { seriousViolations } from './support/accessibility';
-import { client, clientTab, inPage, lasso, openPage, openQuiet, operations, toast } from './support/lab-page';
+import {
+  client,
+  clientTab,
+  goToResponse,
+  inPage,
+  lasso,
+  openPage,
+  openQuiet,
+  operations,
+  showTab,
+  toast,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
 test('two clients create siblings across a partition by mouse, and resolving them leaves one value', async ({
@@ -28,11 +39,11 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await chooseVia('n1');
   await value.fill('["pen","ink"]');
   await press('Put');
-  await expect(operations(page).first()).toContainText(/^put.*ok · 2 acks \(W=2\).*laptop/);
+  await expect(operations(page).last()).toContainText(/^laptop put .*ok · 2 acks \(W=2\)/);
   await clientTab(page, 'phone').click();
   await expect(value).toHaveValue('["pen"]'); // each client has its own form fields
   await chooseVia('n4');
-  await page.getByRole('tab', { name: 'Versions' }).click();
+  await showTab(page, 'Versions');
   for (const text of ['["pen","cup"]', '["pen","mug"]']) {
     await value.fill(text); // a client's second put supersedes its first
     await press('Put');
@@ -76,21 +87,18 @@ test('the client panel shows the causal context at the viewed time, and can put 
   const put = client(page).getByRole('button', { name: 'Put', exact: true });
   await put.click();
   await expect(client(page)).toContainText(/phone has context n\d:1/);
-  await client(page).getByRole('button', { name: 'Options' }).click();
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
   await expect(client(page)).toContainText(
     'a blind put omits the context of phone and keeps existing values as siblings',
   );
   await client(page).getByLabel('Value').fill('beside it');
   await put.click();
-  await page.getByRole('tab', { name: 'Versions' }).click();
+  await showTab(page, 'Versions');
   await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await expect(client(page)).toContainText('phone has the context of 2 siblings');
-  await operations(page)
-    .last()
-    .getByRole('button', { name: /^\d+\.\d{3} s/ })
-    .click();
+  await goToResponse(operations(page).first());
   await expect(client(page)).toContainText(/phone has context n\d:1 from its last put/);
 });
 
@@ -114,12 +122,12 @@ test('clients are added, renamed and removed by keyboard; a reload keeps their n
   await expect(tabs).toHaveText(['phone', 'laptop', '<b>Bob</b>']);
   await expect(clientTab(page, '<b>Bob</b>')).toBeFocused();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(operations(page).first()).toContainText(/ok.*<b>Bob<\/b>/);
+  await expect(operations(page).last()).toContainText(/^<b>Bob<\/b> .*ok/);
   await expect(toast(page)).toHaveCount(0);
 
   await clientTab(page, 'phone').click();
-  await page.getByRole('button', { name: 'More actions for phone' }).press('Enter');
-  await page.getByRole('menuitem', { name: 'Remove phone' }).press('Enter');
+  await page.getByRole('button', { name: 'Options', exact: true }).press('Enter');
+  await page.getByRole('button', { name: 'Remove phone' }).press('Enter');
   await expect(tabs).toHaveText(['laptop', '<b>Bob</b>']);
   await page.reload();
   await expect(tabs).toHaveText(['laptop', '<b>Bob</b>']);

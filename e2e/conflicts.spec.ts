@@ -1,5 +1,5 @@
 // Creating and resolving a conflict by keyboard, including screen reader announcements.
-import { client, inPage, openQuiet, operations } from './support/lab-page';
+import { inPage, openQuiet, operations, viewTab } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -115,19 +115,18 @@ test.describe('on a phone', () => {
       await lab.put('cart:alice', ['ink']);
       await lab.client('phone').get('cart:alice', { all: true });
     });
-    await page.getByRole('tab', { name: 'Client', exact: true }).tap();
+    await viewTab(page, 'Story').tap();
     const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
-    for (const place of [page.getByTestId('known'), operations(page).first()]) {
+    for (const place of [page.getByTestId('known'), operations(page).last()]) {
       await place.getByRole('button', { name: 'Resolve…' }).tap();
       await expect(dialog).toBeVisible();
       await dialog.getByRole('button', { name: 'Close' }).tap();
       await expect(dialog).toBeHidden();
     }
-    for (const part of ['Client', 'Inspect']) {
-      await page.getByRole('tab', { name: part, exact: true }).tap();
+    for (const part of ['Story', 'Versions']) {
+      await viewTab(page, part).tap();
       expect(await interceptedTaps(page), part).toEqual([]);
     }
-    await expect(client(page)).toBeHidden();
   });
 });
 

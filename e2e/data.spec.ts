@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { dropFile } from './support/drop-file';
-import { inPage, openQuiet } from './support/lab-page';
+import { inPage, openQuiet, showTab, stageView } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -24,8 +24,8 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   await preview.getByRole('button', { name: 'Put 1 key' }).click();
   await expect(preview).toBeHidden();
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
-  await page.getByRole('tab', { name: 'Versions' }).click();
-  await expect(page.getByRole('tabpanel', { name: 'Versions' })).toContainText(JSON.stringify(MARKUP));
+  await showTab(page, 'Versions');
+  await expect(stageView(page, 'Versions')).toContainText(JSON.stringify(MARKUP));
 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Export' }).click();

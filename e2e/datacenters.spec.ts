@@ -1,7 +1,7 @@
 // Per-request quorums and datacenters, driven through the page's forms.
 import type { Page } from '@playwright/test';
 import { TWO_REGIONS } from '../src/lab/settings/region-presets';
-import { client, inPage, liveNodes, openInspectorTab, openQuiet, operations } from './support/lab-page';
+import { client, inPage, liveNodes, openQuiet, operations, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -22,11 +22,11 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await click(page, 'Request quorum');
   await w.selectOption('local_quorum');
   await click(page, 'Put');
-  await expect(operations(page).first()).toContainText(/ok.*W=2.*W=local_quorum/);
+  await expect(operations(page).last()).toContainText(/ok.*W=2.*W=local_quorum/);
   await expect(page.locator('[data-side=east]')).toContainText('W=4 fails');
   await w.selectOption('each_quorum');
   await click(page, 'Put');
-  await expect(operations(page).first()).toContainText(/unknown.*W=each_quorum/);
+  await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
   await expect(page.locator('[data-ring-client]')).toContainText('unknown · 2 of 4');
   await click(page, 'Heal datacenter west');
   await expect(page.locator('[data-side]')).toHaveCount(0);
@@ -65,7 +65,7 @@ test('the “What if”, “Add a node” and “Rerun” dialogs work with a cl
 
 test('the load generator form explains an invalid quorum and accepts a valid one', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
-  await openInspectorTab(page, 'Load');
+  await showTab(page, 'Load');
   const form = page.getByRole('form', { name: 'Load' });
   await form.getByRole('button', { name: 'Request quorum' }).click();
   const r = form.getByRole('combobox', { name: 'R', exact: true });

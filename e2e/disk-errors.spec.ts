@@ -1,7 +1,7 @@
 // Databases that fail to open: the page promptly names the node and a remedy, and recovers once they open.
 import { unzipSync } from 'fflate';
 import { serveWithWorkerPrelude } from './support/broken-browser';
-import { inPage, inspectorTab, liveNodes, nodeRow, openPage, ringNode } from './support/lab-page';
+import { inPage, liveNodes, nodeRow, openPage, ringNode, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
@@ -70,7 +70,7 @@ test('a node with a corrupt log is rebuilt from other replicas, and its damaged 
     await lab.whenIdle();
   });
   const before = await inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys);
-  await inspectorTab(page, 'Storage').click();
+  await showTab(page, 'Storage');
   await page.getByLabel('Node', { exact: true }).selectOption('n1');
   await page.getByRole('button', { name: 'Disk', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();

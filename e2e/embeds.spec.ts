@@ -181,7 +181,9 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   );
   const [run, lesson, exercise] = [embedAt(page, 0), embedAt(page, 1), embedAt(page, 2)];
   await expect(run.getByRole('heading', { name: '"><b>Week 5' })).toBeVisible();
-  await run.getByRole('tab', { name: 'Gossip' }).click();
+  await run.getByRole('button', { name: 'Choose a view' }).click();
+  await run.getByRole('menuitemcheckbox', { name: 'Gossip' }).click();
+  await expect(run.locator('[data-stage=gossip]')).toBeVisible();
   await page.keyboard.press('Control+k');
   await expect(run.getByText('not available in an embed')).toBeVisible();
   await button(lesson, 'Try it here').click();

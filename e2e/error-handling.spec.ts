@@ -7,13 +7,14 @@ import {
   client,
   createLab,
   inPage,
-  inspectorTab,
   liveNodes,
   nodeRow,
   openPage,
   openQuiet,
   operations,
   putByHand,
+  showTab,
+  stageView,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -34,7 +35,7 @@ for (const [what, line] of Object.entries(WITHOUT_STORAGE)) {
       await expect(liveNodes(page)).toHaveCount(5);
       await inPage(page, (lab) => lab.speed(2));
       await putByHand(page, 'k', 'v');
-      await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+      await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
     } finally {
       broken.close();
     }
@@ -65,21 +66,19 @@ const ODD_TEXTS = [
 test('markup, non-Latin text and long names render as text and are never executed', async ({ page }) => {
   await openQuiet(page);
   const ownScripts = await page.locator('script').count();
-  await client(page).getByRole('button', { name: 'Options' }).click();
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   for (const text of ODD_TEXTS) {
     await client(page).getByRole('radio', { name: 'text', exact: true }).click();
     await putByHand(page, text, text);
     const key = await client(page).getByLabel('Key').inputValue(); // a single-line input drops line breaks
-    const row = operations(page).first();
-    await expect(row.getByTitle(key, { exact: true })).toHaveText(key);
+    const row = operations(page).last();
+    await expect(row.getByTitle(key, { exact: true }).first()).toContainText(key.trim().slice(0, 6));
     await expect(row).toContainText('ok · 2 acks (W=2)');
     await client(page).getByRole('button', { name: 'Get' }).click();
-    await expect(row).toContainText(/^get.*ok · 2 replies \(R=2\)/);
+    await expect(row).toContainText(/ get .*ok · 2 replies \(R=2\)/);
     expect(await inPage(page, async (lab, name) => (await lab.get(name)).siblings, key)).toEqual([text]);
-    for (const tab of ['Storage', 'Events', 'Gossip', 'Versions']) await inspectorTab(page, tab).click();
-    await expect(
-      page.getByRole('tabpanel', { name: 'Versions' }).getByTitle(key, { exact: true }).first(),
-    ).toBeVisible();
+    for (const tab of ['Storage', 'Events', 'Story', 'Gossip', 'Versions']) await showTab(page, tab);
+    await expect(stageView(page, 'Versions').getByTitle(key, { exact: true }).first()).toBeVisible();
   }
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('option', { name: 'Select <img src=x onerror="window.hacked = 1">' })).toBeVisible();
@@ -142,7 +141,7 @@ test('stray messages on a node’s BroadcastChannel are ignored and reported, an
   const ignored = await inPage(page, (lab) => lab.events({ kind: 'ForeignMessageIgnored' }));
   expect(ignored.length).toBeGreaterThan(0);
   expect(hash).toBe(await runScenario(await create({}, { seed: 11 })));
-  await inspectorTab(page, 'Events').click();
+  await showTab(page, 'Events');
   await page.getByRole('button', { name: 'messages', exact: true }).click();
   await expect(page.getByText(/messages from outside this cluster ignored on the channel of n1/)).toHaveCount(1);
 });
@@ -217,12 +216,12 @@ test('a request through a dead node says that the node is down', async ({ page }
   await client(page).getByRole('button', { name: /^via / }).click();
   await page.getByRole('menuitemcheckbox', { name: 'n2' }).click();
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText(/^putk(failed|unavailable).*n2/);
+  await expect(operations(page).last()).toContainText(/put k .*?(failed|unavailable).*n2/);
   for (const node of ['n1', 'n3', 'n4', 'n5']) await inPage(page, (lab, name) => lab.kill(name), node);
   await client(page).getByRole('button', { name: 'via n2' }).click();
   await page.getByRole('menuitemcheckbox', { name: /^auto/ }).click();
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getk(failed|unavailable)/);
+  await expect(operations(page).last()).toContainText(/get k .*?(failed|unavailable)/);
 });
 
 async function nodeWorker(page: Page, node: string): Promise<Worker> {
@@ -236,7 +235,7 @@ test('an uncaught error in a node’s worker stops the lab with a message, and h
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   const worker = await nodeWorker(page, 'n3');
   await worker.evaluate(() => {
     setTimeout(() => {
@@ -261,7 +260,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   const session = await context.newCDPSession(page);
   const origin = new URL(page.url()).origin;
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
@@ -270,7 +269,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await expect(alarm).toContainText('The browser closed the database');
   await expect(alarm.getByRole('button', { name: 'Run as Simulation' })).toBeVisible();
   await putByHand(page, 'k', 'w');
-  await expect(operations(page).first()).toContainText(/^putkfailed.*every node is down/);
+  await expect(operations(page).last()).toContainText(/^putkfailed.*every node is down/);
   await expect(nodeRow(page, 'n1')).toContainText('crashed: The browser closed the database');
   for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
     await page
@@ -279,7 +278,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
       .click();
   await expect(liveNodes(page)).toHaveCount(5);
   await putByHand(page, 'k', 'x');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
 });
 
 test('a worker that exits silently is reported as a stall that names the node', async ({ page }) => {

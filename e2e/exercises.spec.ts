@@ -1,6 +1,6 @@
 // Completing an exercise from start to finish, by touch on a phone and by keyboard.
 import type { Page } from '@playwright/test';
-import { client, clientTab, inPage, operations, ringNode } from './support/lab-page';
+import { client, clientTab, inPage, operations, ringNode, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
@@ -11,28 +11,28 @@ test.describe('on a phone', () => {
   test('an exercise can be completed by touch', async ({ page }) => {
     await page.goto('/#exercise=two-truths');
     await expect(card(page)).toContainText('0 commands · target 3');
-    for (const name of ['Inspect', 'Timeline', 'Client']) {
-      await page.getByRole('tab', { name, exact: true }).tap();
+    for (const name of ['Versions', 'Ring', 'Story']) {
+      await viewTab(page, name).tap();
       await expect(card(page).getByText('Make a read return two siblings')).toBeInViewport({ ratio: 1 });
     }
     await card(page).getByRole('button', { name: 'Check' }).tap();
     await expect(card(page)).toContainText('Not solved yet.');
     const press = async (name: string, answer: RegExp) => {
       await client(page).getByRole('button', { name, exact: true }).tap();
-      await expect(operations(page).first()).toContainText(answer);
+      await expect(operations(page).last()).toContainText(answer);
     };
-    await press('Put', /^put.*ok.*phone/);
+    await press('Put', /^phone put .*ok/);
     await expect(card(page)).not.toContainText('Not solved yet.'); // the put clears the earlier feedback
     await page.reload();
     await expect(card(page)).toContainText('1 command · target 3');
     await page.goto('/#lessons');
     await page.getByRole('link', { name: 'Concurrent writes and siblings' }).tap(); // the exercise resumes
-    await page.getByRole('tab', { name: 'Client', exact: true }).tap();
+    await viewTab(page, 'Story').tap();
     await clientTab(page, 'laptop').tap();
     await client(page).getByLabel('Value').fill('["pen"]');
-    await press('Put', /^put.*now 2 siblings.*laptop/);
-    await press('Get', /^get.*2 siblings.*laptop/);
-    await page.getByRole('tab', { name: 'View', exact: true }).tap();
+    await press('Put', /^laptop put .*now 2 siblings/);
+    await press('Get', /^laptop get .*2 siblings/);
+    await viewTab(page, 'Ring').tap();
     await card(page).getByRole('button', { name: 'Check' }).tap();
     await expect(card(page)).toContainText(
       /3 commands.*Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink","cup"\] and \["pen"\]/,

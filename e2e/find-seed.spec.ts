@@ -13,7 +13,7 @@ test('seed search finds a stale read for R = W = 1, shrinks it to at most six co
   await dialog.getByLabel('W', { exact: true }).getByText('1', { exact: true }).click();
   await dialog.getByRole('button', { name: 'Search' }).click();
   await expect(dialog).toBeHidden();
-  await expect(operations(page).first()).toContainText('stale');
+  await expect(operations(page).last()).toContainText('stale');
   await expect(page.getByText('R + W ≤ N').first()).toBeVisible();
   expect(await inPage(page, (lab) => lab.commandLog().length)).toBeLessThanOrEqual(6);
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
@@ -31,5 +31,5 @@ test('a seed search for an impossible anomaly can be cancelled, and a new search
   await dialog.getByLabel(/a request is rejected/).check();
   await dialog.getByRole('button', { name: 'Search' }).click();
   await expect(dialog).toBeHidden();
-  await expect(operations(page).first()).toContainText(/failed|unknown/);
+  await expect(operations(page).last()).toContainText(/failed|unknown/);
 });

@@ -40,7 +40,7 @@ test('a first visit shows a welcome card and at most 35 controls; controls revea
   await expect(page.locator('#root')).not.toContainText(/sloppy|blind|contexts honoured/);
 
   await welcome.getByRole('button', { name: 'Show all controls' }).click();
-  await client(page).getByRole('button', { name: 'Options' }).click();
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(client(page).getByRole('checkbox', { name: 'blind' })).toBeVisible();
@@ -56,7 +56,7 @@ test('the welcome card suggests cutting a link that the first put will use, and 
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(welcome).toBeVisible();
   await client(page).getByRole('button', { name: 'Put' }).click();
-  await expect(operations(page).first()).toContainText(/n3replicatimed out.*hint for n3/);
+  await expect(operations(page).last()).toContainText(/n3replicatimed out.*hint for n3/);
   await expect(welcome).toBeHidden();
 });
 
@@ -95,7 +95,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
   await client(page).getByRole('button', { name: 'Put' }).click();
-  await expect(operations(page).first()).toContainText('hint for n3');
+  await expect(operations(page).last()).toContainText('hint for n3');
   await ringNode(page, 'n2').dblclick({ force: true });
   await expect(liveNodes(page)).toHaveCount(4);
 

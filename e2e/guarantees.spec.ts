@@ -1,27 +1,40 @@
-// The guarantee indicators below the ring: their state at the viewed time, and the reason for it.
-import { clickOnRing, inPage, openPage, openQuiet, ringLink } from './support/lab-page';
+// The guarantees indicator: what it says at the viewed time, and the details that it opens.
+import type { Page } from '@playwright/test';
+import {
+  clickOnRing,
+  guaranteeIndicator,
+  inPage,
+  openPage,
+  openQuiet,
+  ringLink,
+  showTab,
+  stageView,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
-test('a guarantee shows “pending” while replicas differ, and “violated” with a link once all are wiped', async ({
-  page,
-}) => {
+const details = (page: Page) => page.getByRole('dialog', { name: 'Guarantees in detail' });
+const guarantee = (page: Page, name: string) => details(page).locator('[data-promise]').filter({ hasText: name });
+
+test('the indicator says that replicas differ, and that a write is lost once all are wiped', async ({ page }) => {
   await openQuiet(page, { hintedHandoff: false });
-  const guarantees = page.getByRole('region', { name: 'Guarantees' });
-  const chip = (name: string) => guarantees.getByRole('button', { name });
-  await expect(guarantees.getByRole('button')).toHaveText([
-    'nothing acknowledged is lostnot checked',
-    'contexts honourednot checked',
-    'replicas agreenot checked',
+  const indicator = guaranteeIndicator(page);
+  await expect(indicator).toHaveText('Guarantees not checked');
+  await indicator.click();
+  await expect(details(page).locator('summary')).toHaveText([
+    'nothing acknowledged is lost not checked',
+    'contexts honoured not checked',
+    'replicas agree not checked',
   ]);
+  await page.keyboard.press('Escape');
   await inPage(page, (lab) => lab.put('cart:alice', 'pen'));
-  await expect(chip('nothing acknowledged is lost')).toHaveAttribute('data-promise', 'holds');
+  await expect(indicator).toHaveAttribute('data-indicator', 'holds');
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await inPage(page, (lab) => lab.put('cart:alice', 'ink', { via: 'n1' }));
-  await expect(chip('replicas agree')).toHaveText('replicas agreepending');
-  await chip('replicas agree').click();
-  const why = page.getByRole('dialog', { name: 'replicas agree' });
-  await expect(why).toContainText('n1 → n3, n3 → n1 are cut');
-  await expect(why.getByRole('button')).toContainText('the home replicas of cart:alice differ');
+  await expect(indicator).toHaveText('Replicas differ');
+  await indicator.click();
+  const agree = guarantee(page, 'replicas agree');
+  await expect(agree).toContainText('n1 → n3, n3 → n1 are cut');
+  await expect(agree.getByRole('button')).toContainText('the home replicas of cart:alice differ');
   await page.keyboard.press('Escape');
 
   await inPage(page, async (lab) => {
@@ -30,34 +43,28 @@ test('a guarantee shows “pending” while replicas differ, and “violated” 
       await lab.wipe(node);
     }
   });
-  await expect(chip('nothing acknowledged is lost')).toContainText('violated');
-  await expect(guarantees.getByText('Guarantee violated: nothing acknowledged is lost.')).toHaveAttribute(
-    'aria-live',
-    'polite',
-  );
-  await chip('nothing acknowledged is lost').click();
-  await page
-    .getByRole('dialog', { name: 'nothing acknowledged is lost' })
+  await expect(indicator).toHaveAttribute('data-indicator', 'lost');
+  await expect(page.getByRole('region', { name: 'Guarantees' }).locator('[aria-live=polite]')).toContainText('lost');
+  await indicator.click();
+  await details(page)
     .getByRole('button', { name: /no disk has it any more/ })
     .first()
     .click();
   await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await page.getByRole('tab', { name: 'Versions' }).last().click();
-  await expect(page.getByRole('region', { name: 'Siblings' })).toContainText('"ink"');
-  await expect(chip('nothing acknowledged is lost')).not.toContainText('violated'); // not yet violated at the viewed time
+  await showTab(page, 'Versions');
+  await expect(stageView(page, 'Versions')).toContainText('ink');
+  await expect(indicator).not.toHaveAttribute('data-indicator', 'lost'); // not yet lost at the viewed time
   await page.keyboard.press('Escape');
-  await expect(chip('nothing acknowledged is lost')).toContainText('violated');
+  await expect(indicator).toHaveAttribute('data-indicator', 'lost');
 });
 
-test('the guarantee indicators depend on the settings, and are hidden when the ring needs the space', async ({
-  page,
-}) => {
+test('the guarantees depend on the settings, and the indicator stays in view on a phone', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
-  const chips = page.getByRole('region', { name: 'Guarantees' }).getByRole('button');
-  await expect(chips).toHaveCount(4);
-  await expect(chips.last()).toHaveText('linearizablenot checked');
-  await page.setViewportSize({ width: 1280, height: 480 });
-  await expect(chips).toHaveCount(0);
+  await page.setViewportSize({ width: 390, height: 700 });
+  await expect(page.getByRole('banner').locator('[data-indicator]')).toBeInViewport({ ratio: 1 });
+  await guaranteeIndicator(page).click();
+  await expect(details(page).locator('summary')).toHaveCount(4);
+  await expect(details(page).locator('summary').last()).toHaveText('linearizable not checked');
 });
 
 test('“replicas agree” stays pending after a reload while a partition keeps replicas apart', async ({ page }) => {
@@ -67,26 +74,24 @@ test('“replicas agree” stays pending after a reload while a partition keeps 
     await lab.put('cart:alice', 'pen', { via: 'n1' });
     await lab.put('cart:alice', 'ink', { via: 'n5' });
   });
-  const agree = page.getByRole('region', { name: 'Guarantees' }).getByRole('button', { name: 'replicas agree' });
-  await expect(agree).toHaveAttribute('data-promise', 'not-yet');
+  await expect(guaranteeIndicator(page)).toHaveAttribute('data-indicator', 'not-yet');
   await page.reload();
-  await expect(agree).toHaveAttribute('data-promise', 'not-yet');
-  await agree.click();
-  await expect(page.getByRole('dialog', { name: 'replicas agree' })).toContainText('replicas of cart:alice differ');
+  await expect(guaranteeIndicator(page)).toHaveAttribute('data-indicator', 'not-yet');
+  await guaranteeIndicator(page).click();
+  await expect(guarantee(page, 'replicas agree')).toContainText('replicas of cart:alice differ');
 });
 
 test('“replicas agree” holds for the sample data once a new node has joined', async ({ page }) => {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
-  const agree = page.getByRole('region', { name: 'Guarantees' }).getByRole('button', { name: 'replicas agree' });
-  await expect(agree).toHaveAttribute('data-promise', 'holds');
+  await expect(guaranteeIndicator(page)).toHaveText('All guarantees hold');
   await inPage(page, async (lab) => {
     await lab.addNode();
     await lab.runFor(5000);
   });
   await expect(page.getByRole('region', { name: 'Guarantees' })).toHaveAttribute('aria-busy', 'false');
-  await expect(agree).toHaveAttribute('data-promise', 'holds');
-  await agree.click();
-  await expect(page.getByRole('dialog', { name: 'replicas agree' })).toContainText('Checked 6 keys.');
+  await expect(guaranteeIndicator(page)).toHaveText('All guarantees hold');
+  await guaranteeIndicator(page).click();
+  await expect(guarantee(page, 'replicas agree')).toContainText('Checked 6 keys.');
 });

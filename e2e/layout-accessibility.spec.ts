@@ -6,10 +6,13 @@ import {
   client,
   clientTab,
   inPage,
-  inspectorTab,
-  openInspectorTab,
+  openLanes,
   openQuiet,
+  operations,
   ringNode,
+  showTab,
+  stageView,
+  viewTab,
 } from './support/lab-page';
 import { coveredNodes, horizontalOverflow, nodesUnder, overlappingParts, overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
@@ -75,25 +78,13 @@ for (const nodes of [3, 5, 12, 32]) {
       const size = `${width}×${height}`;
       await page.setViewportSize({ width, height });
       await page.mouse.move(0, 0);
-      if (width < 640 || height < 560) {
-        for (const part of ['Client', 'Inspect', 'Timeline', 'Ring']) {
-          await page.getByRole('tab', { name: part, exact: true }).click();
-          await expectNoOverlaps(page, `${size}, ${part}`);
-        }
-      } else if (width < 1200) {
-        for (const drawer of ['Client and nodes', 'Inspector']) {
-          await page.getByRole('button', { name: drawer }).click();
-          await expectNoOverlaps(page, `${size}, ${drawer}`);
-          await page.getByRole('button', { name: drawer }).click();
-        }
-        await expectNoOverlaps(page, size);
-      } else {
-        // Check all tabs only at the tightest viewport size.
-        const tabs = width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions'] : ['Versions'];
-        for (const tab of tabs) {
-          await openInspectorTab(page, tab);
-          await expectNoOverlaps(page, `${size}, ${tab}`);
-        }
+      // Check all views only at the tightest desktop size.
+      const others =
+        width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Story', 'Versions'] : ['Versions'];
+      const isPhone = width < 640 || height < 560;
+      for (const tab of isPhone ? ['Story', 'Ring'] : [...others, 'Ring']) {
+        await (isPhone ? viewTab(page, tab).click() : showTab(page, tab));
+        await expectNoOverlaps(page, `${size}, ${tab}`);
       }
     }
   });
@@ -151,6 +142,7 @@ test('the new cluster form marks every invalid field and keeps its buttons visib
 test('the timeline says how many lanes do not fit, and a button scrolls to them', async ({ page }) => {
   await openQuiet(page, { nodes: 12 });
   await page.setViewportSize({ width: 1280, height: 720 });
+  await openLanes(page);
   const timeline = page.getByRole('region', { name: 'Timeline' });
   const scrollBack = timeline.getByRole('button', { name: /^Scroll back up to \d+ lanes?$/ });
   await expect(async () => {
@@ -168,13 +160,15 @@ test('the request and node detail cards are not clipped at 1280×720, and the co
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('cart', 'milk'));
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.getByRole('region', { name: 'Recent operations' }).getByText('cart').click();
+  await operations(page).getByRole('button').first().click();
   await page.keyboard.press('2');
   const card = page.getByRole('complementary', { name: 'node' });
   await expect(card.getByRole('button', { name: 'Isolate' })).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('complementary', { name: 'request' })).toBeInViewport({ ratio: 1 });
-  await page.getByRole('tab', { name: 'Versions' }).click();
-  await page.getByRole('tabpanel', { name: 'Versions' }).getByText('Preference list').scrollIntoViewIfNeeded();
+  const responses = operations(page).getByRole('table', { name: 'Replica responses' });
+  await responses.scrollIntoViewIfNeeded();
+  await expect(responses).toBeInViewport({ ratio: 0.99 });
+  await showTab(page, 'Versions');
+  await stageView(page, 'Versions').getByText('Preference list').scrollIntoViewIfNeeded();
   await expect(page.getByText('Preference list')).toBeInViewport();
 });
 
@@ -198,9 +192,12 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   await setUpCrowdedCluster(page);
   await selectTornKey(page);
   for (const tab of ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions']) {
-    await openInspectorTab(page, tab);
-    await check(tab, page.getByRole('tabpanel', { name: tab }));
+    await showTab(page, tab);
+    await check(tab, stageView(page, tab).or(page.getByRole('tabpanel', { name: tab })));
   }
+  await showTab(page, 'Story');
+  await showTab(page, 'Ring');
+  await openLanes(page);
   await check('desk');
   for (const [key, name] of [
     ['?', 'Ringside'],
@@ -224,12 +221,12 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
     await expect(page.getByRole('dialog')).toBeHidden();
   }
   await page.keyboard.press('ArrowLeft');
-  await check('the past', page.getByRole('region', { name: 'Ring' }));
+  await check('the past', page.getByRole('main'));
   await page.keyboard.press('Escape');
 
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const part of ['Client', 'Inspect', 'Timeline', 'Ring']) {
-    await page.getByRole('tab', { name: part, exact: true }).click();
+  for (const part of ['Story', 'Ring']) {
+    await viewTab(page, part).click();
     expect(await seriousViolations(whole, LAYOUT_RULES), `phone, ${part}`).toEqual([]);
   }
 });
@@ -237,11 +234,11 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
 test('selected options remain visible in forced-colours mode', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await openQuiet(page);
-  await client(page).getByRole('button', { name: 'Options' }).click();
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   await page.keyboard.press('2');
   const nodes = page.getByRole('region', { name: 'Nodes' });
   const chosen = {
-    tab: [inspectorTab(page, 'Story'), inspectorTab(page, 'Gossip')],
+    tab: [viewTab(page, 'Ring'), viewTab(page, 'Gossip')],
     client: [clientTab(page, 'phone'), clientTab(page, 'laptop')],
     node: [nodes.getByRole('button', { name: /^n2 / }), nodes.getByRole('button', { name: /^n3 / })],
     format: [client(page).getByRole('radio', { name: 'auto' }), client(page).getByRole('radio', { name: 'JSON' })],

@@ -104,8 +104,8 @@ test('keys typed while the palette is loading reach the palette and the dialog o
 test('keys pressed while a menu or dialog loads are passed to it and trigger no shortcuts', async ({ page, host }) => {
   const release = host.delay(PALETTE);
   await open(page, host);
-  await page.getByRole('button', { name: 'Appearance' }).press('Enter');
-  await press(page, '1', 'k', 'ArrowDown', 'ArrowDown', 'Enter', 'p', 'Space', 'ArrowRight', 'Space');
+  await page.getByRole('button', { name: 'Help and appearance' }).press('Enter');
+  await press(page, '1', 'k', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter', 'p', 'Space', 'ArrowRight', 'Space');
   await expect(page.getByRole('menu')).toHaveCount(0);
   release();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
-import { client, inPage, inspectorTab, openPage, openQuiet, operations } from './support/lab-page';
+import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } from './support/lab-page';
 import { LAPTOP, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
@@ -104,7 +104,7 @@ test.describe('on a laptop screen', () => {
     await press(page, 'Watch the demo');
     await expect(card).toBeVisible();
     while (!(await card.getByText('Takeaway:').isVisible())) await page.clock.fastForward(2000);
-    await expect(operations(page)).toContainText([/^put.*ok/, /2 siblings/, /hint for n1/, /hint for n3/]);
+    await expect(operations(page)).toContainText([/put .*1 hint/, /put .*1 hint/, /2 siblings/, /put .*ok/]);
     expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
     await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Ring' }).click();
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
@@ -126,12 +126,10 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('each lesson selects the view that it needs, and leaving restores the user’s inspector tab', async ({
-    page,
-  }) => {
+  test('each lesson selects the view that it needs, and leaving restores the user’s view', async ({ page }) => {
     await openQuiet(page);
     await press(page, 'Show all controls');
-    await inspectorTab(page, 'Gossip').click();
+    await showTab(page, 'Gossip');
     await page.goto('/#lesson=read-path/2');
     await expect(stage(page)).toHaveAttribute('data-stage', 'storage');
     await expect(page.locator('[data-part~=memtable]')).toHaveCSS('outline-style', 'solid');
@@ -139,14 +137,14 @@ test.describe('on a laptop screen', () => {
     await page.goto('/#lesson=consistent-hashing');
     await expect(page.locator('[data-ring] [data-node=tokyo]')).toBeVisible();
     await expect(stage(page)).toHaveAttribute('data-stage', 'ring');
-    await expect(page.getByRole('tablist', { name: 'Inspector' })).toBeHidden();
+    await expect(page.locator('[data-second-view]')).toBeHidden();
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
     await page.goto(`/#${encodeLessonLink(readFileSync(fixturePath('released/00dde93/lesson.json'), 'utf8'))}`);
-    await expect(inspectorTab(page, 'Versions')).toHaveAttribute('aria-selected', 'true');
+    await expect(page.locator('[data-second-view=versions] [data-headline]')).toBeVisible();
     await expect(stage(page)).toHaveAttribute('data-stage', 'ring');
     await press(page, 'Leave');
-    await expect(inspectorTab(page, 'Gossip')).toHaveAttribute('aria-selected', 'true');
-    expect(new URL(page.url()).hash).toBe('');
+    await expect(viewTab(page, 'Gossip')).toBeChecked();
+    await expect(page).toHaveURL(/#stage=gossip$/);
   });
 
   test('a lesson step that hides token ranges enlarges the nodes, and “Try it here” shows the ranges', async ({

@@ -1,5 +1,5 @@
 // Load started from the UI is part of the run, and its metrics come from the trace.
-import { inPage, openPage, openQuiet } from './support/lab-page';
+import { inPage, openLanes, openPage, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test('the load generator sends the configured requests, and the metrics show the results', async ({ page }) => {
@@ -34,6 +34,7 @@ test('a load that Web Workers cannot keep up with can continue in Simulation mod
   });
   await page.getByRole('button', { name: 'Run as a Simulation' }).click();
   await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('A branch at');
+  await openLanes(page);
   await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('Simulation');
   await expect
     .poll(() => inPage(page, (lab) => lab.status()))

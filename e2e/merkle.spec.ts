@@ -1,6 +1,6 @@
 // The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
-import { inPage, openInspectorTab, openQuiet } from './support/lab-page';
+import { inPage, openQuiet, showTab, viewTab } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { clippedTexts } from './support/readable';
 import { expect, test } from './support/test';
@@ -56,10 +56,10 @@ test('after a reload, the Merkle view steps through an earlier anti-entropy roun
   await page.reload();
   await page.waitForFunction(() => window.ringside?.events({ from: 0, kind: 'BucketsExchanged' }).length === 1);
   await inPage(page, (lab) => lab.pause());
-  await openInspectorTab(page, 'Merkle');
+  await showTab(page, 'Merkle');
   await expect(headline(page)).toHaveText(/^The roots match/);
   const seen: string[] = [];
-  await page.getByRole('tab', { name: 'Merkle' }).blur();
+  await viewTab(page, 'Merkle').blur();
   while (!/differ in/.test(seen.at(-1) ?? '') && seen.length < 400) {
     await page.keyboard.press('ArrowLeft');
     await expect(view(page).locator('[aria-busy=false]')).toBeVisible();

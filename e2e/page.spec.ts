@@ -4,7 +4,6 @@ import {
   client,
   clientTab,
   inPage,
-  inspectorTab,
   lasso,
   liveNodes,
   middleOf,
@@ -15,18 +14,22 @@ import {
   putByHand,
   ringLink,
   ringNode,
+  showTab,
   showVersions,
+  stageView,
   toast,
 } from './support/lab-page';
 import { expect, test } from './support/test';
+
+test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
 
 test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', {
   tag: '@main',
 }, async ({ page }) => {
   await openPage(page);
   await putByHand(page, 'cart:bob', '["pen"]');
-  const put = operations(page).first();
-  await expect(put).toContainText(/^putcart:bobok · 2 acks \(W=2\)/);
+  const put = operations(page).last();
+  await expect(put).toContainText(/put cart:bob .*?ok · 2 acks \(W=2\)/);
   await expect(put).toContainText(/n\dcoordinator✓.*n\dreplica✓/); // the replicas that responded
 
   const preference = await inPage(page, (lab) =>
@@ -42,7 +45,7 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1["pen"]');
 
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getcart:bobok · 2 replies \(R=2\).*\["pen"\]/);
+  await expect(operations(page).last()).toContainText(/get cart:bob .*?ok · 2 replies \(R=2\).*\["pen"\]/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
   await client(page).getByLabel('Value').fill('["pen","ink"]');
   await client(page).getByRole('button', { name: 'Put' }).click();
@@ -61,7 +64,7 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await page.keyboard.type('only k? and 1 c');
   await client(page).getByLabel('Key').focus();
   await page.keyboard.press('Enter');
-  await expect(operations(page).first()).toContainText(/^putkeysok · 2 acks \(W=2\)/);
+  await expect(operations(page).last()).toContainText(/put keys .*?ok · 2 acks \(W=2\)/);
   await showVersions(page);
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1"only k? and 1 c"');
 
@@ -69,7 +72,7 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await page.keyboard.press('Tab');
   await expect(client(page).getByRole('button', { name: 'Get' })).toBeFocused();
   await page.keyboard.press(' ');
-  await expect(operations(page).first()).toContainText(/^getkeysok · 2 replies \(R=2\)/);
+  await expect(operations(page).last()).toContainText(/get keys .*?ok · 2 replies \(R=2\)/);
   expect(await inPage(page, (lab) => lab.status().transport)).toBe('on-demand');
   await expect(page.getByRole('dialog')).toBeHidden();
 });
@@ -80,9 +83,9 @@ test('a deleted key is reported as not found', async ({ page }) => {
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByRole('button', { name: 'Delete' }).click();
-  await expect(operations(page).first()).toContainText(/^deletegoneok · 2 acks \(W=2\)/);
+  await expect(operations(page).last()).toContainText(/delete gone .*?ok · 2 acks \(W=2\)/);
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getgonenot found · 2 replies \(R=2\)/);
+  await expect(operations(page).last()).toContainText(/get gone .*?not found · 2 replies \(R=2\)/);
 });
 
 test('loading the sample data shows six keys on the ring and in the key list', async ({ page }) => {
@@ -90,15 +93,15 @@ test('loading the sample data shows six keys on the ring and in the key list', a
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
   await expect(page.locator('[data-ring] [data-key]')).toHaveCount(6);
-  await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /^put.*ok · 2 acks \(W=2\)/));
-  await page.getByRole('tab', { name: 'Versions' }).click();
-  await page.getByRole('tabpanel', { name: 'Versions' }).getByRole('heading', { level: 2 }).getByRole('button').click();
+  await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /put .*ok · 2 acks \(W=2\)/));
+  await showTab(page, 'Versions');
+  await stageView(page, 'Versions').getByRole('heading', { level: 2 }).getByRole('button').click();
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');
   await clickOnRing(page, page.locator('[data-ring] [data-key="session:5678"]'));
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('"active"');
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getsession:5678ok/);
+  await expect(operations(page).last()).toContainText(/get session:5678 .*?ok/);
 });
 
 test('clicking a link cuts or heals both directions; clicking an arrowhead affects one direction', async ({ page }) => {
@@ -178,15 +181,16 @@ test('a write that misses its quorum shows which replicas responded and how many
   await openQuiet(page, { hintedHandoff: false });
   await inPage(page, (lab) => lab.partition([['n1'], ['n2'], ['n3'], ['n4'], ['n5']]));
   await putByHand(page, 'alone', '1');
-  const row = operations(page).first();
-  await expect(row).toContainText(/^putalone(unknown|failed|unavailable)/);
+  const row = operations(page).last();
+  await expect(row).toContainText(/put alone .*?(unknown|failed|unavailable)/);
   await expect(row).toContainText(/1 ack \(W=2\)|needs 2/);
-  await expect(row.getByRole('img', { name: '1 of 2 required responses' })).toBeVisible();
+  await row.getByText('Details').click();
+  await expect(row.getByRole('row').filter({ hasText: '✓' })).toHaveCount(1);
 });
 
 test('the gossip tab shows who suspects a killed node, who confirmed it, and that it is up again', async ({ page }) => {
   await openQuiet(page);
-  await inspectorTab(page, 'Gossip').click();
+  await showTab(page, 'Gossip');
   await inPage(page, (lab) => lab.runFor(2000));
   await page.locator('td[data-subject][tabindex="0"]').focus();
   for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
@@ -247,11 +251,11 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
   await inPage(page, (lab) => lab.runFor(20_000)); // wait for hinted handoff
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getcart:alice2 siblings/);
-  await page.getByRole('tab', { name: 'Versions' }).click();
+  await expect(operations(page).last()).toContainText(/get cart:alice .*?2 siblings/);
+  await showTab(page, 'Versions');
   await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
 
-  await operations(page).first().getByRole('button', { name: 'Resolve…' }).click();
+  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
   await expect(dialog.getByRole('listitem')).toHaveCount(2);
   const merged = await dialog.getByRole('textbox').inputValue();
@@ -269,7 +273,7 @@ test('the event feed describes events, and clicking one jumps to its time', asyn
   await inPage(page, (lab) => lab.runFor(1500));
   await clickOnRing(page, ringLink(page, 'n2-n3'));
   await inPage(page, (lab) => lab.runFor(500));
-  await inspectorTab(page, 'Events').click();
+  await showTab(page, 'Events');
   const row = page.getByRole('list', { name: 'Events, newest last' }).getByText('The link n2 → n3 is cut');
   await expect(row).toBeVisible();
   await row.click();
@@ -332,21 +336,23 @@ test('the user can switch from Web Workers to Simulation mode and back, and no e
       for (const alert of document.querySelectorAll('[role=alert]')) alarming.alarms.push(alert.textContent);
     }).observe(document.body, { subtree: true, childList: true });
   });
-  await page.getByRole('button', { name: 'Cluster' }).click();
-  await page.getByRole('menuitem', { name: 'Workers or Simulation…' }).click();
+  const openSwitch = async () => {
+    await page.getByRole('button', { name: 'Cluster' }).click();
+    await page.getByRole('menuitem', { name: 'Workers or Simulation…' }).click();
+  };
+  await openSwitch();
   await page.getByRole('dialog').getByRole('button', { name: 'Keep this cluster' }).click();
-  const executor = page.getByRole('radiogroup', { name: 'Executor' });
   for (const [name, button, question, workers] of [
     ['Simulation', 'New Simulation', 'Switch to Simulation?', 0],
     ['Workers', 'New cluster in Workers', 'Switch to Web Workers?', 5],
   ] as const) {
-    await executor.getByRole('radio', { name }).click();
+    await openSwitch();
     await page.getByRole('dialog', { name: question }).getByRole('button', { name: button }).click();
     await expect(page.getByRole('dialog')).toBeHidden();
-    await expect(executor.getByRole('radio', { name })).toBeChecked();
+    await expect(page.getByRole('banner').getByText('Simulation')).toHaveCount(name === 'Simulation' ? 1 : 0);
     await expect(liveNodes(page)).toHaveCount(5);
     await putByHand(page, 'where', name);
-    await expect(operations(page).first()).toContainText(/^putwhereok · 2 acks \(W=2\)/);
+    await expect(operations(page).last()).toContainText(/put where .*?ok · 2 acks \(W=2\)/);
     await expect.poll(() => page.workers().filter((each) => each.url().includes('node.worker')).length).toBe(workers);
   }
   expect(await page.evaluate(() => (window as typeof window & { alarms: string[] }).alarms)).toEqual([]);

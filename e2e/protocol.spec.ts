@@ -2,19 +2,21 @@
 import {
   client,
   inPage,
-  inspectorTab,
   liveNodes,
   nodeRow,
+  openLanes,
   openQuiet,
   operations,
   putByHand,
   ringNode,
+  showTab,
   showVersions,
+  stageView,
   toast,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
-const inspector = (name: string) => ({ name, exact: true });
+test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
 
 test('the new cluster form offers every setting, validates while typing, and resets to defaults', async ({ page }) => {
   await openQuiet(page, { w: 3 });
@@ -42,7 +44,7 @@ test('suspicions, confirmations and refutations are described and drawn, also in
   page,
 }) => {
   await openQuiet(page);
-  await inspectorTab(page, 'Gossip').click();
+  await showTab(page, 'Gossip');
   await page.getByText('All suspicions').click();
   const stories = page.getByRole('region', { name: 'Suspicions' });
   await expect(stories).toContainText('None so far');
@@ -87,15 +89,15 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
   await page.getByRole('button', { name: 'via auto' }).click();
   await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${first}`) }).click();
   await putByHand(page, 'cart:alice', 'two');
-  const refused = operations(page).first();
+  const refused = operations(page).last();
   const advice = `or retry via ${second}, which can reach enough replicas.`;
   await expect(refused).toContainText(/^putcart:aliceunavailable/);
   await expect(refused).toContainText(`needs 2 of ${[...list].join(' ')}, reached 1 (${first})`);
   await expect(refused).toContainText(advice);
   await expect(toast(page)).toContainText(advice);
   await refused.getByRole('button').first().click();
-  const card = page.getByRole('complementary', { name: 'request' });
-  await expect(card).toContainText(`needed 2, reached 1: ✓ ${first}`);
+  const card = refused.getByText(`✓ ${first}`);
+  await expect(card).toBeVisible();
   await refused.getByRole('button').first().click(); // a second click deselects it
   await expect(card).toBeHidden();
 });
@@ -120,7 +122,7 @@ test('a fallback lists its hints with age and expiry, and the intended node show
   await expect(page.getByRole('region', { name: 'Hints of n3' })).toContainText(/\d hints? (is|are) pending for n3/);
   await inPage(page, (lab) => lab.runFor(25_000));
   await expect(nodeRow(page, 'n3')).not.toContainText('pending');
-  await inspectorTab(page, 'Events').click();
+  await showTab(page, 'Events');
   await expect(page.getByText(/dropped its hint of key \d for n3/).first()).toBeVisible();
 });
 
@@ -152,7 +154,7 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
     while (lab.events({ kind: 'TombstoneReaped' }).length < 2) await lab.runFor(500);
     (globalThis as { away?: string }).away = away;
   });
-  await operations(page).first().getByRole('button').first().click();
+  await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
   const story = page.getByRole('region', { name: 'Key history' });
   await expect(story).toContainText(/n\d purged the tombstone D2: its grace period had expired/);
@@ -183,16 +185,16 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
       notes,
     );
   await write(['a', 'a']);
-  await operations(page).first().getByRole('button').first().click();
+  await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
-  await expect(operations(page).first()).toContainText(/^getcartok · merged 2/);
+  await expect(operations(page).last()).toContainText(/get cart .*?ok · merged 2/);
   await expect(page.locator('[data-merge=merged]')).toContainText('merged by n');
   await expect(page.locator('[data-version]', { hasText: 'ancestor' })).toContainText('D1');
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/merged D2 and D3 for r\d/);
 
   await openQuiet(page, { conflicts: 'merge' });
   await write(['b', 'c']);
-  await operations(page).first().getByRole('button').first().click();
+  await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
   await expect(page.locator('[data-merge=conflict]')).toContainText('note differs');
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/note: "[bc]" or "[bc]"/);
@@ -219,7 +221,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
     ]);
     await lab.whenIdle();
   });
-  await operations(page).first().getByRole('button').first().click();
+  await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('"late');
@@ -280,7 +282,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await expect(ringNode(page, 'n2')).toHaveCount(0);
   await expect(page.locator('[data-band="n2"]')).toHaveCount(0);
 
-  await page.getByRole('slider', { name: 'Playhead' }).focus();
+  await (await openLanes(page)).focus();
   await page.keyboard.press('Home');
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(page.locator('[data-ring] [data-node]')).toHaveCount(5); // the original n1 to n5
@@ -358,7 +360,7 @@ test('the Storage tab exports a node’s disk as a zip and imports it into a sto
   );
   const owner = preference[0] ?? '';
   const stranger = ['n1', 'n2', 'n3', 'n4'].find((node) => !preference.includes(node as never)) ?? '';
-  await page.getByRole('tab', inspector('Storage')).click();
+  await showTab(page, 'Storage');
   const openMenu = () => page.getByRole('button', { name: 'Disk', exact: true }).click();
   const disk = page.getByRole('menu', { name: 'Disk' });
 
@@ -383,7 +385,7 @@ test('the Storage tab exports a node’s disk as a zip and imports it into a sto
   await page.getByLabel(`Zip to import as the disk of ${stranger}`).setInputFiles(zip);
   await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'DiskImported' }).length)).toBe(1);
   await expect(toast(page).filter({ hasText: `Start ${stranger} to use it.` })).toBeVisible();
-  await expect(page.getByRole('tabpanel', { name: 'Storage' })).toContainText(/Imported: \d+ records? in \d+ files?/);
+  await expect(stageView(page, 'Storage')).toContainText(/Imported: \d+ records? in \d+ files?/);
   await inPage(page, (lab, node) => lab.start(node), stranger);
   await expect(page.getByRole('region', { name: 'Engine' })).toBeVisible();
   expect(

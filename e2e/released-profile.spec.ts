@@ -11,7 +11,7 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { replay } from '../src/lab/node-lab';
 import { parseRun } from '../src/lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../src/lab/runs/run-link';
-import { inPage, liveNodes, ringNode } from './support/lab-page';
+import { inPage, liveNodes, openLanes, ringNode } from './support/lab-page';
 import { expect, test } from './support/test';
 
 /** The origin that the profile's data belongs to. */
@@ -149,8 +149,8 @@ test('a browser profile from release b12e556 opens with its data, history and sa
     });
 
     await expect.poll(() => inPage(page, (lab) => lab.events({ from: 0 })[0]?.at)).toBe(0);
-    await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuemin', '0');
-    await page.getByRole('slider', { name: 'Playhead' }).press('Home');
+    await expect(await openLanes(page)).toHaveAttribute('aria-valuemin', '0');
+    await (await openLanes(page)).press('Home');
     await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');
     await page.getByRole('button', { name: 'Back to now' }).click();
     await expectNodeToJoin(page);

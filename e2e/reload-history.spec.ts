@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import { startPlainBrowser } from '../scripts/browsers/plain-browser.mjs';
 import { findBrowser } from '../scripts/find-browser.mjs';
 import type { Lab } from '../src/lab/api/lab-api';
-import { inPage, openPage, ringLink, ringNode } from './support/lab-page';
+import { inPage, openLanes, openPage, ringLink, ringNode } from './support/lab-page';
 import { expect, test } from './support/test';
 
 /** Writes, kills a node, partitions the rest and writes on one side. Returns the state at the time of the partition. */
@@ -55,7 +55,8 @@ test('history from before a reload can be viewed and reached by stepping back', 
 
   const reopenedAt = await inPage(page, (lab) => lab.events()[0]?.at ?? 0);
   const banner = page.getByRole('complementary').filter({ hasText: 'You are viewing the past' });
-  const timeShown = () => page.getByRole('slider', { name: 'Playhead' }).getAttribute('aria-valuenow');
+  const playhead = await openLanes(page);
+  const timeShown = () => playhead.getAttribute('aria-valuenow');
   for (let i = 0; i < 200 && Number((await timeShown()) ?? 0) >= reopenedAt / 1000 - 1; i++) {
     await page.keyboard.press('ArrowLeft');
   }
@@ -63,7 +64,7 @@ test('history from before a reload can be viewed and reached by stepping back', 
   expect(Number(await timeShown())).toBeLessThan(reopenedAt / 1000);
   await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'dead');
   await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
-  await page.getByRole('slider', { name: 'Playhead' }).press('Home');
+  await (await openLanes(page)).press('Home');
   await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'live');
   await page.getByRole('button', { name: 'Back to now' }).click();
   await expect(ringLink(page, 'n1-n3')).not.toHaveAttribute('data-cut', 'both');
@@ -85,7 +86,7 @@ test('a shared run includes history from before a reload', async ({ page, browse
     await lab.pause();
   });
   await waitForHistory(page);
-  await page.getByRole('slider', { name: 'Playhead' }).press('Home');
+  await (await openLanes(page)).press('Home');
   await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'live');
   await page.getByRole('button', { name: 'Share' }).click();
   const link = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue();
@@ -97,7 +98,7 @@ test('a shared run includes history from before a reload', async ({ page, browse
   await waitForHistory(other);
   expect(await seenAt(other, before.at)).toEqual(before);
   await expect(ringNode(other, 'n5')).toHaveAttribute('data-state', 'live');
-  await expect(other.getByRole('slider', { name: 'Playhead' })).toHaveAttribute('aria-valuenow', '0');
+  await expect(await openLanes(other)).toHaveAttribute('aria-valuenow', '0');
   await other.close();
 });
 

@@ -2,12 +2,14 @@
 import type { Page } from '@playwright/test';
 import { randomStream } from '../src/base/random';
 import type { Lab } from '../src/lab/api/lab-api';
+import { clockText } from '../src/ui/format/numbers';
 import {
   chooseVia,
   client,
   clientTab,
   createLab,
   inPage,
+  openLanes,
   operations,
   putByHand,
   runCommand,
@@ -19,7 +21,7 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 /** A restart changes these views: it empties failure detectors and memtables, and starts new Merkle rounds. */
 const RESTARTED_VIEWS = ['Ring', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
-const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees]';
+const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
 
 // Tall enough that no list is shortened, although a branch has an extra bar.
 test.use({ viewport: { width: 1440, height: 1400 } });
@@ -93,9 +95,7 @@ async function viewText(page: Page, view: string): Promise<string> {
 /** What no restart may change: a key's history, the story, the requests, and each client's form and context. */
 async function storyText(page: Page) {
   const now = await inPage(page, (lab) => lab.now());
-  await expect
-    .poll(async () => Number(await page.getByRole('slider', { name: 'Playhead' }).getAttribute('aria-valuenow')))
-    .toBeCloseTo(now / 1000, -0.5);
+  await expect(page.getByTestId('lab-clock')).toHaveText(clockText(now));
   const clients: string[] = [];
   for (const name of ['phone', 'laptop']) {
     await clientTab(page, name).click();
@@ -104,10 +104,11 @@ async function storyText(page: Page) {
   // A restart resets the count of a hint's delivery attempts.
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
   await viewText(page, 'Ring');
-  const beats = await page.getByRole('list', { name: 'Story' }).getByRole('listitem').allTextContents();
+  // Which line is open depends on the caption, so compare the lines' headings.
+  const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
   const story = beats.filter((beat) => !beat.includes('The page was reloaded')).slice(-5);
   expect(story).not.toEqual([]);
-  return { now, clients, versions, story, requests: (await operations(page).allTextContents()).slice(0, 8) };
+  return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
 }
 
 for (const seed of [1, 2])
@@ -116,6 +117,7 @@ for (const seed of [1, 2])
   }) => {
     const random = randomStream(seed, 'user');
     await openPaused(page, seed);
+    await openLanes(page); // they list the runs
     for (const round of [1, 2]) {
       await actRandomly(page, random);
       // In a branch, restart the nodes by hand. This shows what a restart really changes.
@@ -162,7 +164,7 @@ test('a put that is pressed while the history is still loading waits for its con
   await openPaused(page, 1);
   await inPage(page, (lab) => lab.speed(5).then(lab.play));
   await putByHand(page, 'cart', 'pen');
-  await expect(operations(page).first()).toContainText('ok');
+  await expect(operations(page).last()).toContainText('ok');
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;

@@ -49,7 +49,7 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'kept', 'before');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   await inPage(page, (lab) => lab.whenIdle());
   await clickOnRing(page, ringLink(page, 'n1-n2'));
   await expect(ringLink(page, 'n1-n2')).toHaveAttribute('data-cut', 'both');
@@ -74,11 +74,11 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
   await expect(client(page).getByLabel('Key')).toHaveValue('kept');
   await expect(client(page).getByLabel('Value')).toHaveValue('before');
   await client(page).getByRole('button', { name: 'Get' }).click();
-  await expect(operations(page).first()).toContainText(/^getkeptok · 2 replies \(R=2\).*"before"/);
+  await expect(operations(page).last()).toContainText(/get kept .*?ok · 2 replies \(R=2\).*"before"/);
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByLabel('Value').fill('after');
   await client(page).getByRole('button', { name: 'Put' }).click();
-  await expect(operations(page).first()).toContainText(/^putkeptok · 2 acks \(W=2\)/);
+  await expect(operations(page).last()).toContainText(/put kept .*?ok · 2 acks \(W=2\)/);
   await inPage(page, (lab) => lab.whenIdle());
   expect(await valuesOf(page, 'kept')).toEqual(['after']);
   await nodeRow(page, 'n5').getByRole('button', { name: 'Start n5' }).click();
@@ -184,7 +184,7 @@ test('a resized panel keeps its width after a reload, even if the window size ha
   await openPage(page);
   const widthOf = async () => (await client(page).boundingBox())?.width ?? 0;
   const defaultWidth = await widthOf();
-  const divider = page.getByRole('separator', { name: 'Resize the client panel' });
+  const divider = page.getByRole('separator', { name: 'Resize the side column' });
   const box = await divider.boundingBox();
   if (box === null) throw new Error('the divider is not drawn');
   await page.mouse.move(box.x + box.width / 2, box.y + 200);
@@ -210,7 +210,7 @@ test('the page works without localStorage, and data survives a reload', async ({
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeHidden();
   await page.reload();
   await expect(liveNodes(page)).toHaveCount(5);

@@ -6,7 +6,7 @@ import { lecture } from '../src/integration/testing/lecture';
 import { decodeRunLink, encodeRunLink } from '../src/lab/runs/run-link';
 import { clockText } from '../src/ui/format/numbers';
 import { dropFile } from './support/drop-file';
-import { inPage, inspectorTab, liveNodes, openQuiet, toast } from './support/lab-page';
+import { inPage, liveNodes, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 /**
@@ -35,8 +35,8 @@ async function openLecture(page: Page): Promise<void> {
   const now = await inPage(page, (lab) => lab.now());
   // Wait for the page to catch up, or the click hits a row that is about to move.
   await expect(page.getByTestId('lab-clock')).toHaveText(clockText(now));
-  await page.getByRole('region', { name: 'Recent operations' }).getByRole('button').first().click();
-  await inspectorTab(page, 'Gossip').click();
+  await operations(page).last().getByRole('button').first().click();
+  await showTab(page, 'Gossip');
   for (let i = 0; i < 9; i++) await page.keyboard.press('ArrowLeft');
   await expect(page.getByText('You are viewing the past')).toBeVisible();
 }
@@ -84,7 +84,7 @@ test('a shared link restores the same view in another browser', async ({ page, b
   await expect(openRun(other)).toBeVisible();
   expect(await hash(other)).toBe(await hash(page));
   await expect.poll(() => snapshotView(other)).toBe(await snapshotView(page));
-  await expect(inspectorTab(other, 'Gossip')).toHaveAttribute('aria-selected', 'true');
+  await expect(viewTab(other, 'Gossip')).toBeChecked();
 
   await other.reload();
   await expect(openRun(other)).toBeVisible();

@@ -127,5 +127,5 @@ test('in an insecure context the page lists the unavailable browser features and
   await expect(liveNodes(page)).toHaveCount(5);
   await page.evaluate(() => window.ringside?.speed(2));
   await putByHand(page, 'k', 'v');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
 });

@@ -1,5 +1,5 @@
 // The Storage tab shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
-import { client, inPage, inspectorTab, openQuiet, operations, toast } from './support/lab-page';
+import { client, inPage, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 
@@ -7,7 +7,7 @@ test('the Storage tab shows memtable flushes, and a kill loses the memtable but 
   page,
 }) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
-  await inspectorTab(page, 'Storage').click();
+  await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
   await expect(engine).toContainText('no SSTables yet');
   await page.getByRole('button', { name: 'Write until the memtables are full' }).click();
@@ -34,7 +34,7 @@ test('the Storage tab shows overwritten keys being compacted, and a read from an
   page,
 }) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
-  await inspectorTab(page, 'Storage').click();
+  await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
   for (let time = 1; time <= 4; time++) {
     const puts = await inPage(page, (lab) => lab.events({ kind: 'RequestClosed' }).length);
@@ -128,27 +128,27 @@ test('the first undo restores a wiped disk, and the second reverts the kill befo
 test('arrow keys step through time even after an inspector tab was clicked', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('a', 1));
-  await inspectorTab(page, 'Storage').click();
+  await showTab(page, 'Storage');
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(inspectorTab(page, 'Storage')).toHaveAttribute('data-state', 'active');
+  await expect(viewTab(page, 'Storage')).toBeChecked();
 });
 
 test('a delete concurrent with a write is shown as a sibling and can be resolved', async ({ page }) => {
   await openQuiet(page);
   const press = (name: string) => client(page).getByRole('button', { name, exact: true }).click();
   await press('Put');
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
-  await client(page).getByRole('button', { name: 'Options' }).click();
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
   await press('Delete');
-  await expect(operations(page).first()).toContainText('not deleted');
+  await expect(operations(page).last()).toContainText('not deleted');
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await press('Get');
-  await expect(operations(page).first()).toContainText('1 value, 1 deletion');
-  await operations(page).first().getByRole('button', { name: 'Resolve…' }).click();
+  await expect(operations(page).last()).toContainText('1 value, 1 deletion');
+  await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete the key' }).click();
-  await expect(operations(page).first()).toContainText('with context');
+  await expect(operations(page).last()).toContainText('with context');
   await press('Get');
-  await expect(operations(page).first()).toContainText('not found');
+  await expect(operations(page).last()).toContainText('not found');
 });

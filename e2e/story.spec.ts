@@ -1,10 +1,10 @@
 // The narrated story: captions, the list of beats, moving by beats, and the pace of the live clock.
 import type { Page } from '@playwright/test';
-import { client, inPage, nodeRow, openQuiet, putByHand } from './support/lab-page';
+import { client, inPage, nodeRow, openQuiet, putByHand, stepForward, withPlayerOptions } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const caption = (page: Page) => page.locator('[data-caption]');
-const beats = (page: Page) => page.getByRole('list', { name: 'Story' }).getByRole('button');
+const beats = (page: Page) => page.locator('[data-beat]');
 const transport = (page: Page) => inPage(page, (lab) => lab.status().transport);
 
 const PUT = [
@@ -39,7 +39,7 @@ test('the list of beats, Back, Next and the presenter’s keys move the playhead
   await expect(caption(page)).toHaveText(PUT[1]);
   await page.keyboard.press('PageUp');
   await expect(caption(page)).toHaveText(PUT[0]);
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await stepForward(page);
   await expect(caption(page)).toHaveAttribute('data-caption', 'event');
   await expect(caption(page)).toContainText('cart');
 });
@@ -79,8 +79,7 @@ test('at the default speed, each beat is shown before the next one happens', asy
 
 test('the lab can wait between actions, and each action resumes it', async ({ page }) => {
   await openPlaying(page);
-  await page.getByRole('button', { name: 'Advance by' }).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Wait between actions' }).click();
+  await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
   await expect.poll(() => transport(page)).toBe('paused');
   await nodeRow(page, 'n5').getByRole('button', { name: /^kill/i }).click();
   await expect(caption(page)).toHaveText('n5 crashes.');
@@ -96,4 +95,43 @@ test('a caption shows markup as text', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, '<i>k</i>', '<b>v</b>');
   await expect(beats(page).first()).toContainText('put <i>k</i> = “<b>v</b>”');
+});
+
+test('the story has one line for each request, fault and repair, and the scrubber moves through them', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    await lab.kill('n5');
+    await lab.put('cart', 'pen');
+    await lab.runFor(500);
+    await lab.start('n5');
+    await lab.runFor(3000);
+    await lab.get('cart');
+  });
+  const lines = page.getByRole('region', { name: 'Story' }).getByRole('listitem');
+  await expect(lines).toHaveText([
+    /^n5 crashes/,
+    /^put cart = penok.* · 1 hint$/,
+    /^n5 restarts/,
+    /^Hinted handoff: /,
+    /^get cart → penok/,
+  ]);
+  const scrubber = page.getByRole('slider', { name: 'Position in the story' });
+  await scrubber.press('Home');
+  await expect(caption(page)).toHaveText('n5 crashes.');
+  await scrubber.press('ArrowRight');
+  await expect(lines.nth(1)).toHaveAttribute('data-current');
+  await expect(lines.last()).not.toContainText('ok'); // it has not happened yet
+  await scrubber.press('End');
+  await expect(page.getByText('You are viewing the past')).toBeHidden();
+});
+
+test('the timeline’s lanes stay closed until they are opened, and then stay open', async ({ page }) => {
+  await openQuiet(page);
+  const lanes = page.getByRole('region', { name: 'Timeline' });
+  await expect(lanes).toBeHidden();
+  await page.getByRole('button', { name: 'Timeline' }).click();
+  await page.reload();
+  await expect(lanes).toBeVisible();
 });

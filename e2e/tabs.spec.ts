@@ -11,7 +11,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await openPage(first);
   await inPage(first, (lab) => lab.speed(2));
   await putByHand(first, 'before', '1');
-  await expect(operations(first).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(first).last()).toContainText('ok · 2 acks (W=2)');
   const second = await context.newPage();
   await second.goto('/');
   await expect(second.getByRole('heading', { name: TAKEN })).toBeVisible();
@@ -23,7 +23,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(operations(second)).toHaveCount(1);
 
   await putByHand(first, 'shared', 'seen');
-  await expect(operations(second).first()).toContainText(/^putsharedok · 2 acks \(W=2\)/);
+  await expect(operations(second).last()).toContainText(/put shared .*?ok · 2 acks \(W=2\)/);
   await inPage(first, (lab) => lab.kill('n4'));
   await expect(ringNode(second, 'n4')).toHaveAttribute('data-state', 'dead');
   const clock = second.getByTestId('lab-clock');
@@ -55,7 +55,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(first.getByRole('heading', { name: TAKEN })).toBeVisible();
   await first.getByRole('button', { name: 'Watch' }).click();
   await inPage(second, (lab) => lab.put('turned', 'round'));
-  await expect(operations(first).first()).toContainText(/^putturnedok · 2 acks \(W=2\)/);
+  await expect(operations(first).last()).toContainText(/put turned .*?ok · 2 acks \(W=2\)/);
 });
 
 test('taking over the cluster immediately stops the other tab, which can take it back', async ({

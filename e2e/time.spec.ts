@@ -4,14 +4,18 @@ import type { Lab } from '../src/lab/api/lab-api';
 import { clockText } from '../src/ui/format/numbers';
 import {
   client,
+  goToResponse,
   inPage,
-  inspectorTab,
   liveNodes,
   nodeRow,
-  openInspectorTab,
+  openLanes,
   openPage,
   openQuiet,
   operations,
+  showTab,
+  stepForward,
+  viewTab,
+  withPlayerOptions,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -52,7 +56,7 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   await openPage(page);
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-  await inspectorTab(page, 'Events').click();
+  await showTab(page, 'Events');
   for (const kind of ['gossip', 'messages', 'storage'])
     await page.getByRole('toolbar', { name: 'Event filter' }).getByRole('button', { name: kind }).click();
   await expect(
@@ -64,7 +68,7 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   for (let i = 0; i < 5; i++) {
     const before = await inPage(page, (lab) => ({ now: lab.now(), last: lab.view('counts').events }));
     const shown = await events.last().textContent();
-    await page.getByRole('button', { name: 'Step' }).click();
+    await stepForward(page);
     await expect.poll(() => inPage(page, (lab) => lab.view('counts').events)).toBeGreaterThan(before.last);
     const after = await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }));
     expect(after.now).toBeGreaterThanOrEqual(before.now);
@@ -73,11 +77,11 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   }
 });
 
-test('stepping back 20 events and forward again shows the same states in every inspector tab', async ({ page }) => {
+test('stepping back 20 events and forward again shows the same states in every view', async ({ page }) => {
   await openBusyCluster(page);
   for (const tab of ['Versions', 'Gossip', 'Merkle', 'Storage', 'Events']) {
-    await openInspectorTab(page, tab);
-    await inspectorTab(page, tab).blur(); // otherwise the arrow keys would switch tabs
+    await showTab(page, tab);
+    await page.locator(':focus').blur(); // otherwise the arrow keys would switch tabs
     await page.mouse.move(0, 0);
     const states = [await visibleState(page)];
     for (let i = 1; i <= 20; i++) {
@@ -90,7 +94,7 @@ test('stepping back 20 events and forward again shows the same states in every i
       await page.keyboard.press('ArrowRight');
       await expect.poll(() => visibleState(page), `${tab}, ${i} back`).toBe(states[i]);
     }
-    await expect(inspectorTab(page, tab)).toHaveAttribute('aria-selected', 'true');
+    await expect(viewTab(page, tab === 'Events' ? 'Storage' : tab)).toBeChecked();
     await expect(page.getByText('You are viewing the past')).toBeHidden();
   }
 });
@@ -107,7 +111,7 @@ test('dragging the playhead back shows history and disables actions until return
     await lab.runFor(1000);
   });
   await expect(liveNodes(page)).toHaveCount(4);
-  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  const playhead = await openLanes(page);
   // The page can show the kill before it shows the last second, so wait until the handle has caught up and stopped.
   const nowMs = await inPage(page, (lab) => Math.round(lab.now() / 1000));
   await expect(playhead).toHaveAttribute('aria-valuenow', String(nowMs));
@@ -118,7 +122,6 @@ test('dragging the playhead back shows history and disables actions until return
   for (let x = box.x - 8; (await liveNodes(page).count()) < 5 && x > 0; x -= 20) await page.mouse.move(x, box.y + 5);
   await page.mouse.up();
   await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await expect(page.getByText('actions are disabled')).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeDisabled();
@@ -128,7 +131,7 @@ test('dragging the playhead back shows history and disables actions until return
   await expect(page.locator('[data-sonner-toast]')).toContainText('You are viewing the past');
 
   await page.getByRole('button', { name: 'Back to now' }).first().click();
-  await expect(page.getByText('actions are disabled')).toBeHidden();
+  await expect(page.getByText('You are viewing the past ·')).toBeHidden();
   await expect(liveNodes(page)).toHaveCount(4);
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeEnabled();
   expect(await inPage(page, (lab) => lab.commandLog().filter(({ command }) => command.kind === 'Start').length)).toBe(
@@ -147,7 +150,7 @@ test('history plays from the playhead to the present at the chosen speed, and ca
   const clock = page.getByTestId('lab-clock');
   const shownMs = async () => Number((await clock.textContent())?.replace(/\D/g, ''));
   const before = await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }));
-  await page.getByRole('slider', { name: 'Playhead' }).press('Home');
+  await (await openLanes(page)).press('Home');
   await page.getByRole('button', { name: 'Play' }).click();
   await expect.poll(shownMs).toBeGreaterThan(500);
   await page.getByRole('button', { name: 'Pause' }).click();
@@ -166,7 +169,7 @@ test('a playing lab pauses while history is viewed and resumes on returning to t
   await openPage(page);
   await inPage(page, (lab) => lab.speed(1));
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(500_000);
-  await page.getByRole('slider', { name: 'Playhead' }).press('Home');
+  await (await openLanes(page)).press('Home');
   await expect.poll(() => inPage(page, (lab) => lab.status().transport)).toBe('paused');
   await page.keyboard.press('Escape');
   await expect.poll(() => inPage(page, (lab) => lab.status().transport)).toBe('playing');
@@ -180,14 +183,11 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
     await lab.put('other', 2);
     await lab.runFor(500);
   });
-  const chooseStepMode = async (name: RegExp) => {
-    await page.getByRole('button', { name: 'Advance by' }).click();
-    await page.getByRole('menuitemcheckbox', { name }).click();
-  };
-  const stepBack = async (size: string) => {
-    await page.getByRole('button', { name: 'Advance by' }).click();
-    await page.getByRole('menuitem', { name: `Back one ${size}` }).click();
-  };
+  const stepBack = (size: string) =>
+    withPlayerOptions(page, async (options) => {
+      await options.getByLabel('Step size').selectOption(size);
+      await options.getByRole('button', { name: 'Step back' }).click();
+    });
   const clockReading = () => page.getByTestId('lab-clock').textContent();
   const momentOf = (kind: string, last: boolean) =>
     inPage(
@@ -199,20 +199,18 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
       },
       { kind, last },
     );
-  await chooseStepMode(/Each fault/);
   await stepBack('fault');
   expect(await clockReading()).toBe(await momentOf('NodeKilled', true));
-  await chooseStepMode(/Each decision/);
   await stepBack('decision');
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', false));
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await stepForward(page);
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', true));
 });
 
 test('the playhead moves by keyboard and announces its position', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(3000));
-  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  const playhead = await openLanes(page);
   await playhead.focus();
   await page.keyboard.press('ArrowLeft');
   await expect(playhead).toHaveAttribute('aria-valuetext', /in the past$/);
@@ -229,10 +227,7 @@ test('clicking an operation’s time jumps to it, and Escape returns to the pres
     await lab.runFor(4000);
     await lab.put('k', 2);
   });
-  await operations(page)
-    .last()
-    .getByRole('button', { name: /^0\.\d{3} s/ })
-    .click();
+  await goToResponse(operations(page).first());
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(operations(page)).toHaveCount(1);
   await page.keyboard.press('Escape');
@@ -282,7 +277,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   }) => {
     await page.emulateMedia({ reducedMotion });
     await openPage(page);
-    await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
+    await expect(await openLanes(page)).toBeVisible();
     await inPage(page, startSlowPut);
     // Count playhead position changes per second.
     const moves = await page.evaluate(async () => {

@@ -2,7 +2,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { client, clientTab, inPage, inspectorTab, lasso, nodeRow, openQuiet, operations } from './support/lab-page';
+import {
+  client,
+  clientTab,
+  guaranteeIndicator,
+  inPage,
+  lasso,
+  nodeRow,
+  openQuiet,
+  operations,
+  showTab,
+  stageView,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
 const TOUR = readFileSync(join(import.meta.dirname, '../docs/tour.md'), 'utf8');
@@ -19,12 +30,12 @@ test('every step of the documented tour works', async ({ page }) => {
   const put = async (text: string): Promise<void> => {
     await value.fill(text);
     await tourButton(client(page), 'Put').click();
-    await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+    await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   };
   await openQuiet(page);
 
   await tourButton(client(page), 'Put').click();
-  await expect(operations(page).first()).toContainText('ok · 2 acks (W=2)');
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
   const third = await inPage(page, (lab) =>
     lab.events({ kind: 'CoordinationStarted' }).flatMap((event) => ('preference' in event ? event.preference : [])),
   ).then(([, , node]) => node ?? '');
@@ -33,18 +44,20 @@ test('every step of the documented tour works', async ({ page }) => {
     .getByRole('button', { name: `Kill ${third}` })
     .click();
   await put('["pen"]');
-  await expect(operations(page).first()).toContainText(`hint for ${third}`);
+  await expect(operations(page).last()).toContainText(`hint for ${third}`);
   await advance(8000);
-  await inspectorTab(page, 'Gossip').click();
+  await showTab(page, 'Gossip');
   await expect(page.getByRole('heading', { name: `${third} is down, and 4 nodes have marked it down` })).toBeVisible();
+  await showTab(page, 'Ring');
 
   await nodeRow(page, third)
     .getByRole('button', { name: `Start ${third}` })
     .click();
   await advance(4000);
   await expect(nodeRow(page, third)).toContainText('1 key');
-  await inspectorTab(page, 'Versions').click();
+  await showTab(page, 'Versions');
   await expect(page.locator('[data-held=now]')).toHaveText([/write|handoff/, /write|handoff/, /write|handoff/]);
+  await showTab(page, 'Ring');
 
   const openClient = async (name: string): Promise<void> => {
     expect(TOUR, 'the tour names the client').toContain(`*${name}*`);
@@ -63,15 +76,17 @@ test('every step of the documented tour works', async ({ page }) => {
     await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${via}`) }).click();
     await put(text);
   }
-  expect(TOUR).toContain('*replicas agree* says *pending*');
-  await expect(page.getByRole('button', { name: /^replicas agree/ })).toContainText('pending');
+  expect(TOUR).toContain('*Replicas differ*');
+  await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
   await tourButton(page, 'heal 6 links').click();
   await advance(8000);
   await tourButton(client(page), 'Get').click();
-  await expect(operations(page).first()).toContainText('2 siblings');
+  await expect(operations(page).last()).toContainText('2 siblings');
   await tourButton(page, 'Resolve…').first().click();
   await page.getByRole('button', { name: 'Put merged value' }).click();
+  await showTab(page, 'Versions');
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('["left","right"]');
+  await showTab(page, 'Ring');
 
   await tourButton(page, 'add node').click();
   await page.getByRole('button', { name: 'Add the node' }).click();
@@ -83,8 +98,8 @@ test('every step of the documented tour works', async ({ page }) => {
   await inPage(page, (lab) => lab.whenIdle());
   await expect(nodeRow(page, 'n6')).toHaveCount(0);
 
-  await inspectorTab(page, 'Storage').click();
-  const storage = page.getByRole('tabpanel', { name: 'Storage' });
+  await showTab(page, 'Storage');
+  const storage = stageView(page, 'Storage');
   await tourButton(storage, 'Write until the memtables are full').click();
   await expect(storage).toContainText('latest flush');
   await tourButton(storage, 'Read a key from an SSTable').click();

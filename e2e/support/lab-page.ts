@@ -70,23 +70,59 @@ export const ringLink = (page: Page, link: string): Locator => page.locator(`[da
 export const client = (page: Page): Locator => page.getByRole('form', { name: 'Client' });
 export const clientTab = (page: Page, name: string): Locator =>
   page.getByRole('tablist', { name: 'Clients' }).getByRole('tab', { name, exact: true });
-export const operations = (page: Page): Locator =>
-  page.getByRole('region', { name: 'Recent operations' }).getByRole('listitem');
+/** The story's lines for the requests up to the playhead, oldest first. */
+export const operations = (page: Page | Locator): Locator =>
+  page.getByRole('region', { name: 'Story' }).locator('[data-request]:not([data-later])');
 export const nodeRow = (page: Page, node: string): Locator =>
   page
     .getByRole('region', { name: 'Nodes' })
     .getByRole('listitem')
     .filter({ has: page.getByText(node, { exact: true }) });
-export const inspectorTab = (page: Page, name: string): Locator => page.getByRole('tab', { name, exact: true });
+export const viewTab = (page: Page, name: string): Locator =>
+  page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name, exact: true });
+/** The stage while it shows the named view. */
+export const stageView = (page: Page, name: string): Locator => page.locator(`[data-stage=${name.toLowerCase()}]`);
 
-/** Opens an inspector tab and waits for its lazily loaded content. */
-export async function openInspectorTab(page: Page, name: string): Promise<void> {
-  await inspectorTab(page, name).click();
+/** Opens a view or a tab of the side column, and waits for its lazily loaded content. */
+export async function showTab(page: Page, name: string): Promise<void> {
+  if (name === 'Load') await runCommand(page, 'Show load');
+  else if (name === 'Story' || name === 'Events') await page.getByRole('tab', { name, exact: true }).click();
+  else {
+    await viewTab(page, name).click();
+    return expect(stageView(page, name)).not.toBeEmpty();
+  }
   await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
 }
-/** Opens the inspector's Versions tab without moving the focus. */
-export const showVersions = (page: Page): Promise<void> =>
-  inspectorTab(page, 'Versions').dispatchEvent('mousedown', { button: 0 });
+/** Opens Versions without moving the focus. */
+export const showVersions = (page: Page): Promise<void> => viewTab(page, 'Versions').dispatchEvent('click');
+
+/** Opens the timeline's lanes, unless they are open, and returns their playhead. */
+export async function openLanes(page: Page): Promise<Locator> {
+  const toggle = page.getByRole('region', { name: 'Player' }).getByRole('button', { name: 'Timeline' });
+  if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.dispatchEvent('click');
+  const playhead = page.getByRole('slider', { name: 'Playhead' });
+  await expect(playhead).toBeAttached();
+  return playhead;
+}
+
+/** Opens a request's details in the story, and moves the playhead to its response. */
+export async function goToResponse(line: Locator): Promise<void> {
+  if ((await line.getAttribute('data-selected')) === null) await line.getByRole('button').first().click();
+  await line.getByTitle('Go to this moment').click();
+}
+
+/** Opens the player's options, calls `use` with them, and closes them. */
+export async function withPlayerOptions(page: Page, use: (options: Locator) => Promise<unknown>): Promise<void> {
+  const toggle = page.getByRole('button', { name: /^Speed/ });
+  await toggle.click();
+  await use(page.getByRole('dialog', { name: 'Speed' }));
+  await toggle.click();
+  await expect(page.getByRole('dialog', { name: 'Speed' })).toBeHidden();
+}
+export const stepForward = (page: Page): Promise<void> =>
+  withPlayerOptions(page, (options) => options.getByRole('button', { name: 'Step forward' }).click());
+
+export const guaranteeIndicator = (page: Page): Locator => page.locator('[data-indicator]');
 
 export const toast = (page: Page): Locator => page.locator('[data-sonner-toast]');
 

@@ -62,14 +62,12 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
 export const overlappingParts = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
     const names = [
-      'header:has([data-testid=lab-clock])',
+      '#root > div > header',
       'form[aria-label=Client]',
-      'section[aria-label="Recent operations"]',
-      'section[aria-label=Nodes]',
+      'section[aria-label=Story]',
       'section[aria-label=Ring]',
-      '[role=tabpanel][data-state=active] [role=tablist][aria-label=Inspector], main [role=tablist][aria-label=Inspector]',
+      'section[aria-label=Player]',
       'section[aria-label=Timeline]',
-      '[role=tablist][aria-label="Page sections"]',
     ];
     // The bounding box, clipped to scrolling ancestors.
     const visibleBox = (element: Element) => {

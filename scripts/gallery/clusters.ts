@@ -112,6 +112,5 @@ export async function setUpClusterInPage(page: Page, { settings, happens, isPast
   await page.keyboard.type(`select ${KEY}`);
   await page.keyboard.press('Enter');
   if (isPast !== true) return;
-  await page.getByRole('slider', { name: 'Playhead' }).focus();
-  await page.keyboard.press('Shift+ArrowLeft');
+  await page.getByRole('slider', { name: 'Position in the story' }).press('ArrowLeft');
 }

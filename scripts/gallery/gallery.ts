@@ -89,7 +89,7 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
     await setUpClusterInPage(page, cluster);
     for (const view of views) {
       await showView(page, touch, view);
-      if (view.part !== undefined && !(await openTabOrDrawer(page, view.part))) continue;
+      if (view.part !== undefined && !(await openTab(page, view.part))) continue;
       await waitForLayout(page);
       const file = `${id}-${viewName(view)
         .toLowerCase()
@@ -98,7 +98,6 @@ async function takeScreenshots(page: Page, address: string): Promise<void> {
       const findings = await findLayoutProblems(page, SIZES[view.size].touch);
       screenshots.push({ file, cluster: cluster.name, view: viewName(view), findings });
       console.log(`${cluster.name}, ${viewName(view)}${findings.length === 0 ? '' : `: ${findings.length} findings`}`);
-      if (view.size === 'tablet' && view.part !== undefined) await openTabOrDrawer(page, view.part); // the same button closes the drawer
     }
     writeFileSync(join(folder, 'index.html'), indexPage(screenshots)); // written early so that partial results can be viewed
   }
@@ -125,11 +124,11 @@ async function setProjectorMode(page: Page, look: Theme): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Opens a tab or drawer. Returns false if the current layout does not have it. */
-async function openTabOrDrawer(page: Page, part: string): Promise<boolean> {
+/** Opens a tab. Returns false if the current layout does not have it. */
+async function openTab(page: Page, part: string): Promise<boolean> {
   const opener = page
     .getByRole('tab', { name: part, exact: true })
-    .or(page.getByRole('button', { name: part, exact: true }));
+    .or(page.getByRole('radio', { name: part, exact: true }));
   if ((await opener.count()) === 0) return false;
   await opener.first().click();
   await page.mouse.move(0, 0);

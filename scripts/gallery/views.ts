@@ -17,15 +17,14 @@ export type Theme = 'light' | 'dark' | 'projector' | 'forced colours';
 export interface View {
   readonly size: keyof typeof SIZES;
   readonly look: Theme;
-  /** The phone tab, tablet drawer or inspector tab to open first. */
+  /** The tab to open first. */
   readonly part?: string;
   /** The view to show in the page's main area. Default: the ring. */
   readonly stage?: string;
 }
 
-const PHONE_PARTS = ['Client', 'Inspect', 'Timeline', 'Ring'];
-const DRAWERS = ['Client and nodes', 'Inspector'];
-const TABS = ['Gossip', 'Merkle', 'Storage', 'Events', 'Versions'];
+const PHONE_PARTS = ['Story', 'Ring'];
+const TABS = ['Events', 'Story'];
 
 const viewPerPanel = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>
   parts.map((part) => ({ size, look, part }));
@@ -50,7 +49,6 @@ export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
     ...viewPerPanel('desk', 'light', TABS),
     ...viewPerPanel('laptop', 'light', TABS),
     ...viewPerPanel('desk', 'forced colours', TABS),
-    ...viewPerPanel('tablet', 'light', DRAWERS),
     ...viewPerPanel('phone', 'light', PHONE_PARTS),
     ...viewPerPanel('zoomed', 'light', PHONE_PARTS),
     ...STAGE_VIEWS,
@@ -67,7 +65,7 @@ export const VIEWS: Readonly<Record<keyof typeof CLUSTERS, readonly View[]>> = {
   many: [...COMMON_VIEWS, ...viewPerPanel('desk', 'light', TABS)],
   heat: [...COMMON_VIEWS, ...viewsAtSizes('forced colours', 'desk')],
   modulo: [...viewsAtSizes('light', 'desk', 'laptop', 'phone'), ...viewsAtSizes('dark', 'desk')],
-  wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewPerPanel('phone', 'light', ['Client', 'Inspect'])],
+  wins: [...viewsAtSizes('light', 'desk', 'phone'), ...viewPerPanel('phone', 'light', PHONE_PARTS)],
 };
 
 export const viewName = ({ size, look, part, stage }: View): string => {

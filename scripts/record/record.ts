@@ -25,7 +25,7 @@ async function createSiblings(lab: Lab): Promise<void> {
 }
 
 async function screenshotViews(browser: Browser, address: string, folder: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 860 }, reducedMotion: 'reduce' });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 720 }, reducedMotion: 'reduce' });
   const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
     await page.waitForTimeout(1000); // the view starts fetching node data only after its first render
@@ -39,7 +39,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
     async () => void (await window.ringside?.create({ merkleBuckets: 8 }, { executor: 'in-process', seed: 1 })),
   );
   await page.evaluate(`(${createSiblings.toString()})(window.ringside)`);
-  await page.getByRole('region', { name: 'Recent operations' }).getByRole('button').first().dblclick(); // selects the cart
+  await page.locator('[data-latest] > button').dblclick(); // selects the cart
   for (const name of ['ring', 'versions', 'gossip', 'merkle']) {
     await page.goto(`${address}#stage=${name}`);
     await saveScreenshot(name);
@@ -128,7 +128,7 @@ async function playHandoff(page: Page): Promise<void> {
 }
 
 async function recordHandoff(browser: Browser, address: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, colorScheme: 'dark' });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, colorScheme: 'dark' });
   page.setDefaultTimeout(120_000);
   await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);

@@ -76,9 +76,9 @@ class Visit {
     typeInto(keyField, key);
     typeInto(valueField, value);
     button.click();
-    const first = '[aria-label="Recent operations"] li';
+    const latest = '[aria-label=Story] [data-latest]';
     await this.waitUntil(`the page shows the put of ${key}`, () => {
-      const text = this.#document.querySelector(first)?.textContent ?? '';
+      const text = this.#document.querySelector(latest)?.textContent ?? '';
       return text.includes(key) && text.includes('ok');
     });
   }

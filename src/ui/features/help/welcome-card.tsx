@@ -40,10 +40,16 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       <h2 className={`font-semibold ${compact ? '' : 'text-sm'}`}>
         Ringside runs a Dynamo-style distributed database in your browser, so you can break it and watch it recover.
       </h2>
-      <div className={compact ? 'flex flex-wrap gap-1.5' : 'grid gap-2'}>
+      <div className={compact ? 'flex flex-wrap gap-1' : 'grid gap-2'}>
         {uses.map((use, i) =>
           compact ? (
-            <Button key={use.label} look={i === 0 ? 'primary' : 'plain'} size="narrow" onClick={use.open}>
+            <Button
+              key={use.label}
+              look={i === 0 ? 'primary' : 'plain'}
+              size="tiny"
+              className="h-8 grow text-xs"
+              onClick={use.open}
+            >
               {use.label}
             </Button>
           ) : (

@@ -3,6 +3,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
+import { useRuns } from '../../state/runs';
 import { useStoryStore } from '../../state/story-store';
 import { useScreen } from '../../state/use-screen';
 import { LabClock } from './lab-clock';
@@ -19,6 +20,7 @@ interface PlayerProps {
 
 export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
   const isPhone = useScreen() === 'phone';
+  const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
   const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
   const timeRow = (
     <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 gap-1' : 'col-span-full gap-3'}`}>
@@ -30,7 +32,7 @@ export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
       </span>
       {isPhone && <SpeedControl compact />}
       <Button look="quiet" size="tiny" className="text-xs" aria-expanded={areLanesOpen} onClick={onToggleLanes}>
-        <span className={isPhone ? 'sr-only' : ''}>Timeline</span>
+        <span className={isPhone ? 'sr-only' : ''}>Timeline{runs > 1 && ` · ${runs} runs`}</span>
         <Chevron aria-hidden size="0.875rem" />
       </Button>
     </div>

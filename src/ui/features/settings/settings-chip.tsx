@@ -23,9 +23,9 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       type="button"
       title="All settings of this cluster"
       onClick={() => openDialog('settings')}
-      className="flex min-w-12 gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
+      className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
-      <span className="truncate">
+      <span className={`truncate ${isFirstScreen ? '' : 'max-sm:sr-only'}`}>
         {countText(nodes.length, 'node')} ·{' '}
         {isFirstScreen ? `${countText(lab.config.n, 'replica')} per key` : brief.mode}
         {isMainRun && lab.executor === 'in-process' && ' · Simulation'}

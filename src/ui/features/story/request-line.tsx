@@ -1,15 +1,16 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 import { useState } from 'react';
 import type { Beat } from '../../../trace/story/beat';
+import { shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
 import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
+import { MarkedText } from '../../components/marked-text';
 import { useActions, useLab, useView, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
-import { shortValueText, valuePreviewText, vectorClockText } from '../../format/values';
+import { valuePreviewText, vectorClockText } from '../../format/values';
 import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
 import { type Anomaly, anomalyOf } from '../../selectors/request-anomalies';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
@@ -40,6 +41,7 @@ export function RequestLine({ request, beats, currentId, isLater, isLatest, hasN
   const [isClosed, setClosed] = useState(false);
   const isOpen = isSelected || (currentId !== undefined && !isClosed);
   const anomaly = useAnomaly(request);
+  const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys(), 28).text);
   const toggle = () => {
     const { select } = useUiStore.getState();
     // A first click on the current line selects it, which adds its details. The next closes it.
@@ -64,7 +66,7 @@ export function RequestLine({ request, beats, currentId, isLater, isLatest, hasN
           {request.client !== undefined && `${request.client} `}
           {request.op}{' '}
           <span className={hasNewKey ? '' : 'sr-only'} title={request.key}>
-            {truncateMiddle(request.key, 28)}{' '}
+            {key}{' '}
           </span>
           {!isLater && <RequestValue request={request} hasKey={hasNewKey} />}
         </span>
@@ -93,12 +95,13 @@ export function SelectedRequest() {
 /** The value that a put wrote, or the one value that a get returned. */
 function RequestValue({ request, hasKey }: { readonly request: RequestView; readonly hasKey: boolean }) {
   const { op, siblings = [], merged } = request;
+  const { view } = useView();
   const value = op === 'get' ? (merged ?? (siblings.length === 1 ? siblings[0] : undefined))?.value : request.value;
   if (value === undefined) return null;
   return (
     <span className="font-normal text-ink-2" title={valuePreviewText(value)}>
       {op === 'get' ? '→ ' : hasKey && '= '}
-      {shortValueText(value, 22)}
+      <MarkedText short={shortValue(value, valuesOfKey(view, request.key), 22)} />
     </span>
   );
 }
