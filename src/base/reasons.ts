@@ -105,6 +105,13 @@ const TEXTS = {
     `partitions is ${partitions} but the capacities would add up to ${capacity}: each unit of capacity needs a partition`,
   'too-many-slots': (limit: number, capacity: number) =>
     `a 'modulo' ring can change only up to a total capacity of ${limit}, and this change would make it ${capacity}`,
+  'tokens-unexpected': (node: string) =>
+    `${node} has tokens, which need a tokenRange, such as [0, 63], and a placement other than 'modulo'`,
+  'tokens-missing': (node: string) => `${node} has no token: it needs a free number in tokenRange`,
+  'token-out-of-range': (node: string, token: number, low: number, high: number) =>
+    `token ${token} of ${node} is outside tokenRange: choose a number from ${low} to ${high}`,
+  'token-taken': (node: string, token: number, holder: string) =>
+    `token ${token} of ${node} already belongs to ${holder}: choose another number`,
   'dc-of-replacement': (node: string, dc: string) =>
     `${node} is in datacenter ${dc}, so its replacement must be there too`,
   'dc-unexpected': (node: string, dc: string) =>

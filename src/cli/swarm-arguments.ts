@@ -36,6 +36,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     minimise: text,
     plan: text,
     scenario: text,
+    tokens: { type: 'boolean' } as const,
     quorums: { type: 'boolean' } as const,
   };
   const { values } = parseArgs({ args: [...args], options });
@@ -51,14 +52,18 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
   if (values.minutes === '' || !(minutes >= 0)) rejectOption('minutes', 'a number of minutes, such as 0.5');
   const scenario = (['all', ...SCENARIO_NAMES] as const).find((name) => name === values.scenario);
-  if (values.scenario !== undefined && (scenario === undefined || values.quorums))
-    rejectOption('scenario', `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums`);
+  if (values.scenario !== undefined && (scenario === undefined || values.quorums || values.tokens))
+    rejectOption(
+      'scenario',
+      `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums or --tokens`,
+    );
   const config = values.config === undefined ? undefined : await readConfig(values.config);
   return {
     first: Number(first),
     last: values.minutes !== undefined && values.seeds === undefined ? Number.MAX_SAFE_INTEGER : Number(last),
     operations,
     ...(config === undefined ? {} : { config }),
+    tokens: values.tokens === true,
     quorums: values.quorums === true,
     scenario,
     minutes,

@@ -25,9 +25,12 @@ export const run: SubcommandMain = async (args, called) => {
   else await runSwarm(given);
 };
 
-function reproductionCommand(seed: number, { called, operations, config, quorums, scenario }: SwarmArguments): string {
+function reproductionCommand(
+  seed: number,
+  { called, operations, config, quorums, tokens, scenario }: SwarmArguments,
+): string {
   const settings = config === undefined ? '' : ` --config '${JSON.stringify(config)}'`;
-  const kind = `${quorums ? ' --quorums' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
+  const kind = `${quorums ? ' --quorums' : ''}${tokens ? ' --tokens' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
   return `${called.as} --seeds ${seed}..${seed} --operations ${operations}${kind}${settings}`;
 }
 
@@ -46,8 +49,8 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
     process.exitCode = 1;
     printFindings(one.findings, `seed ${one.seed}`, reproductionCommand(one.seed, given));
   };
-  const { operations, config, quorums = false, scenario } = given;
-  const options: PlanOptions = { operations, quorums, scenario, ...(config === undefined ? {} : { config }) };
+  const { operations, config, quorums = false, tokens = false, scenario } = given;
+  const options: PlanOptions = { operations, quorums, tokens, scenario, ...(config === undefined ? {} : { config }) };
   await Promise.all(Array.from({ length: given.jobs }, () => runSeedsOnWorker(options, nextSeed, recordOutcome)));
   clearInterval(timer);
   for (const line of report.summaryLines(elapsedSeconds())) console.log(line);

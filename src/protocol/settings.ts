@@ -8,6 +8,7 @@ import { describeReason } from '../base/reasons';
 import { exactObject, issueText } from '../base/text/exact-object';
 import { type PathLocator, pathText } from '../base/text/locator';
 import { dcAssignmentError, dcShortageError } from './datacenter-rules';
+import { tokenError, tokensField, withTokens } from './ring/chosen-tokens';
 import { functionSource, type MergeFunction } from './versions/merge-function-source';
 
 const MAX_NODES = 10_000;
@@ -54,6 +55,13 @@ const replicasPerDcSchema = z
   )
   .refine((counts) => Object.keys(counts).length > 0, 'must name at least one datacenter');
 
+const MAX_CHOSEN_TOKENS = 64;
+/** Bounds the work of placing and checking chosen tokens, which is quadratic. */
+const MAX_NODES_WITH_TOKENS = 64;
+const tokenSchema = z
+  .int('a token must be a whole number')
+  .refine((token) => Math.abs(token) < 1e15, 'a token has at most 15 digits');
+
 export const nodeSchema = exactObject('setting', {
   id: z.string().regex(NODE_NAME, 'a node name has 1–32 letters, digits, - or _, and starts with a letter or digit'),
   capacity: z.number().int('a capacity must be a whole number').min(1).max(64).default(1),
@@ -61,6 +69,11 @@ export const nodeSchema = exactObject('setting', {
   dc: z
     .string()
     .regex(NODE_NAME, 'a datacenter name has 1–32 letters, digits, - or _, and starts with a letter or digit')
+    .optional(),
+  tokens: z
+    .array(tokenSchema, 'must be a list of numbers, such as [22, 51]')
+    .max(MAX_CHOSEN_TOKENS, `a node has at most ${MAX_CHOSEN_TOKENS} chosen tokens`)
+    .readonly()
     .optional(),
 });
 
@@ -147,6 +160,12 @@ const settingsSchema = exactObject('setting', {
   compression: z.enum(['none', 'snappy']).default('none'),
   memtableBytes: byteCountSchema('memtableBytes', 256).default(256 * 1024),
   cacheBytes: byteCountSchema('cacheBytes', 0).default(1024 * 1024),
+  tokenRange: z
+    .tuple([tokenSchema, tokenSchema], 'must be the lowest and the highest token, such as [0, 63]')
+    .refine(([low, high]) => low < high, 'the lowest token must be less than the highest')
+    .readonly()
+    .optional(),
+  keyTokens: z.record(z.string(), tokenSchema, 'must map keys to tokens, such as {"lamp": 41}').optional(),
   replicasPerDc: replicasPerDcSchema.optional(),
   interDcLink: interDcLinkSchema.optional(),
 });
@@ -159,6 +178,8 @@ export interface NodeSettings {
   readonly capacity: number;
   readonly rack: string | undefined;
   readonly dc?: string;
+  /** Numbers in `tokenRange`. Absent if the node's tokens are hashed. */
+  readonly tokens?: readonly number[];
 }
 
 /** Validated settings with defaults applied. `nodes` is in the order given, not in ring order. */
@@ -208,7 +229,7 @@ export function settingsFrom(
   }
   const settings = withMinQuorums({
     ...withDatacenterDefaults(parsed.data, given),
-    nodes: expandNodeSettings(parsed.data.nodes),
+    nodes: withAllTokens(parsed.data, expandNodeSettings(parsed.data.nodes)),
   });
   const reasons = settingErrors(settings, executor);
   if (reasons.length > 0) throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
@@ -239,17 +260,25 @@ function issueMessage(issue: Issue, where?: PathLocator): string {
   return `${place}${name === '' || message.startsWith(`${name} `) ? message : `${name}: ${message}`}`;
 }
 
-export const nodeSettingsOf = ({ id, capacity, rack, dc }: z.output<typeof nodeSchema>): NodeSettings => ({
+export const nodeSettingsOf = ({ id, capacity, rack, dc, tokens }: z.output<typeof nodeSchema>): NodeSettings => ({
   id: nodeId(id),
   capacity,
   rack,
   ...dcField(dc),
+  ...tokensField(tokens),
 });
 
 const expandNodeSettings = (given: z.output<typeof nodesSchema>): readonly NodeSettings[] =>
   typeof given === 'number'
     ? Array.from({ length: given }, (_, i) => ({ id: nodeId(`n${i + 1}`), capacity: 1, rack: undefined }))
     : given.map(nodeSettingsOf);
+
+function withAllTokens(s: Omit<Settings, 'nodes'>, given: readonly NodeSettings[]): readonly NodeSettings[] {
+  if (s.tokenRange === undefined || given.length > MAX_NODES_WITH_TOKENS) return given;
+  const nodes = [...given];
+  for (const [i, node] of given.entries()) nodes[i] = withTokens(s, nodes, node);
+  return nodes;
+}
 
 function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
   const count = s.nodes.length;
@@ -267,6 +296,7 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
       ? [`${count} nodes are too many for Web Workers (at most ${MAX_WORKER_NODES}): use the in-process executor`]
       : []),
     ...placementErrors(s),
+    ...chosenTokenErrors(s),
     ...conflictSettingErrors(s),
     ...datacenterErrors(s),
     ...customFunctionErrors(s),
@@ -315,6 +345,26 @@ function placementErrors({ placement, partitions, nodes }: Settings): string[] {
           `partitions is ${partitions} but the capacities add up to ${capacity}: each unit of capacity needs a partition`,
         ]
       : []),
+  ];
+}
+
+function chosenTokenErrors(s: Settings): string[] {
+  const { nodes, placement, tokenRange, keyTokens } = s;
+  if (tokenRange === undefined) {
+    if (keyTokens !== undefined) return ['keyTokens needs a tokenRange, such as [0, 63]'];
+    const chosen = nodes.find(({ tokens }) => tokens !== undefined);
+    const error = chosen && tokenError(s, [], chosen);
+    return error === undefined ? [] : [describeReason(error)];
+  }
+  const [low, high] = tokenRange;
+  if (nodes.length > MAX_NODES_WITH_TOKENS) return [`tokenRange supports at most ${MAX_NODES_WITH_TOKENS} nodes`];
+  if (placement === 'equal-partitions') return ["tokenRange cannot be used with 'equal-partitions'"];
+  if (placement === 'modulo' && low < 0) return ["tokenRange cannot be negative with 'modulo'"];
+  return [
+    ...nodes.flatMap((node, i) => tokenError(s, nodes.slice(0, i), node) ?? []).map((error) => describeReason(error)),
+    ...Object.entries(keyTokens ?? {})
+      .filter(([, token]) => token < low || token > high)
+      .map(([key, token]) => `keyTokens: ${JSON.stringify(key)} is at ${token}, outside tokenRange ${low} to ${high}`),
   ];
 }
 

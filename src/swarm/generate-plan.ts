@@ -13,6 +13,7 @@ import { generateLongPartitions, generateShortHintWindow } from './generate-long
 import { generatePurges, generateShortGrace } from './generate-purges';
 import { withRandomQuorums } from './generate-quorums';
 import { generateRingChanges, hasRingChangeFeature, type MemberChanges } from './generate-ring-changes';
+import { generateChosenTokens } from './generate-tokens';
 import { generateWorkload } from './generate-workload';
 import type { Plan, PlanStep } from './plan';
 import { SCENARIO_NAMES, SCENARIOS, type ScenarioName } from './scenarios';
@@ -23,6 +24,8 @@ export interface PlanOptions {
   readonly config?: SettingsInput;
   /** Adds per-request quorums and, for most seeds, datacenters. */
   readonly quorums?: boolean;
+  /** Gives the ring chosen numbers. Ignored with `scenario`. */
+  readonly tokens?: boolean;
   /** Adds a scripted scenario to the plan; 'all' picks one by seed. Cannot be combined with `quorums`. */
   readonly scenario?: ScenarioName | 'all' | undefined;
 }
@@ -72,7 +75,7 @@ function scenarioPlan(seed: number, name: ScenarioName, { operations, config: gi
   };
 }
 
-function randomPlan(seed: number, { operations, config: given, quorums = false }: PlanOptions): Plan {
+function randomPlan(seed: number, { operations, config: given, quorums = false, tokens = false }: PlanOptions): Plan {
   const basic = generateConfig(randomStream(seed, 'swarm config'), given);
   const quorumRandom = randomStream(seed, 'swarm quorums');
   const generated = quorums ? { ...basic, ...generateDatacenters(quorumRandom, settingsFrom(basic), given) } : basic;
@@ -80,7 +83,8 @@ function randomPlan(seed: number, { operations, config: given, quorums = false }
   const shortWindows = generateShortHintWindow(partitionRandom, settingsFrom(generated));
   const purgeRandom = randomStream(seed, 'swarm purges');
   const shortGrace = generateShortGrace(purgeRandom, settingsFrom(generated), given);
-  const config = { ...generated, ...shortWindows, ...shortGrace, ...given };
+  const hashed = { ...generated, ...shortWindows, ...shortGrace, ...given };
+  const config = tokens ? { ...hashed, ...generateChosenTokens(randomStream(seed, 'swarm tokens'), hashed) } : hashed;
   const settings = settingsFrom(config);
   const features = new Set(generateFeatures(randomStream(seed, 'swarm features')));
   if (shortWindows !== undefined)

@@ -4,6 +4,7 @@
 import { dcField } from '../base/dc-field';
 import { type NodeId, nodeId } from '../base/ids';
 import { logUniform, pick } from '../base/random';
+import { tokensField, withTokens } from '../protocol/ring/chosen-tokens';
 import { datacentersOf } from '../protocol/ring/datacenters';
 import type { Features } from './features';
 import { type GeneratorContext, killAndStart, type PlannedJoin, stepAt } from './generate-faults';
@@ -102,12 +103,14 @@ function generateJoin(
   const racks = settings.nodes.flatMap(({ rack }) => (rack === undefined ? [] : [rack]));
   const dc = planned.datacenters.size === 0 ? undefined : planned.datacenters.get(replaces ?? pick(random, staying));
   if (dc !== undefined) planned.datacenters.set(id, dc);
-  const member = {
+  const earlier = [...settings.nodes, ...planned.joins.map((join) => join.member)];
+  const member = withTokens(settings, earlier, {
     id,
     capacity: settings.placement === 'consistent-hash' ? 1 : random.integer(1, 2),
     rack: racks.length === 0 ? undefined : pick(random, racks),
     ...dcField(dc),
-  };
+    ...tokensField(earlier.find((node) => node.id === replaces)?.tokens),
+  });
   planned.members = [...staying, id];
   planned.joins.push({ at: time, member });
   // Tries two seed nodes in case the first is down. If the first join succeeds, the second is rejected as a duplicate.

@@ -191,6 +191,7 @@ export type ConductorEvent =
       readonly capacity: number;
       readonly rack: string | undefined;
       readonly dc?: string;
+      readonly tokens?: readonly number[];
       readonly seed: NodeId;
       readonly replaces: NodeId | undefined;
     }

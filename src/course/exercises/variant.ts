@@ -32,7 +32,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
   if (variation === undefined) return undefined;
   if (
     settings.nodes.length > NODE_NAMES.length ||
-    settings.nodes.some(({ capacity, rack, dc }) => capacity > 1 || (rack ?? dc) !== undefined)
+    settings.nodes.some(({ capacity, rack, dc, tokens }) => capacity > 1 || (rack ?? dc ?? tokens) !== undefined)
   )
     throw new LabError(
       'bad-task',

@@ -135,6 +135,8 @@ export interface AddNodeOptions {
   readonly rack?: string;
   /** Required in a cluster with datacenters. A replacement inherits it. */
   readonly dc?: string;
+  /** Numbers in the cluster's `tokenRange`. Default: those of the replaced node, or the middle of the largest range. */
+  readonly tokens?: readonly number[];
   /** The live node that the new node contacts to join. Default: the first live member. */
   readonly seed?: string;
 }

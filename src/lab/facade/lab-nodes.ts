@@ -4,7 +4,9 @@ import { omitUndefined } from '../../base/collections';
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
+import { describeReason } from '../../base/reasons';
 import type { AddedNode } from '../../cluster/conductor/state/ring-tracker';
+import { tokenError, tokensField, withTokens } from '../../protocol/ring/chosen-tokens';
 import { joiningNodeOf, type RingChange } from '../../protocol/ring/configuration';
 import {
   MAX_WORKER_NODES,
@@ -19,14 +21,16 @@ import { requireNode } from '../api/arguments';
 import type { ExecutorName } from '../api/lab-api';
 
 export class LabNodes {
+  readonly #settings: Settings;
   readonly #executor: ExecutorName;
   readonly #present = new Map<NodeId, NodeSettings>();
   /** Every name ever used; node names are never reused. */
   readonly #used = new Set<string>();
 
-  constructor({ nodes }: Settings, executor: ExecutorName) {
+  constructor(settings: Settings, executor: ExecutorName) {
+    this.#settings = settings;
     this.#executor = executor;
-    for (const node of nodes) this.add({ member: node });
+    for (const node of settings.nodes) this.add({ member: node });
   }
 
   get names(): readonly NodeId[] {
@@ -51,8 +55,8 @@ export class LabNodes {
       if (event.kind === 'NodeLeft') this.#present.delete(event.subject);
       else if (event.kind === 'RingAdopted') for (const name of joiningNodeNames(event.changes)) this.#used.add(name);
       else if (event.kind === 'NodeAdded') {
-        const { subject: id, capacity, rack, dc } = event;
-        this.add({ member: { id, capacity, rack, ...dcField(dc) } });
+        const { subject: id, capacity, rack, dc, tokens } = event;
+        this.add({ member: { id, capacity, rack, ...dcField(dc), ...tokensField(tokens) } });
       }
     }
   }
@@ -66,7 +70,12 @@ export class LabNodes {
     const { id = this.#nextName(), seed, ...rest } = requireObject(given);
     const inherited = old === undefined ? undefined : this.#present.get(old);
     const parsed = nodeSchema.safeParse({
-      ...omitUndefined({ capacity: inherited?.capacity, rack: inherited?.rack, dc: inherited?.dc }),
+      ...omitUndefined({
+        capacity: inherited?.capacity,
+        rack: inherited?.rack,
+        dc: inherited?.dc,
+        tokens: inherited?.tokens,
+      }),
       ...rest,
       id,
     });
@@ -83,7 +92,10 @@ export class LabNodes {
       const message = `This cluster has ${this.#present.size} nodes, and at most ${MAX_WORKER_NODES} can be Web Workers: remove one first, or use the in-process executor.`;
       throw new LabError('too-many-nodes', message);
     }
-    const member = nodeSettingsOf(parsed.data);
+    const others = [...this.#present.values()].filter((node) => node.id !== old);
+    const member = withTokens(this.#settings, others, nodeSettingsOf(parsed.data));
+    const error = tokenError(this.#settings, others, member);
+    if (error !== undefined) throw badNodeError(describeReason(error));
     return { member, seed: this.#chooseSeedNode(seed, old, view), replaces: old };
   }
 
@@ -123,7 +135,7 @@ const joiningNodeNames = (changes: readonly RingChange[]): string[] =>
 const badNodeError = (why: string): LabError =>
   new LabError(
     'bad-node',
-    `Cannot add the node: ${why}. The options are id (letters and digits), capacity (1 to 64), rack, dc and seed (a live node to join through).`,
+    `Cannot add the node: ${why}. The options are id (letters and digits), capacity (1 to 64), rack, dc, tokens and seed (a live node to join through).`,
   );
 
 function requireObject(given: unknown): Record<string, unknown> {

@@ -38,5 +38,5 @@ export const RUN_FORMAT_DEFAULTS = {
   memtableBytes: 262_144,
   cacheBytes: 1_048_576,
 } as const satisfies Required<
-  Omit<SettingsInput, 'mergeFunction' | 'replicasPerDc' | 'interDcLink' | 'customFunction'>
+  Omit<SettingsInput, 'mergeFunction' | 'replicasPerDc' | 'interDcLink' | 'customFunction' | 'tokenRange' | 'keyTokens'>
 >;

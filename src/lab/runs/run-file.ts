@@ -2,7 +2,6 @@
 
 import { z } from 'zod';
 import { omitUndefined } from '../../base/collections';
-import { dcField } from '../../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
@@ -28,8 +27,9 @@ const VERSIONS = {
   quorumsAndDatacenters: 6,
   protocolRevisionAndStage: 7,
   ringRecovery: 8,
+  chosenTokens: 9,
 } as const;
-export const NEWEST_VERSION = VERSIONS.ringRecovery;
+export const NEWEST_VERSION = VERSIONS.chosenTokens;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -222,6 +222,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
+  if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
   if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
   if (protocol !== undefined || shown?.stage !== undefined) return VERSIONS.protocolRevisionAndStage;
   const logs = [commands, ...sessions.map((session) => session.commands)];
@@ -257,10 +258,11 @@ export function serialiseRun(run: Run): string {
 function nonDefaultSettings(settings: Settings): SettingsInput {
   const defaults: Readonly<Record<string, unknown>> = RUN_FORMAT_DEFAULTS;
   const nodes = settings.nodes.every(
-    ({ id, capacity, rack, dc }, i) => id === `n${i + 1}` && capacity === 1 && rack === undefined && dc === undefined,
+    ({ id, capacity, rack, dc, tokens }, i) =>
+      id === `n${i + 1}` && capacity === 1 && (rack ?? dc ?? tokens) === undefined,
   )
     ? settings.nodes.length
-    : settings.nodes.map(({ id, capacity, rack, dc }) => ({ id, capacity, ...(rack && { rack }), ...dcField(dc) }));
+    : settings.nodes.map(({ id, capacity, rack, ...rest }) => ({ id, capacity, ...(rack && { rack }), ...rest }));
   const changed = Object.entries({ ...settings, nodes }).filter(
     ([name, setting]) => JSON.stringify(setting) !== JSON.stringify(defaults[name]),
   );

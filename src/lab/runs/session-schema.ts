@@ -15,6 +15,7 @@ const member = exactObject('field', {
   capacity: count.min(1).max(64),
   rack: name.optional(),
   dc: name.optional(),
+  tokens: z.array(z.int()).max(64).optional(),
 });
 const change = z.discriminatedUnion('kind', [
   exactObject('field', { kind: z.literal('add'), member }),

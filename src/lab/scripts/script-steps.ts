@@ -41,6 +41,7 @@ const addOptions = exactObject('field', {
   capacity: z.number().optional(),
   rack: z.string().optional(),
   dc: z.string().optional(),
+  tokens: z.array(z.number()).readonly().optional(),
   seed: node.optional(),
 });
 
@@ -97,9 +98,9 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
   wipe: 'a node',
   flipBit: '[node, "log"], or "manifest" or "table"',
   importDisk: '[node, base64 of a zip]',
-  addNode: '{id?, capacity?, rack?, dc?, seed?}',
+  addNode: '{id?, capacity?, rack?, dc?, tokens?, seed?}',
   removeNode: 'a node',
-  replaceNode: '[node, {id?, capacity?, rack?, dc?, seed?}]',
+  replaceNode: '[node, {id?, capacity?, rack?, dc?, tokens?, seed?}]',
   pauseNode: 'a node',
   resumeNode: 'a node',
   setDisk: '[node, {latency}]',

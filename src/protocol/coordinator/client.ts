@@ -35,7 +35,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
       request: request.request,
       op,
       key,
-      token: core.ring.tokenOf(key).toString(),
+      token: core.ring.displayed(core.ring.tokenOf(key)).toString(),
       value: op === 'put' ? summarise(request.value) : undefined,
       context: op === 'get' ? undefined : request.context,
       client: request.client,

@@ -10,6 +10,7 @@ import type { NodeId } from '../../base/ids';
 import { type Reason, type ReasonCode, reasonFor } from '../../base/reasons';
 import { dcAssignmentError, dcShortageError } from '../datacenter-rules';
 import type { NodeSettings, Settings } from '../settings';
+import { tokenError } from './chosen-tokens';
 
 export type RingChange =
   | { readonly kind: 'add'; readonly member: NodeSettings }
@@ -223,7 +224,12 @@ export function ringChangeError(
   const leavingDc = members.find(({ id }) => id === leavingNode)?.dc;
   if (change.kind === 'replace' && leavingDc !== undefined && change.member.dc !== leavingDc)
     return reasonFor('dc-of-replacement', change.node, leavingDc);
-  return dcAssignmentError(settings.replicasPerDc, after) ?? placementError(settings, after);
+  const staying = members.filter(({ id }) => id !== leavingNode);
+  return (
+    dcAssignmentError(settings.replicasPerDc, after) ??
+    (joiningNode && tokenError(settings, staying, joiningNode)) ??
+    placementError(settings, after)
+  );
 }
 
 /** Returns a reason if the change would leave fewer nodes than replicas and must wait for an addition. */
@@ -243,6 +249,7 @@ export const isChangeValidAfter = (settings: Settings, known: readonly RingChang
 const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
   'too-few-partitions',
   'too-many-slots',
+  'token-taken',
   'dc-too-many-nodes',
 ]);
 

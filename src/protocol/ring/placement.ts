@@ -1,6 +1,5 @@
 // The interface of a placement strategy: its ranges, their owners and the position of a key's token.
 import type { NodeId } from '../../base/ids';
-import type { NodeSettings } from '../settings';
 
 export interface RingToken {
   /** A signed 64-bit token. `node` owns the range (previous token, this token]. */
@@ -18,8 +17,9 @@ export interface Placement {
 }
 
 /** Repeats each node once per unit of capacity (rule 6). */
-export const capacityUnits = (nodes: readonly NodeSettings[]): readonly NodeId[] =>
-  nodes.flatMap(({ id, capacity }) => Array.from({ length: capacity }, () => id));
+export const capacityUnits = (
+  nodes: readonly { readonly id: NodeId; readonly capacity: number }[],
+): readonly NodeId[] => nodes.flatMap(({ id, capacity }) => Array.from({ length: capacity }, () => id));
 
 /** Sorts tokens into ring order. Ties are broken by node name, so that all nodes agree. */
 export const sortTokens = (tokens: readonly RingToken[]): readonly RingToken[] =>

@@ -1,9 +1,11 @@
 // The hash ring: range ownership and preference lists (rules 2–6). It is a pure function of the settings and the
 // membership changes, so every node computes the same ring. Each placement strategy has its own file.
+
 import { assertUnreachable } from '../../base/assert';
 import { utf8 } from '../../base/bytes';
 import type { NodeId } from '../../base/ids';
 import type { Settings } from '../settings';
+import { chosenPlacement, numberAt, type TokenRange, tokenAt } from './chosen-tokens';
 import { joiningNodeOf, membersAfter, type RingChange, type RingMember } from './configuration';
 import { consistentHashPlacement } from './consistent-hash';
 import { type Datacenters, datacentersOf, homeReplicasFirst } from './datacenters';
@@ -19,7 +21,11 @@ export interface Ring extends Placement {
   readonly nodes: readonly NodeId[];
   /** The datacenter of every current or former member. */
   readonly datacenters: Datacenters;
+  /** Set if the ring has chosen numbers. Its `tokens` are 64-bit all the same. */
+  readonly tokenRange: TokenRange | undefined;
   tokenOf(key: string): bigint;
+  /** Returns a key's or a node's token as the user knows it: a number in `tokenRange`, or else the token itself. */
+  displayed(token: bigint): bigint;
   /** Returns the first node in the token's preference list. */
   ownerOf(token: bigint): NodeId;
   /** Returns the token's preference list: its `n` home replicas. */
@@ -34,7 +40,10 @@ export interface Ring extends Placement {
   walk(token: bigint): readonly NodeId[];
 }
 
-type RingSettings = Pick<Settings, 'nodes' | 'placement' | 'tokensPerNode' | 'partitions' | 'replicasPerDc'>;
+type RingSettings = Pick<
+  Settings,
+  'nodes' | 'placement' | 'tokensPerNode' | 'partitions' | 'replicasPerDc' | 'tokenRange' | 'keyTokens'
+>;
 
 const HASH_LITERAL = /^0x[0-9a-fA-F]{16}$/;
 const TOKEN_CACHE_KEYS = 4096;
@@ -57,7 +66,8 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   const nodes = members.map(({ id }) => id);
   const racks = racksOf(members);
   const walks = new Map<number, readonly NodeId[]>();
-  const { replicasPerDc } = settings;
+  const { replicasPerDc, tokenRange } = settings;
+  const isScaled = tokenRange !== undefined && settings.placement !== 'modulo';
   const datacenters = datacentersOf([...settings.nodes, ...changes.flatMap((change) => joiningNodeOf(change) ?? [])]);
   const extendedPreferenceOfArc = (arc: number): readonly NodeId[] => {
     const known = walks.get(arc);
@@ -91,10 +101,12 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     ...placement,
     nodes,
     datacenters,
+    tokenRange,
+    displayed: (token) => (isScaled ? BigInt(numberAt(tokenRange, token)) : token),
     tokenOf(key) {
       const known = keyTokens.get(key);
       if (known !== undefined) return known;
-      const token = tokenOf(key);
+      const token = tokenOfKey(settings, key);
       if (keyTokens.size >= TOKEN_CACHE_KEYS) keyTokens.clear();
       keyTokens.set(key, token);
       return token;
@@ -107,11 +119,20 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   };
 }
 
+// `modulo` divides the number itself, so that "41 mod 3" on paper gives the same node.
+function tokenOfKey({ tokenRange, keyTokens = {}, placement }: RingSettings, key: string): bigint {
+  if (tokenRange === undefined) return tokenOf(key);
+  const number = (Object.hasOwn(keyTokens, key) ? keyTokens[key] : undefined) ?? numberAt(tokenRange, tokenOf(key));
+  return placement === 'modulo' ? BigInt(number) : tokenAt(tokenRange, number);
+}
+
 function placementOf(
-  { placement, nodes, tokensPerNode, partitions }: RingSettings,
+  { placement, nodes, tokensPerNode, partitions, tokenRange }: RingSettings,
   members: readonly RingMember[],
   changes: readonly RingChange[],
 ): Placement {
+  if (tokenRange !== undefined && placement !== 'modulo' && members.every(({ tokens }) => tokens !== undefined))
+    return chosenPlacement(members, tokenRange);
   switch (placement) {
     case 'modulo':
       return moduloPlacement(members);

@@ -2,6 +2,7 @@
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
+import { tokensField } from '../../protocol/ring/chosen-tokens';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, RingView } from '../views/views';
 import type { Projection } from './projection';
@@ -87,8 +88,16 @@ export const ringProjection: Projection<RingState> = {
   },
 };
 
-const addedHostFromEvent = ({ subject, capacity, rack, dc, seed, replaces }: EventOf<'NodeAdded'>): AddedHost => ({
-  member: { id: subject, capacity, rack, ...dcField(dc) },
+const addedHostFromEvent = ({
+  subject,
+  capacity,
+  rack,
+  dc,
+  tokens,
+  seed,
+  replaces,
+}: EventOf<'NodeAdded'>): AddedHost => ({
+  member: { id: subject, capacity, rack, ...dcField(dc), ...tokensField(tokens) },
   seed,
   replaces,
 });

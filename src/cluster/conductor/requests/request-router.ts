@@ -190,7 +190,7 @@ export class RequestRouter {
 
   #traceReceived(request: ClientRequest, at: LabTime): void {
     const { key, op } = request;
-    const token = this.#ring.ring.tokenOf(key).toString();
+    const token = this.#ring.ring.displayed(this.#ring.ring.tokenOf(key)).toString();
     const value = request.op === 'put' ? summarise(request.value) : undefined;
     const context = request.op === 'get' ? undefined : request.context;
     const { request: id, client } = request;

@@ -1,9 +1,11 @@
 // Applies membership commands: starts joining nodes and submits removals to a member.
+
 import { assert } from '../../../base/assert';
 import { dcField } from '../../../base/dc-field';
 import type { LabTime, NodeId } from '../../../base/ids';
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
+import { tokensField } from '../../../protocol/ring/chosen-tokens';
 import { joiningNodeOf, leavingNodeOf, type RingChange } from '../../../protocol/ring/configuration';
 import { type AddedNode, ringChangeForAddedNode } from '../state/ring-tracker';
 import type { ClusterState } from './cluster-state';
@@ -29,13 +31,14 @@ export function* addNode(state: ClusterState, added: AddedNode, at: LabTime): St
 export function emitNodeAdded({ recorder }: ClusterState, { seed, change }: JoinSpec, at: LabTime): void {
   const member = joiningNodeOf(change);
   assert(member !== undefined, 'a join must specify the new node');
-  const { id: subject, capacity, rack, dc } = member;
+  const { id: subject, capacity, rack, dc, tokens } = member;
   recorder.recordLabEvent(at, {
     kind: 'NodeAdded',
     subject,
     capacity,
     rack,
     ...dcField(dc),
+    ...tokensField(tokens),
     seed,
     replaces: leavingNodeOf(change),
   });

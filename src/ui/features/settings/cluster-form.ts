@@ -14,6 +14,8 @@ export interface NodeFormValues {
   readonly capacity: string;
   readonly rack: string;
   readonly dc?: string | undefined;
+  /** Chosen ring positions, such as `22, 51`. */
+  readonly tokens?: string | undefined;
 }
 
 const settingsForDatacenters = (datacenters: readonly string[]) =>
@@ -25,6 +27,8 @@ export const datacentersInForm = (values: FormValues): readonly string[] =>
 export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],
+    ['tokenRange', settings.tokenRange?.join(' to ') ?? ''],
+    ['keyTokens', keyTokensText(settings)],
     ['mergeFunction', settings.mergeFunction ?? ''],
     ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
       const value = settingValue(settings, name);
@@ -34,7 +38,37 @@ export function toFormValues(settings: Settings): FormValues {
 }
 
 export const toNodeFormValues = (settings: Settings): readonly NodeFormValues[] =>
-  settings.nodes.map(({ id, capacity, rack, dc }) => ({ id, capacity: String(capacity), rack: rack ?? '', dc }));
+  settings.nodes.map(({ id, capacity, rack, dc, tokens }) => ({
+    id,
+    capacity: String(capacity),
+    rack: rack ?? '',
+    dc,
+    tokens: tokens?.join(', '),
+  }));
+
+export const keyTokensText = ({ keyTokens = {} }: Settings): string =>
+  Object.entries(keyTokens)
+    .map(([key, token]) => `${key} = ${token}`)
+    .join(', ');
+
+/** Reads `22, 51` or `0 to 63`. Anything else becomes NaN, so that validation rejects it. */
+const parseNumbers = (typed: string): number[] =>
+  typed
+    .replaceAll('−', '-')
+    .split(/(?:[\s,;]|to|\.\.)+|(?<=\d)[-–]/)
+    .filter((part) => part !== '')
+    .map(Number);
+
+/** Reads `lamp = 41, cart:alice = 7`. */
+const parseKeyTokens = (typed: string): Record<string, number> =>
+  Object.fromEntries(
+    typed.split(/(?<=\d)\s*,/).flatMap((entry) => {
+      const [, key = entry, token] = /^(.*)[=:]([^=:]*)$/.exec(entry) ?? [];
+      return entry.trim() === '' ? [] : [[key.trim(), parseNumberField(token)]];
+    }),
+  );
+
+const isFilled = (typed: unknown): typed is string => typeof typed === 'string' && typed.trim() !== '';
 
 /** Truncates or extends the node list. Each new node gets the first unused name and joins the smallest datacenter. */
 export function resizedNodes(
@@ -62,16 +96,19 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? parseNumberField(value) : value);
   }
   config.mergeFunction = mergeFunctionFromForm(values);
+  if (isFilled(values.tokenRange)) config.tokenRange = parseNumbers(values.tokenRange);
+  if (isFilled(values.keyTokens)) config.keyTokens = parseKeyTokens(values.keyTokens);
   const hasDefaultNodes = nodes.every(
-    ({ id, capacity, rack, dc }, i) =>
-      dc === undefined && id === `n${i + 1}` && Number(capacity) === 1 && rack.trim() === '',
+    ({ id, capacity, rack, dc, tokens }, i) =>
+      !isFilled(tokens) && dc === undefined && id === `n${i + 1}` && Number(capacity) === 1 && rack.trim() === '',
   );
   if (!hasDefaultNodes && nodes.length === count) {
-    config.nodes = nodes.map(({ id, capacity, rack, dc }) => ({
-      id,
+    config.nodes = nodes.map(({ id, capacity, rack, dc, tokens }) => ({
+      id: id.trim(),
       capacity: parseNumberField(capacity),
       ...(rack.trim() === '' ? {} : { rack: rack.trim() }),
       ...(dc === undefined ? {} : { dc }),
+      ...(isFilled(tokens) && { tokens: parseNumbers(tokens) }),
     }));
   }
   return config as ConfigInput;

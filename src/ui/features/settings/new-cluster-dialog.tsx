@@ -43,6 +43,20 @@ const SEED: NumberSetting = {
   min: Number.MIN_SAFE_INTEGER,
   range: 'any whole number',
 };
+const RING_NUMBERS = [
+  {
+    name: 'tokenRange',
+    label: 'Token range',
+    example: '0 to 63',
+    description: 'Optional. Replaces 64-bit hashes, so that you can choose the positions.',
+  },
+  {
+    name: 'keyTokens',
+    label: 'Key positions',
+    example: 'lamp = 41, pen = 7',
+    description: 'Other keys hash into the token range.',
+  },
+] as const;
 const DEFAULT_SEED = '1';
 const MAX_CUSTOM_NODES = 128;
 const PRESETS: Readonly<Record<string, ConfigInput>> = {
@@ -155,6 +169,18 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           <div className="sm:col-span-2 md:col-span-3">
             <NodeFields nodes={nodes} datacenters={datacenters} onChange={setNodes} />
           </div>
+          {RING_NUMBERS.map(({ name, label, example, description }) => (
+            <div key={name}>
+              <p className="mb-1">{label}</p>
+              <Input
+                aria-label={label}
+                value={String(values[name] ?? '')}
+                placeholder={example}
+                onChange={(typed) => setFieldValue(name, typed)}
+              />
+              <p className="mt-1 text-ink-2 text-xs">{description}</p>
+            </div>
+          ))}
         </section>
         {settingGroupsFor(datacenters).map((group) => (
           <fieldset key={group.title}>
@@ -206,14 +232,20 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
   return (
     <div className="mt-3">
       <p className="mb-1 text-ink-2">
-        Capacity (1 to 64){datacenters.length > 0 && ', datacenter'} and optional rack of each node
+        Name, capacity (1 to 64){datacenters.length > 0 && ', datacenter'}, and optional rack and ring positions of each
+        node
       </p>
       <div className="flex flex-wrap gap-x-4 gap-y-2">
-        {nodes.map(({ id: name, capacity, rack, dc }, index) => (
-          <div key={name} className="flex items-center gap-1.5 font-mono text-xs">
-            <span className="max-w-24 min-w-6 shrink-0 truncate" title={name}>
-              {name}
-            </span>
+        {nodes.map(({ id: name, capacity, rack, dc, tokens = '' }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the name is being edited, and rows never move
+          <div key={index} className="flex items-center gap-1.5 font-mono text-xs">
+            <Input
+              value={name}
+              maxLength={32}
+              aria-label={`Name of node ${index + 1}`}
+              onChange={(typed) => changeNode(index, { id: typed })}
+              className="h-7 max-w-16"
+            />
             <Input
               type="number"
               min={CAPACITY.min}
@@ -240,6 +272,13 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
               aria-label={`Rack of ${name}`}
               onChange={(typed) => changeNode(index, { rack: typed })}
               className="h-7 max-w-20"
+            />
+            <Input
+              value={tokens}
+              placeholder="positions"
+              aria-label={`Positions of ${name}`}
+              onChange={(typed) => changeNode(index, { tokens: typed })}
+              className="h-7 max-w-24"
             />
           </div>
         ))}

@@ -1,4 +1,5 @@
 // Lists the running cluster's settings. They are read-only so that the run stays reproducible.
+
 import { Lock } from 'lucide-react';
 import type { Settings } from '../../../trace/events/event';
 import { copyText } from '../../browser/clipboard';
@@ -12,6 +13,7 @@ import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useAreSettingsHidden } from '../../state/exercise-state';
 import { openDialog } from '../../state/ui-store';
+import { keyTokensText } from './cluster-form';
 import { describeSetting, settingValue, valueText } from './setting';
 import { settingGroupsFor } from './settings-catalogue';
 
@@ -92,7 +94,7 @@ function settingSections(settings: Settings) {
   const nodes = {
     name: 'nodes',
     value: nodesText(settings),
-    description: 'The initial nodes, with ×capacity, @rack and (datacenter) where set.',
+    description: 'The initial nodes, with [tokens], ×capacity, @rack and (datacenter) where set.',
   };
   return settingGroupsFor(datacenterNames(settings)).map(({ title, settings: described }) => {
     const lines = described.map((setting) => {
@@ -108,13 +110,19 @@ function settingSections(settings: Settings) {
     return {
       title,
       lines: [
-        ...(title === 'Ring' ? [nodes, ...customFunctionLines(settings)] : []),
+        ...(title === 'Ring' ? [nodes, ...chosenTokenLines(settings), ...customFunctionLines(settings)] : []),
         ...lines,
         ...(isAboutMerging ? [merging] : []),
       ],
     };
   });
 }
+
+const chosenTokenLines = (settings: Settings) =>
+  [
+    { name: 'tokenRange', value: settings.tokenRange?.join(' to ') ?? '', description: 'The numbers on the ring.' },
+    { name: 'keyTokens', value: keyTokensText(settings), description: 'Other keys hash into the token range.' },
+  ].filter(({ value }) => value !== '');
 
 const customFunctionLines = ({ customFunction }: Settings) =>
   customFunction === undefined
@@ -130,7 +138,7 @@ const customFunctionLines = ({ customFunction }: Settings) =>
 const nodesText = (s: Settings): string =>
   s.nodes
     .map(
-      ({ id, capacity, rack, dc }) =>
-        `${id}${capacity === 1 ? '' : ` ×${capacity}`}${rack === undefined ? '' : `@${rack}`}${dc === undefined ? '' : `\u00a0(${dc})`}`,
+      ({ id, capacity, rack, dc, tokens }) =>
+        `${id}${tokens === undefined ? '' : `[${tokens}]`}${capacity === 1 ? '' : ` ×${capacity}`}${rack === undefined ? '' : `@${rack}`}${dc === undefined ? '' : `\u00a0(${dc})`}`,
     )
     .join(' ');

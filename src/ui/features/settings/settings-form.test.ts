@@ -24,6 +24,20 @@ describe('the settings form', () => {
     for (const setting of all) expect(setting.description).toMatch(/\.$/);
   });
 
+  it('reads node names, ring positions and key positions, and shows them again', () => {
+    const values = {
+      ...toFormValues(defaultSettings()),
+      nodes: '3',
+      tokenRange: '-8 to 63',
+      keyTokens: 'a:1 = 41, b: -2',
+    };
+    const nodes = ['22, 51', '-5', ''].map((tokens, i) => ({ id: 'ABC'.charAt(i), capacity: '1', rack: '', tokens }));
+    const settings = settingsFor(configFromForm(values, nodes));
+    expect(settings).toMatchObject({ tokenRange: [-8, 63], keyTokens: { 'a:1': 41, b: -2 } });
+    expect(settings.nodes.map(({ tokens }) => tokens)).toEqual([[22, 51], [-5], [36]]);
+    expect(settingsFor(configFromForm(toFormValues(settings), toNodeFormValues(settings)))).toEqual(settings);
+  });
+
   it('states the bounds that the lab enforces', () => {
     const isRejected = (name: string, value: number) => {
       const values = { ...toFormValues(defaultSettings()), [name]: String(value) };
