@@ -5,13 +5,16 @@ import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignm
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { createRowMatcher } from './match-rows';
 import { scoreText } from './reports';
-import { type Cell, type Row, replaceCells, type Sheet, sheetError } from './sheet';
+import { type Cell, hasUnknownStatuses, type Row, replaceCells, type Sheet, sheetError } from './sheet';
 
 /** Marks feedback comments as written by Ringside, so that regrading may replace them. */
 const FEEDBACK_PREFIX = 'Ringside: ';
 
 const ENCODING_NOTE =
   'The sheet is not in UTF-8, so it was read as Windows-1252. If its names look wrong, save it from Excel as “CSV UTF-8”.';
+
+const DRAFTS_NOTE =
+  'Drafts could not be checked, because the worksheet’s statuses were not recognised. Look for drafts in Moodle, or download the worksheet in English.';
 
 export interface FilledSheet {
   readonly text: string;
@@ -79,6 +82,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
         values.set(comment, feedbackHtml(student));
     }
   }
+  if (filled > 0 && hasUnknownStatuses(sheet)) notes.add(DRAFTS_NOTE);
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
   return { text: replaceCells(sheet, values), filled, notes: [...notes] };
 }

@@ -324,3 +324,19 @@ it.each([
   expect([grades, flags]).toEqual(['11', [expect.stringContaining('draft')]]);
   expect(notes.match(/.*draft/g)).toEqual(['Ann (Participant 1): the graded file is a draft']);
 });
+
+it.each([
+  ['Status', 'Utkast (ej inlämnad)', 'Inlämnad för betygsättning', 1],
+  ['Stav', 'Odesláno k hodnocení', 'Odesláno k hodnocení', 1],
+  ['Status', 'Submitted for grading', 'No submission', 0],
+  ['Stato', 'Consegnato per la valutazione', 'Consegnato per la valutazione', 0],
+  ['Email address', 'a1@example.org', 'b2@example.org', 0],
+])('says once if drafts could not be checked (%s: %s)', async (heading, ann, bo, count) => {
+  const sheet = `Identifier,Full name,${heading},Grade\nParticipant 1,Ann,${ann},\nParticipant 2,Bo,${bo},`;
+  const { grades, notes, flags } = await gradeWithSheet(sheet, {
+    'Ann_1_assignsubmission_file/a.json': ['Ann', 'a1'],
+    'Bo_2_assignsubmission_file/a.json': ['Bo', 'b2'],
+  });
+  expect([grades, flags]).toEqual(['11', []]);
+  expect(notes.match(/Drafts could not be checked/g) ?? []).toHaveLength(count);
+});

@@ -51,6 +51,11 @@ const GROUP_HEADING = /^(Group|Groupe|Groep|Grupp[eo]?|Grup[ao]|Ryhmä|Skupina|�
 /** Matches the start of Moodle's status “Draft (not submitted)” in several languages. */
 const DRAFT_STATUS =
   /^(Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Kladwerk|Juodraštis|Черновик|مسودة|下書き|草稿) ?[(（]/i;
+/** Matches the start of “Submitted for grading” in the same languages. */
+const SUBMITTED_STATUS =
+  /^(Submitted for|Zur Bewertung abgegeben|Remis pour|Enviado para (calificar|avaliação)|Submetido para|Consegnato per|Ingestuurd om|Pateikta vertinimui|Отправлено для|مسلمة للتقييم|評定のために提出|已提交)/i;
+/** The English headings of a worksheet, apart from the status and those above. */
+const OTHER_HEADING = /^(Identifier|(Maximum )?Grade.*|Last modified.*|Feedback comments)$/i;
 /** Matches Moodle's identifier `Participant 123` in any language. */
 const MOODLE_IDENTIFIER = /^\p{L}\D*(\d+)$/u;
 
@@ -116,6 +121,15 @@ function readStudentRow(
     label: `${name} (${identifier || (ids[0] ?? 'no id')})`.trim(),
     isDraft: statuses.some((status) => DRAFT_STATUS.test(status)),
   };
+}
+
+/** Whether the sheet is a Moodle worksheet in a language whose drafts are not recognised. */
+export function hasUnknownStatuses({ lms, headings, students }: Sheet): boolean {
+  const known = [STUDENT_ID_HEADING, NAME_HEADING, GROUP_HEADING, OTHER_HEADING];
+  const mayHaveStatus = headings.some((heading) => !known.some((pattern) => pattern.test(heading)));
+  const isRecognised = ({ isDraft, cells }: SheetStudent): boolean =>
+    isDraft || cells.some(({ value }) => SUBMITTED_STATUS.test(value));
+  return lms === 'Moodle' && mayHaveStatus && !students.some(isRecognised);
 }
 
 export function checkSheetSize(sizeBytes: number): void {
