@@ -113,7 +113,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await button(ring, 'Next').click();
     await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
       'href',
-      '/#lesson=consistent-hashing/2',
+      /^http:\/\/[^/]+\/#lesson=consistent-hashing\/2$/,
     );
   });
 

@@ -1,6 +1,6 @@
 // The browser's Back and Forward buttons move between views, dialogs and lessons.
 import type { Page } from '@playwright/test';
-import { openQuiet, runCommand } from './support/lab-page';
+import { inPage, openQuiet, runCommand } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const showView = (page: Page, view: string) =>
@@ -70,4 +70,17 @@ test('Back stays in a branch while it returns through the branch’s views', asy
   await goBack(page);
   await expectView(page, 'gossip');
   await expect(strip).toBeVisible();
+});
+
+test('Back returns through the views of an exercise after its attempt was saved', async ({ page }) => {
+  const card = page.getByRole('complementary', { name: 'Exercise' });
+  await page.goto('/#exercise=two-truths');
+  await expect(card).toContainText('0 commands');
+  await showView(page, 'Gossip');
+  await inPage(page, (lab) => lab.kill('n3'));
+  await expect(card).toContainText('1 command');
+  await showView(page, 'Merkle');
+  await goBack(page);
+  await expectView(page, 'gossip');
+  await expect(card).toContainText('1 command');
 });

@@ -12,6 +12,7 @@ import {
   openLanes,
   operations,
   putByHand,
+  ringNode,
   runCommand,
   toast,
 } from './support/lab-page';
@@ -203,4 +204,26 @@ test('a reload returns to the displayed branch, with its name, its own commands 
   await page.reload();
   await expect(toast(page)).toHaveText(/^The run “what if” could not be reopened/);
   await expect(strip(page)).toBeHidden();
+});
+
+test('a tab that is discarded while hidden keeps its branch and its form', async ({ page }) => {
+  // A discarded tab gets no events, so suppress those of the reload.
+  await page.addInitScript(() => {
+    for (const type of ['pagehide', 'visibilitychange'])
+      addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);
+  });
+  await openPaused(page, 1);
+  await inPage(page, (lab) => lab.runFor(1000));
+  await client(page).getByLabel('Key').fill('typed');
+  await runCommand(page, 'Branch from here');
+  await strip(page).getByLabel('Name of this run').fill('what if');
+  await runCommand(page, 'Kill n2');
+  await page.evaluate(() => {
+    Object.defineProperty(document, 'hidden', { value: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  });
+  await page.reload();
+  await expect(strip(page).getByLabel('Name of this run')).toHaveValue('what if');
+  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+  await expect(client(page).getByLabel('Key')).toHaveValue('typed');
 });

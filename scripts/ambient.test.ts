@@ -1,4 +1,5 @@
 // The lint rule against global clocks and randomness applies to the deterministic folders, and only to those.
+// Likewise, only one module of the UI may use the address and the history.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,6 +10,7 @@ const root = join(import.meta.dirname, '..');
 
 const GLOBALS = 'lint/style/noRestrictedGlobals';
 const MEMBERS = 'plugin';
+const address = 'export const value = () => location.hash + history.length;\n';
 const both = 'export const value = () => Date.now() + Math.random();\n';
 
 /** Test cases: name, file path, source and expected lint violations. */
@@ -33,6 +35,9 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
   ...['src/cluster/wall-clock.ts', 'src/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(
     (path) => [`${path} may use them`, path, both, []] as const,
   ),
+  ['the UI may not use the address', 'src/ui/link.ts', address, [GLOBALS]],
+  ['nor reach it through window', 'src/ui/back.ts', 'export const back = () => window.history.back();\n', [MEMBERS]],
+  ['address.ts may use it', 'src/ui/browser/address.ts', address, []],
   [
     'pure arithmetic and worker messages are allowed',
     'src/cluster/node/node.worker.ts',
@@ -46,7 +51,7 @@ function lint(): readonly { readonly category: string; readonly location: { read
   const projectDir = mkdtempSync(join(tmpdir(), 'ambient-'));
   try {
     mkdirSync(join(projectDir, 'scripts/lint'), { recursive: true });
-    for (const file of ['biome.json', 'scripts/lint/ambient.grit'])
+    for (const file of ['biome.json', 'scripts/lint/ambient.grit', 'scripts/lint/address.grit'])
       copyFileSync(join(root, file), join(projectDir, file));
     writeFileSync(join(projectDir, '.gitignore'), 'dist\n');
     for (const [, path, source] of FILES) {
@@ -64,7 +69,7 @@ function lint(): readonly { readonly category: string; readonly location: { read
 
 const diagnostics = lint();
 
-test.each(FILES)('the lint rule against global clocks and randomness: %s', (_name, path, _source, broken) => {
+test.each(FILES)('the lint rules against globals: %s', (_name, path, _source, broken) => {
   const found = diagnostics.filter(({ location }) => location.path === path).map(({ category }) => category);
   expect([...new Set(found)].sort()).toEqual(broken);
 });

@@ -193,6 +193,20 @@ async function lesson(): Promise<void> {
   expect(await page.evaluate((lab) => lab.events({ kind: 'RequestAnswered' }).length)).toBeGreaterThan(0);
 }
 
+/** WebKit throws after 100 history writes in ten seconds, and Firefox after 200. */
+async function rapidViewChanges(): Promise<void> {
+  await page.load('stage=gossip');
+  await waitFor('[data-stage=gossip]');
+  await page.evaluate(() => {
+    const views = document.querySelectorAll<HTMLElement>('[aria-label=View] [role=radio]');
+    for (let i = 0; i < 250; i++) views[1 + (i % 2)]?.click();
+    views[views.length - 1]?.click();
+  });
+  await expect.poll(() => page.evaluate(() => location.hash)).toBe('#stage=storage');
+  await page.evaluate(() => history.back());
+  await expect.poll(() => textOf('[data-stage=storage]')).toBeUndefined();
+}
+
 async function studentPage(): Promise<void> {
   const teacher = new TeacherClient(page.classroom.url, { secret: randomSecret(), key: page.classroom.key });
   onTestFinished(teacher.close);
@@ -254,6 +268,7 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   it('replays a link from an earlier release to its recorded trace hash', long, releasedLink);
   it('grades an exercise', options, exercise);
   it('plays a lesson to its end', options, lesson);
+  it('keeps the address and Back working when views change faster than history may', long, rapidViewChanges);
   it('joins a live class as a student, votes, rejoins and edits the cart', long, studentPage);
   // e2e/offline.spec.ts covers offline use in Chromium.
   if (name !== 'Chromium') it('reloads, and opens the editor and a lesson, with the server stopped', long, offline);

@@ -14,6 +14,7 @@ import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } f
 import { relayLab, watchLab } from '../tabs/watched-lab';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
+import { onPageHidden } from './page-hidden';
 import { restoreHistory } from './restore-history';
 
 export type PageLab =
@@ -232,11 +233,10 @@ async function openOwnedLab(options: OpenOptions): Promise<RingLab> {
   const lab = await RingLab.open(options, openWorkerConductor);
   const { name } = options;
   removeLegacyRecord(name);
-  const saveClockOnLeave = (): void => saveClock(name, lab);
   const offRelay = relayLab(name, lab);
   const offPersistence = requestPersistence(lab);
   const cancelRestore = restoreHistory(lab);
-  window.addEventListener('pagehide', saveClockOnLeave);
+  const offHidden = onPageHidden(() => saveClock(name, lab));
   owned = {
     lab,
     name,
@@ -244,7 +244,7 @@ async function openOwnedLab(options: OpenOptions): Promise<RingLab> {
       offPersistence();
       cancelRestore();
       offRelay();
-      window.removeEventListener('pagehide', saveClockOnLeave);
+      offHidden();
     },
   };
   if (displayedRun === undefined) exposeGlobally(lab);

@@ -2,6 +2,7 @@
 // to start.
 
 import { useEffect } from 'react';
+import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
@@ -12,8 +13,8 @@ import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/file-import/drop-handler';
 import { LessonLoadingPage } from '../features/lessons/lesson-loading-page';
-import { useRoute } from '../features/lessons/lesson-routes';
 import { useIsLessonLoading, useShownLesson } from '../state/lesson-player';
+import { parseTeacherRoute, useRoute } from '../state/routes';
 import { useTeaching } from '../state/teaching';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
@@ -156,10 +157,9 @@ function openLiveClass(key?: string): void {
 }
 
 function openTeacherLink(): boolean {
-  const { hash, pathname, search } = window.location;
-  const key = /^#teach=(.*)/.exec(hash)?.[1];
+  const key = parseTeacherRoute(currentHash());
   if (key === undefined) return false;
-  window.history.replaceState(null, '', pathname + search); // hide the teacher's key: the screen may be projected
+  replaceHash(''); // hide the teacher's key: the screen may be projected
   openLiveClass(key);
   return true;
 }
@@ -168,7 +168,6 @@ function openTeacherLink(): boolean {
 function useLiveClass(): void {
   useEffect(() => {
     if (!openTeacherLink() && useTeaching.getState().isTeaching) openLiveClass();
-    window.addEventListener('hashchange', openTeacherLink);
-    return () => window.removeEventListener('hashchange', openTeacherLink);
+    return onHashChange(openTeacherLink);
   }, []);
 }

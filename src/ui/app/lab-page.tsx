@@ -1,5 +1,7 @@
 // The page for an open lab: top bar, banners, responsive layout, dialogs, shortcuts and screen-reader announcements.
+
 import { useEffect, useInsertionEffect, useState } from 'react';
+import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
@@ -8,11 +10,11 @@ import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
 import { PlainPlayer } from '../features/playback/player';
 import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
+import { parseDialogRoute } from '../state/routes';
 import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
-import { dialogFromUrl } from '../state/view-history';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';
 import { StagePanel } from './layout/stage-panel';
@@ -87,11 +89,10 @@ function useLargeType(enabled: boolean): void {
 function useDialogRoute(): void {
   useEffect(() => {
     const openRoutedDialog = (): void => {
-      const dialog = dialogFromUrl();
+      const dialog = parseDialogRoute(currentHash());
       if (dialog !== undefined) useUiStore.getState().choose({ dialog });
     };
     openRoutedDialog();
-    window.addEventListener('hashchange', openRoutedDialog);
-    return () => window.removeEventListener('hashchange', openRoutedDialog);
+    return onHashChange(openRoutedDialog);
   }, []);
 }

@@ -1,14 +1,17 @@
 // Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster.
+
 import { useEffect } from 'react';
 import { thrownMessage } from '../../base/lab-error';
+import { currentHash, onHashChange, redirect } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
-import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
+import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/sharing/shared-view-state';
 import { autoResume } from '../state/auto-pause';
 import { returnToLesson } from '../state/lesson-experiment';
 import { isBuiltInLesson, isLessonFinished, leaveLesson, startLesson, useLessonPlayer } from '../state/lesson-player';
+import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
 import {
   labOf,
   MAIN_RUN,
@@ -20,7 +23,7 @@ import {
   waitUntilNoRunOpening,
 } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
-import { recordViewHistory, stageFromUrl, withoutHistoryEntry } from '../state/view-history';
+import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
 
 const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
@@ -32,29 +35,29 @@ export function useRunRoute(): void {
     const openCurrentUrl = (): void => {
       navigation.abort();
       navigation = new AbortController();
-      void openLinkOrRestoreUrl(window.location.hash, navigation.signal);
+      void openLinkOrRestoreUrl(currentHash(), navigation.signal);
     };
-    const onHashChange = ({ oldURL }: HashChangeEvent): void => {
-      const { hash } = window.location;
-      const leavesRun = OPENS_A_RUN.test(oldURL) || (shownRun(useRuns.getState())?.route ?? '') !== '';
-      const stage = stageFromUrl() ?? (hash === '' && oldURL.includes('#stage=') ? 'ring' : undefined);
+    const onNavigation = (previousHash: string): void => {
+      const hash = currentHash();
+      const leavesRun = OPENS_A_RUN.test(previousHash) || (shownRun(useRuns.getState())?.route ?? '') !== '';
+      const stage = parseStageRoute(hash) ?? (hash === '' && previousHash.startsWith('#stage=') ? 'ring' : undefined);
       withoutHistoryEntry(() => {
         if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
         if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
       });
       openCurrentUrl();
     };
-    const linked = stageFromUrl();
+    const linked = parseStageRoute(currentHash());
     if (linked !== undefined) choose({ stage: linked });
     // A shared run is restored with the commands given since it was opened, so its link must not open it a second time.
     const { signal } = navigation;
     const resumed = resumeWorkspace();
-    if (!window.location.hash.startsWith('#run=') || readMainPlayback() === undefined) openCurrentUrl();
+    if (!currentHash().startsWith('#run=') || readMainPlayback() === undefined) openCurrentUrl();
     else void resumed.then(() => signal.aborted || openCurrentUrl());
-    window.addEventListener('hashchange', onHashChange);
+    const stopListening = onHashChange(onNavigation);
     const stopRecording = recordViewHistory();
     return () => {
-      window.removeEventListener('hashchange', onHashChange);
+      stopListening();
       stopRecording();
     };
   }, []);
@@ -75,13 +78,13 @@ async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<
     if (signal.aborted) return;
     if (parseLessonRoute(hash) !== undefined) {
       toast.error(thrownMessage(thrown));
-      window.location.replace(COURSE_ROUTE);
+      redirect(COURSE_ROUTE);
       return;
     }
     toast.error(thrownMessage(thrown), { duration: Number.POSITIVE_INFINITY, closeButton: true });
   }
   await waitUntilNoRunOpening();
-  if (!signal.aborted && window.location.hash === hash) restoreRunUrl();
+  if (!signal.aborted && currentHash() === hash) restoreRunUrl();
 }
 
 /** Resolves to false if the user cancels loading the linked run. Rejects with a LabError. */

@@ -1,7 +1,9 @@
 // Whether this page is an embed (docs/hosting.md). An embed uses no browser storage, so it shares nothing with other
 // embeds or with the visitor's own cluster and progress.
 
-export const IS_EMBED = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed');
+import { queryParameter } from './address';
+
+export const IS_EMBED = queryParameter('embed') !== undefined;
 
 /** An embed that is not focused must not move the focus: it would steal keyboard input from the host page. */
 export const mayMoveFocus = (): boolean => !IS_EMBED || document.hasFocus();

@@ -1,12 +1,14 @@
 // Registers the service worker and offers updates (docs/hosting.md). Loaded after the first render.
+
 import { create } from 'zustand';
 import { buildCacheName, type CacheStatus } from '../service-worker/build-name';
+import { pageUrl, reloadPage } from './address';
 import { IS_EMBED } from './embedding';
 import { toast } from './toast';
 
 const UPDATE_TOAST = 'update';
 
-const siteUrl = (): string => new URL('.', location.href).href;
+const siteUrl = (): string => new URL('.', pageUrl()).href;
 
 export const useCacheStatus = create<CacheStatus>()(() => ({ cachedBuild: undefined }));
 
@@ -64,7 +66,7 @@ function offerUpdate(): void {
     id: UPDATE_TOAST,
     description: 'This tab keeps the current version until you reload.',
     duration: Number.POSITIVE_INFINITY,
-    action: { label: 'Reload', onClick: () => location.reload() },
+    action: { label: 'Reload', onClick: reloadPage },
     cancel: { label: 'Later', onClick: () => undefined },
   });
 }

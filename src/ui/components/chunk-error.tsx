@@ -2,6 +2,7 @@
 
 import { useId, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import { currentUrl } from '../browser/address';
 import { cancelFailedLoads, retryFailedLoads, useFailedLoads } from '../browser/chunk-retry';
 import { Button } from './button';
 
@@ -68,7 +69,7 @@ function ChunkErrorDialog({ wasRetried }: { readonly wasRetried: boolean }) {
           Retry
         </Button>
         {wasRetried && (
-          <Button onClick={() => window.open(window.location.href, '_blank', 'noopener')}>Open in a new tab</Button>
+          <Button onClick={() => window.open(currentUrl(), '_blank', 'noopener')}>Open in a new tab</Button>
         )}
         <Button onClick={cancelFailedLoads}>Cancel</Button>
       </div>

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
 import { useAppearance } from '../app/use-appearance';
+import { pageUrl } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
@@ -12,9 +13,10 @@ import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
-import { parseLessonRoute, startBuiltInLesson } from '../features/lessons/lesson-routes';
+import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/sharing/shared-view-state';
 import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer } from '../state/lesson-player';
+import { parseLessonRoute } from '../state/routes';
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
 import { EmbedPage } from './embed-page';
@@ -74,7 +76,7 @@ function FullPageLink({ hash }: { readonly hash: string }) {
   const route = useLessonPlayer(({ active }) => (active === undefined ? hash : stepRoute(active)));
   return (
     <a
-      href={window.location.pathname + route}
+      href={pageUrl(route)}
       target="_blank"
       rel="noopener"
       className="flex h-8 shrink-0 items-center gap-1 rounded-sm font-medium text-accent hover:underline"

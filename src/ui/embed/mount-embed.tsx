@@ -1,6 +1,7 @@
 // Mounts an embed: one lesson, exercise or run in another page's frame, without the visitor's own cluster.
 
 import { createRoot } from 'react-dom/client';
+import { currentHash, onHashChange, queryParameter, reloadPage } from '../browser/address';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { useUiStore } from '../state/ui-store';
 import styles from './embed.css?inline';
@@ -8,17 +9,17 @@ import { EmbedApp } from './embed-app';
 import { trackVisibility } from './visibility';
 
 export function mountEmbed(root: HTMLElement): void {
-  const theme = new URLSearchParams(window.location.search).get('theme');
+  const theme = queryParameter('theme');
   if (theme === 'light' || theme === 'dark') useUiStore.getState().choose({ theme });
   trackVisibility(root);
   letHostPageScroll();
   watchForBlockedForms();
   // The browser does not reload an iframe when only the fragment of its `src` changes.
-  window.addEventListener('hashchange', () => window.location.reload());
+  onHashChange(reloadPage);
   createRoot(root).render(
     <>
       <style>{styles}</style>
-      <EmbedApp hash={window.location.hash} />
+      <EmbedApp hash={currentHash()} />
     </>,
   );
 }

@@ -31,6 +31,3 @@ export function saveEnrolment(enrolment: Enrolment): void {
   inMemory = [enrolment, ...readEnrolments().filter(({ id }) => id !== enrolment.id)].slice(0, MAX_ENROLMENTS);
   writeStored(STORAGE_KEY, inMemory);
 }
-
-/** The address of an assignment that the student has started in this browser. */
-export const assignmentRoute = (id: string): string => `#assignment/${id}`;

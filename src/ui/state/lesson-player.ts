@@ -1,4 +1,5 @@
 // Plays a lesson in its own run. The run advances only to the current step, so no panel can reveal a later outcome.
+
 import { create } from 'zustand';
 import { addTime, type LabTime, labTime } from '../../base/ids';
 import type { NarratedStep } from '../../course/lessons/narrate-lesson';
@@ -7,6 +8,7 @@ import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import type { Run } from '../../lab/runs/run-file';
+import { currentHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast, withErrorToast } from '../browser/toast';
 import { markLessonDone, markTask, recordPrediction } from './course-progress';
@@ -195,7 +197,7 @@ async function showStep(
   const { active } = useLessonPlayer.getState();
   if (active === undefined) return false;
   const change = ++latestChange;
-  const address = window.location.hash;
+  const address = currentHash();
   const isCurrent = () => change === latestChange && useLessonPlayer.getState().active?.text === active.text;
   try {
     if (moves !== undefined || active.story.steps[changes.step]?.run !== active.recording)
@@ -216,7 +218,7 @@ async function showStep(
       return true;
     }
     // Opening the recording would return a user who has just navigated away to this lesson.
-    if (shownLesson() === undefined || window.location.hash !== address) return false;
+    if (shownLesson() === undefined || currentHash() !== address) return false;
     return await openRuns(LESSON_RERUN, { activity: 'lesson' }, async (replay, signal) => {
       const route = stepRoute({ ...active, ...changes });
       // The in-process executor starts faster than Web Workers and produces the same trace.

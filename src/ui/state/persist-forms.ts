@@ -1,6 +1,8 @@
 // Persists the main cluster's client forms across reloads.
+
 import { z } from 'zod';
 import { loadQuorumFields } from '../../lab/api/quorum-schema';
+import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, DEFAULT_FORM } from './client-form';
 import { mainRunForms } from './runs';
@@ -26,7 +28,7 @@ const fieldsSchema = z.object({
   ),
 });
 
-/** Restores the saved forms and saves them again on `pagehide`. */
+/** Restores the saved forms and saves them again when the page is hidden or closed. */
 export function persistForms(): void {
   const { clients, choose } = useUiStore.getState();
   const saved = readStored(STORAGE_KEY, fieldsSchema);
@@ -37,7 +39,7 @@ export function persistForms(): void {
       ...(clients.includes(saved.client) ? { client: saved.client } : {}),
     });
   }
-  window.addEventListener('pagehide', () => {
+  onPageHidden(() => {
     const { client } = useUiStore.getState();
     const forms = [...mainRunForms()].map(([name, form]) => [name, toStoredForm(form)] as const);
     writeStored(STORAGE_KEY, { client, forms: Object.fromEntries(forms) });

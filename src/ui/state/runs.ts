@@ -1,5 +1,6 @@
 // The open runs: the user's main cluster and any replays or branches. One of them is displayed. Only this module opens,
 // replaces and closes runs, and it keeps the URL pointing to the displayed run.
+
 import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -7,6 +8,7 @@ import type { ExecutorName, ObservableLab } from '../../lab/api/lab-api';
 import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
 import type { PageRun, PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
+import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
 import { autoPause, autoResume } from './auto-pause';
@@ -199,8 +201,9 @@ function beginOpeningRun(name: string, activity: Activity | undefined, outerSign
   };
   report(0);
   previous?.cancel(); // must follow `report`, or `waitUntilNoRunOpening` would see `opening` unset and resolve
-  const { hash } = window.location;
-  window.addEventListener('hashchange', () => window.location.hash !== hash && end(), { signal });
+  const hash = currentHash();
+  const stopListening = onHashChange(() => currentHash() !== hash && end());
+  signal.addEventListener('abort', stopListening);
   outerSignal?.addEventListener('abort', end, { signal });
   if (outerSignal?.aborted === true) end();
   return { signal, report, end };
@@ -297,17 +300,12 @@ export function closeRun(...ids: readonly string[]): void {
 
 const routeOf = (id: string): string => useRuns.getState().runs.find((run) => run.id === id)?.route ?? '';
 
-function writeUrlHash(hash: string): void {
-  const { pathname, search } = window.location;
-  if (hash !== window.location.hash) window.history.replaceState(window.history.state, '', pathname + search + hash);
-}
-
 /** Resets the URL to that of the displayed run, after a link failed to open. */
-export const restoreRunUrl = (): void => writeUrlHash(routeOf(useRuns.getState().shown));
+export const restoreRunUrl = (): void => replaceHash(routeOf(useRuns.getState().shown));
 
 /** Changes the URL hash that reopens a run. Also updates the address bar, unless the user has navigated elsewhere. */
 export function setRunRoute(id: string, route: string): void {
-  if (useRuns.getState().shown === id && window.location.hash === routeOf(id)) writeUrlHash(route);
+  if (useRuns.getState().shown === id && currentHash() === routeOf(id)) replaceHash(route);
   useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, route } : run)) }));
 }
 
@@ -335,7 +333,7 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
   // Write the new run's route to the URL. If the new run has no route, clear only the old run's route: any other hash
   // belongs to another page or to a link that is still opening.
-  if (routeOf(id) !== '' || window.location.hash === routeOf(shown)) writeUrlHash(routeOf(id));
+  if (routeOf(id) !== '' || currentHash() === routeOf(shown)) replaceHash(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];
   const isCompared = comparedRunIds(useRuns.getState()).includes(id); // compared runs share one selection

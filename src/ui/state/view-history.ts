@@ -1,19 +1,17 @@
 // Gives each view and dialog that the user opens an entry in the browser's history, so that Back returns to the previous
 // one. For the main cluster, the address also names the view (`#stage=…`) or the dialog (`#placement`).
+
 import { z } from 'zod';
 import { setBounded } from '../../trace/views/bounded';
+import { currentHash, entryState, onEntryChange, traverse, writeEntry } from '../browser/address';
+import { CLUSTER_ROUTE, dialogRoute, parseDialogRoute, parseStageRoute, stageRoute } from './routes';
 import { MAIN_RUN, rootRunId, shownRun, useRuns } from './runs';
-import { type Dialog, parseStage, type Stage, type UiState, useUiStore } from './ui-store';
+import { type Dialog, parseStage, type UiState, useUiStore } from './ui-store';
 
-const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', 'debug-conflict'];
 /** History does not reopen these: the palette only leads to other views, and Resolve sends a read when it opens. */
 const TRANSIENT_DIALOGS: readonly (Dialog | undefined)[] = ['palette', 'resolve'];
 
-export const stageFromUrl = (): Stage | undefined =>
-  parseStage(/^#stage=(\w+)$/.exec(window.location.hash)?.[1]?.toLowerCase());
-
-export const dialogFromUrl = (): Dialog | undefined =>
-  ROUTED_DIALOGS.find((dialog) => window.location.hash === `#${dialog}`);
+const dialogFromUrl = (): Dialog | undefined => parseDialogRoute(currentHash());
 
 const entrySchema = z.object({
   id: z.string(),
@@ -38,7 +36,7 @@ let isRecording = true;
 /** A run and its branches share one view. */
 const shownRoot = (): string => rootRunId(useRuns.getState().shown);
 
-const storedEntry = (): Entry | undefined => entrySchema.safeParse(window.history.state?.view).data;
+const storedEntry = (): Entry | undefined => entrySchema.safeParse(entryState().view).data;
 
 /** Runs `change` for a navigation that has its history entry already. */
 export function withoutHistoryEntry(change: () => void): void {
@@ -53,16 +51,17 @@ export function withoutHistoryEntry(change: () => void): void {
 
 function addressOf(): string {
   const { stage, dialog } = useUiStore.getState();
-  const { hash, pathname, search } = window.location;
-  const isMainAddress = ['', '#cluster'].includes(hash) || (stageFromUrl() ?? dialogFromUrl()) !== undefined;
-  if (!isMainAddress) return pathname + search + hash;
-  if (ROUTED_DIALOGS.some((routed) => routed === dialog)) return `${pathname}${search}#${dialog}`;
-  if (useRuns.getState().shown !== MAIN_RUN) return pathname + search + (dialogFromUrl() === undefined ? hash : '');
-  return pathname + search + (stage === 'ring' ? (hash === '#cluster' ? hash : '') : `#stage=${stage}`);
+  const hash = currentHash();
+  const isMainAddress = ['', CLUSTER_ROUTE].includes(hash) || (parseStageRoute(hash) ?? dialogFromUrl()) !== undefined;
+  if (!isMainAddress) return hash;
+  const routed = dialogRoute(dialog);
+  if (routed !== undefined) return routed;
+  if (useRuns.getState().shown !== MAIN_RUN) return dialogFromUrl() === undefined ? hash : '';
+  return stage === 'ring' ? (hash === CLUSTER_ROUTE ? hash : '') : stageRoute(stage);
 }
 
 /** Writes the displayed view to a new history entry or to the current one. */
-function record(how: 'push' | 'replace', change: Partial<Entry>, address?: string): void {
+function record(how: 'push' | 'replace', change: Partial<Entry>, hash = currentHash()): void {
   const ui = useUiStore.getState();
   const fresh = {
     id: `${performance.timeOrigin} ${++entries}`,
@@ -81,7 +80,7 @@ function record(how: 'push' | 'replace', change: Partial<Entry>, address?: strin
   };
   if (ui.dialog === undefined || TRANSIENT_DIALOGS.includes(ui.dialog)) dialogs.delete(current.id);
   else setBounded(dialogs, current.id, ui.dialog, MAX_DIALOGS);
-  window.history[`${how}State`]({ ...window.history.state, view: current }, '', address);
+  writeEntry(how, { hash, state: { view: current } });
 }
 
 const refresh = (): void => record('replace', {});
@@ -112,16 +111,16 @@ export function recordViewHistory(): () => void {
     const isUnchanged = wanted.stage === stage && wanted.dialog === dialog;
     const repeats = (child?: Entry, parent?: Entry): boolean =>
       isUnchanged && child?.isClosed === true && parent !== undefined && child.parent === parent.id;
-    if (repeats(left, current)) window.history.back();
-    else if (repeats(current, left)) window.history.forward();
+    if (repeats(left, current)) traverse(-1);
+    else if (repeats(current, left)) traverse(1);
     else if (current === undefined && isUnchanged) refresh();
     else if (!isUnchanged)
       withoutHistoryEntry(() => choose({ ...wanted, ...(wanted.stage !== stage && { phoneTab: 'ring' }) }));
   };
   current = storedEntry();
   record('replace', { isClosed: current?.wasDialog === true && dialogFromUrl() === undefined });
-  window.addEventListener('popstate', onTraversal);
   const subscriptions = [
+    onEntryChange(onTraversal),
     useUiStore.subscribe(onChoice),
     useRuns.subscribe(({ shown }, before) => {
       if (shown === before.shown) return;
@@ -133,7 +132,6 @@ export function recordViewHistory(): () => void {
     }),
   ];
   return () => {
-    window.removeEventListener('popstate', onTraversal);
     clearTimeout(switching);
     for (const unsubscribe of subscriptions) unsubscribe();
   };

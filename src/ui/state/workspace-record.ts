@@ -16,7 +16,8 @@ export const playbackSchema = z.object({
 /** Returns undefined unless the user reloaded the page or came back to it. Following a link starts afresh. */
 export function readWorkspace<Schema extends z.ZodType>(schema: Schema): z.output<Schema> | undefined {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const hasReturned = navigation?.type === 'reload' || navigation?.type === 'back_forward';
+  const wasDiscarded = 'wasDiscarded' in document && document.wasDiscarded === true; // only Chromium reports this
+  const hasReturned = wasDiscarded || navigation?.type === 'reload' || navigation?.type === 'back_forward';
   return hasReturned ? readStored(WORKSPACE_KEY, schema, 'sessionStorage') : undefined;
 }
 

@@ -1,11 +1,14 @@
-// Saves this tab's open runs, playback, selection and undo history when the page closes, and restores them after a
-// reload. The main cluster itself resumes from its journal.
+// Saves this tab's open runs, playback, selection and undo history when the page is hidden or closed, and restores them
+// after a reload. The main cluster itself resumes from its journal.
+
 import { z } from 'zod';
 import { addTime, labTime, nodeId, requestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
+import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
 import { parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { currentHash } from '../browser/address';
 import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
 import { parseValueInput, toValueInput } from '../format/values';
@@ -69,7 +72,7 @@ export async function resumeWorkspace(): Promise<void> {
   if (saved !== undefined && (await openMainLab()).state === 'open')
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
   // Added only now, so that a reload during the restore keeps the complete record.
-  window.addEventListener('pagehide', save);
+  onPageHidden(save);
 }
 
 function save(): void {
@@ -86,7 +89,7 @@ function save(): void {
   const hasStopped = labOf(shown)?.status().phase === 'failed';
   const at = viewPosition === 'live' || hasStopped ? undefined : viewPosition.at;
   const workspace: Workspace = {
-    hash: window.location.hash,
+    hash: currentHash(),
     main: { ...labState(mainLab), ...mainPlayback(mainLab), session: mainLab.view('cluster').session },
     runs: runs.map(({ id, name, lab, fork, route, isSame, mismatch, skippedCommands }) => ({
       ...{ id, name, fork, route, isSame, mismatch, skippedCommands },
@@ -122,7 +125,7 @@ function runText({ source, lab }: OpenRun): string {
 
 async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {
   // An address that names a lesson or an exercise opens it, even if it had not yet replaced the displayed run.
-  const isSamePage = saved.hash === window.location.hash && !/[#&-](lesson|chapter|exercise)=/.test(saved.hash);
+  const isSamePage = saved.hash === currentHash() && !/[#&-](lesson|chapter|exercise)=/.test(saved.hash);
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
   const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
   if (ids.has(MAIN_RUN)) {

@@ -2,13 +2,14 @@
 
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { Menu } from '../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { useLastFault } from '../../state/fault-history';
+import { COURSE_ROUTE } from '../../state/routes';
 import { type Dialog, showTab, useUiStore } from '../../state/ui-store';
 import { useScreen } from '../../state/use-screen';
 import { AppearanceItems } from './appearance-menu';
@@ -70,7 +71,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
         </MenuGroup>
       </div>
       <hr className="my-1 border-line" />
-      {!isDesk && <MenuItem onSelect={() => window.location.assign(COURSE_ROUTE)}>Lessons</MenuItem>}
+      {!isDesk && <MenuItem onSelect={() => navigate(COURSE_ROUTE)}>Lessons</MenuItem>}
       <MenuItem onSelect={createDialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>

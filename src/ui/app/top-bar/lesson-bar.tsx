@@ -1,13 +1,14 @@
 // The top bar during a lesson's steps. It has no cluster controls, because the lesson drives the cluster.
 
 import { CHAPTERS } from '../../../course/content/lessons/chapters';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { ChapterProgress, chapterOf } from '../../features/lessons/chapter-progress';
-import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { LabClock } from '../../features/playback/lab-clock';
 import { SettingsChip } from '../../features/settings/settings-chip';
 import { useShownLesson } from '../../state/lesson-player';
+import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog } from '../../state/ui-store';
 import { AppearanceMenu } from './appearance-menu';
 
@@ -19,7 +20,7 @@ export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
       <h1 className="max-sm:sr-only">
         <Logo />
       </h1>
-      <Button look="quiet" onClick={() => window.location.assign(COURSE_ROUTE)}>
+      <Button look="quiet" onClick={() => navigate(COURSE_ROUTE)}>
         Lessons
       </Button>
       <div className="flex min-w-0 flex-1 items-center justify-end gap-3">

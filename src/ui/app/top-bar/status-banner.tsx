@@ -1,7 +1,9 @@
 // Banner shown when the lab is stalled, failed, closed or owned by another tab.
+
 import { Eye, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
+import { reloadPage } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
@@ -30,7 +32,7 @@ export function StatusBanner() {
         problem={problem}
         advice="You can still inspect the run up to this point."
       >
-        <Button onClick={() => location.reload()}>Reload</Button>
+        <Button onClick={reloadPage}>Reload</Button>
         <Button onClick={() => openDialog('new-cluster')}>New cluster…</Button>
       </ErrorBanner>
     );
@@ -91,7 +93,7 @@ function AllNodesCrashedBanner({ reason }: { readonly reason: string }) {
       <Button look="primary" onClick={() => void recreateAsSimulation()}>
         Run as Simulation
       </Button>
-      <Button onClick={() => location.reload()}>Reload</Button>
+      <Button onClick={reloadPage}>Reload</Button>
     </ErrorBanner>
   );
 }

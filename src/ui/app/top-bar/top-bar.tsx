@@ -1,13 +1,15 @@
 // The header: the cluster's mode with N, R and W, the view tabs, and the menus.
+
 import { ToggleGroup } from 'radix-ui';
+import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
-import { COURSE_ROUTE } from '../../features/lessons/lesson-routes';
 import { SettingsChip } from '../../features/settings/settings-chip';
 import { useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
+import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog, parseStage, STAGE_NAMES, STAGES, showTab, useUiStore } from '../../state/ui-store';
 import type { Screen } from '../../state/use-screen';
 import { HelpMenu } from './appearance-menu';
@@ -50,7 +52,7 @@ export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly
       <ClusterMenu compact={isPhone} />
       {isDesk && !isFirstScreen && (
         <>
-          <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Lessons</Button>
+          <Button onClick={() => navigate(COURSE_ROUTE)}>Lessons</Button>
           <Button onClick={() => openDialog('share')}>Share</Button>
         </>
       )}

@@ -15,14 +15,15 @@ import {
   sumPoints,
 } from '../../../course/assignments/assignment';
 import { type Student, submissionText, type Work } from '../../../course/assignments/submission';
+import { redirect } from '../../browser/address';
 import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../browser/frame-sandbox';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { FileButton, Input } from '../../components/fields';
 import { syncProgressAcrossTabs } from '../../state/course-progress';
-import { assignmentRoute, findEnrolment } from '../../state/enrolments';
+import { findEnrolment } from '../../state/enrolments';
+import { assignmentRoute, codingRoute, lessonRoute } from '../../state/routes';
 import { requestPersistence } from '../../state/work-store';
-import { lessonRoute } from '../lessons/lesson-routes';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
@@ -48,7 +49,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
   const [isEditing, setEditing] = useState(student === undefined);
   useEffect(reportIfFormsBlocked, []);
   const showRestored = useCallback((id: string): void => {
-    window.location.replace(assignmentRoute(id));
+    redirect(assignmentRoute(id));
     setOpened(findAssignmentForHash(assignmentRoute(id)));
     setStudent(findEnrolment(id)?.student);
     setEditing(false);
@@ -119,7 +120,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
 function itemRoute(assignment: Assignment, item: Item, { id }: Student): string {
   if (item.kind === 'lesson') return lessonRoute(item.name);
   if (item.kind !== 'code') return `#${studentTaskLink(assignment, item, id)}`;
-  return `#code=${item.name}${hintParameter(assignment)}&back=${encodeURIComponent(assignmentRoute(assignment.id).slice(1))}`;
+  return `${codingRoute(item.name)}${hintParameter(assignment)}&back=${encodeURIComponent(assignmentRoute(assignment.id).slice(1))}`;
 }
 
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {

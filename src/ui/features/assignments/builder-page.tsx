@@ -17,11 +17,12 @@ import {
 } from '../../../course/assignments/assignment';
 import { getExercise } from '../../../course/content/exercises';
 import { settingsOf } from '../../../course/grading/task';
+import { pageUrl } from '../../browser/address';
 import { scrollIntoViewRef } from '../../browser/reveal';
 import { Button } from '../../components/button';
 import { Checkbox, FileButton, Input, Select } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { GRADING_ROUTE } from '../lessons/lesson-routes';
+import { GRADING_ROUTE } from '../../state/routes';
 import { LinkField } from '../sharing/link-field';
 import { localhostWarning } from '../sharing/run-names-and-links';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
@@ -169,7 +170,6 @@ function ItemRow({ item, onChange }: ItemRowProps) {
 function PublishPanel({ draft }: { readonly draft: Assignment }) {
   const { isBusy, error, verify } = useVerification();
   const [link, setLink] = useState<string>();
-  const { origin, pathname } = window.location;
   const isIncomplete = draft.title.trim() === '' || draft.items.length === 0;
   if (link === undefined)
     return (
@@ -196,7 +196,7 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         </a>
         .
       </p>
-      <LinkField address={`${origin}${pathname}#${link}`} note={localhostWarning(window.location)} />
+      <LinkField address={pageUrl(`#${link}`)} note={localhostWarning()} />
       <Button onClick={() => saveTextFile(assignmentText(draft), `${draft.title} assignment`, 'json')}>
         Save assignment file
       </Button>

@@ -1,4 +1,5 @@
 // Turns a run into an exercise: its first commands are the setup, and the rest are the recorded solution.
+
 import { type FormEvent, useState } from 'react';
 import { labTime } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
@@ -10,12 +11,13 @@ import { ACTIONS, type Action } from '../../../course/exercises/exercise';
 import { REUSABLE_GOALS } from '../../../course/grading/custom-exercise';
 import { commandText } from '../../../lab/runs/command-text';
 import { captureRun, hasInitialDiskData, parseRun, type Run } from '../../../lab/runs/run-file';
+import { navigate } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { CheckboxGroup, FileButton, Input, Select, TextArea } from '../../components/fields';
+import { CLUSTER_ROUTE } from '../../state/routes';
 import { labOf, useRuns } from '../../state/runs';
-import { CLUSTER_ROUTE } from '../lessons/lesson-routes';
 import { addItem, randomId, useDraft } from './draft';
 import { Field } from './page-frame';
 import { openTextFile } from './text-files';
@@ -60,7 +62,7 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
               label="Open a run file"
               onFiles={(files) => void openTextFile(files, (text) => chooseRun(parseRun(text)))}
             />
-            <Button onClick={() => window.location.assign(CLUSTER_ROUTE)}>Go to the cluster</Button>
+            <Button onClick={() => navigate(CLUSTER_ROUTE)}>Go to the cluster</Button>
           </div>
         </div>
       ) : (

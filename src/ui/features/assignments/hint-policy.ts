@@ -1,4 +1,5 @@
 // Reads the hint policy from the assignment stored in this browser, not from the URL, which a student can edit.
+
 import {
   type Assignment,
   hintParameter,
@@ -6,7 +7,8 @@ import {
   studentTaskLink,
 } from '../../../course/assignments/assignment';
 import { requireTask, type Task } from '../../../course/grading/task';
-import { assignmentRoute, findEnrolment } from '../../state/enrolments';
+import { findEnrolment } from '../../state/enrolments';
+import { assignmentRoute } from '../../state/routes';
 
 function storedAssignment(id: string): { readonly assignment: Assignment; readonly studentId: string } | undefined {
   const enrolment = findEnrolment(id);

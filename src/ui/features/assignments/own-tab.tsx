@@ -1,9 +1,11 @@
 // Moves an assignment from a frame to its own tab. Browsers keep a cross-site frame's storage apart from a tab's, so the
 // new tab requests the work from the frame that opened it.
+
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
 import { type Assignment, assignmentLink } from '../../../course/assignments/assignment';
 import { submissionText } from '../../../course/assignments/submission';
+import { pageUrl } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { findEnrolment } from '../../state/enrolments';
@@ -54,7 +56,7 @@ export function OwnTabOffer({ assignment }: { readonly assignment: Assignment })
       sendWork(assignment, tab).then(() => setMoved(true), showError);
     });
   }, [assignment, tab]);
-  const url = new URL(`#${assignmentLink(assignment)}`, window.location.href).href;
+  const url = pageUrl(`#${assignmentLink(assignment)}`);
   return (
     <section aria-label="Frame" className={PANEL_CLASS}>
       <p>

@@ -2,7 +2,7 @@
 import { type DragEvent, type ReactNode, useId } from 'react';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
+import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../state/routes';
 
 export const PANEL_CLASS = 'space-y-3 rounded-xl border border-line bg-panel p-4';
 export const HEADING_CLASS = 'text-[0.9375rem] font-semibold';

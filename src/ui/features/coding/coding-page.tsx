@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../course/content/coding/index';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
+import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../state/routes';
 import { hiddenHintsFor } from '../assignments/hint-policy';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
 import { CodingWorkspace } from './coding-workspace';
 
 interface CodingPageProps {

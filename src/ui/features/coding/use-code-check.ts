@@ -1,14 +1,16 @@
 // Checks a student's code and opens a run that uses it. Leaving the page cancels the check and closes the run.
+
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { CheckStage, CodeCheck } from '../../../course/coding/check';
 import type { CodingExercise } from '../../../course/coding/coding-exercise';
 import { buildCodingRun } from '../../../course/coding/fault-runs';
 import { checkCodeInWorker } from '../../../course/grading/grading-client';
+import { navigate } from '../../browser/address';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
+import { CLUSTER_ROUTE } from '../../state/routes';
 import { closeRun, openRun } from '../../state/runs';
-import { CLUSTER_ROUTE } from '../lessons/lesson-routes';
 import { openSharedRun } from '../sharing/shared-view-state';
 
 export interface CheckedCode extends CodeCheck {
@@ -75,7 +77,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     check: (source: string) => startExclusiveTask((signal) => check(source, signal)),
     openRun: (checked: CheckedCode) => startExclusiveTask((signal) => openCheckedRun(checked, signal)),
     openInLab: (checked: CheckedCode) => {
-      window.location.assign(CLUSTER_ROUTE);
+      navigate(CLUSTER_ROUTE);
       openSharedRun(openRun, runToDisplay(checked)).catch(showError);
     },
     stop: () => running.current?.abort(),

@@ -5,17 +5,18 @@ import { lessonKeywords } from '../../../course/lessons/lesson-text';
 import type { Speed } from '../../../lab/api/lab-api';
 import { MESSAGE_ACTIONS } from '../../actions/message-actions';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
+import { navigate } from '../../browser/address';
 import { TERMS } from '../../components/glossary/terms';
 import { speedText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { summarizeKey } from '../../selectors/key-summary';
 import { DEFAULT_FORM, MAX_CLIENTS } from '../../state/client-form';
 import { activateClient, addClient, focusClientForm } from '../../state/clients';
+import { COURSE_ROUTE, exerciseRoute, lessonRoute } from '../../state/routes';
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
 import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
 import { clientRequestHandlers } from '../client-panel/use-client';
-import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 import { nodeItems } from './node-items';
 import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
 
@@ -52,7 +53,7 @@ const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
   lessons.map((lesson) => ({
     label: `Lesson: ${lesson.title}`,
     words: lessonKeywords(lesson),
-    run: () => window.location.assign(lessonRoute(lesson.name)),
+    run: () => navigate(lessonRoute(lesson.name)),
   }));
 
 const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
@@ -129,7 +130,7 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
     },
     { label: 'Open a run…', words: ['import', 'file'], run: () => openDialog('runs') },
     { label: 'Create a lesson from this run…', run: () => openDialog('make-lesson') },
-    { label: 'Lessons', words: ['course', 'learn'], run: () => window.location.assign(COURSE_ROUTE) },
+    { label: 'Lessons', words: ['course', 'learn'], run: () => navigate(COURSE_ROUTE) },
     { label: 'Workers or Simulation…', run: () => openDialog('switch-executor') },
   ];
 }
@@ -159,7 +160,7 @@ function pageItems(): readonly PaletteItem[] {
 const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, line }) => ({
   label: `Exercise: ${title}`,
   words: [line],
-  run: () => window.location.assign(`#exercise=${name}`),
+  run: () => navigate(exerciseRoute(name)),
 }));
 
 /** Wraps right-to-left text in Unicode isolates so that it does not reorder the surrounding text. */

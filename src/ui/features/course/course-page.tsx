@@ -1,4 +1,5 @@
 // The course page: the path through the chapters, then other starting points and the teachers' links.
+
 import { useEffect, useState } from 'react';
 import { decodeText } from '../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../course/content/coding';
@@ -19,17 +20,18 @@ import {
   syncProgressAcrossTabs,
   useProgress,
 } from '../../state/course-progress';
-import { assignmentRoute, readEnrolments } from '../../state/enrolments';
-import { openDialog } from '../../state/ui-store';
-import { readSavedCode, readSolutions } from '../../state/work-store';
+import { readEnrolments } from '../../state/enrolments';
 import {
+  assignmentRoute,
   BUILDER_ROUTE,
   CLUSTER_ROUTE,
   COURSE_ROUTE,
   chapterRoute,
   DEMO_ROUTE,
   GRADING_ROUTE,
-} from '../lessons/lesson-routes';
+} from '../../state/routes';
+import { openDialog } from '../../state/ui-store';
+import { readSavedCode, readSolutions } from '../../state/work-store';
 import { Review } from '../lessons/review';
 import { CoursePath } from './course-path';
 

@@ -9,11 +9,11 @@ import { Input } from '../../components/fields';
 import { Heading } from '../../components/heading';
 import { countText } from '../../format/numbers';
 import { useProgress } from '../../state/course-progress';
+import { chapterRoute, handoutRoute, lessonRoute } from '../../state/routes';
 import { paletteMatchScore } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
 import { EXERCISE_LINKS, exerciseLinks } from '../lessons/exercise-links';
-import { chapterRoute, handoutRoute, lessonRoute } from '../lessons/lesson-routes';
 import { ChapterPicture } from './chapter-picture';
 
 const lessonsNamed = (names: readonly string[]): readonly Lesson[] =>

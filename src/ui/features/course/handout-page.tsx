@@ -4,13 +4,14 @@ import { useEffect, useState } from 'react';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { answerLetter, solutionText } from '../../../course/lessons/lesson-text';
 import { type PreparedLesson, prepareLesson } from '../../../course/lessons/narration-client';
+import { pageUrl } from '../../browser/address';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Button } from '../../components/button';
 import { findTerm } from '../../components/glossary/terms';
+import { COURSE_ROUTE, lessonRoute } from '../../state/routes';
 import { ClosingNotes } from '../lessons/closing-notes';
 import { loadLessonSource } from '../lessons/lesson-catalogue';
-import { COURSE_ROUTE, lessonRoute } from '../lessons/lesson-routes';
 
 export function HandoutPage({ name }: { readonly name: string }) {
   useRemovePlaceholder();
@@ -52,7 +53,6 @@ type Step = PreparedLesson['steps'][number];
 function Handout({ story }: { readonly story: PreparedLesson }) {
   const { title, about, steps } = story;
   const firstQuestion = steps.findIndex(({ ask }) => ask !== undefined);
-  const { origin, pathname } = window.location;
   return (
     <>
       <p className="flex gap-6 text-sm">
@@ -77,11 +77,7 @@ function Handout({ story }: { readonly story: PreparedLesson }) {
         <strong className="font-semibold">Try it:</strong>{' '}
         {story.try ?? steps.findLast(({ task }) => task?.isChecked)?.task?.prompt}
       </p>
-      <p className="mt-1 text-sm break-all text-black/70">
-        {origin}
-        {pathname}
-        {lessonRoute(story.name)}
-      </p>
+      <p className="mt-1 text-sm break-all text-black/70">{pageUrl(lessonRoute(story.name))}</p>
       <section className="mt-12 border-t border-black/15 pt-6 break-before-page print:border-0 print:pt-0">
         <h2 className="text-xl font-semibold">{title}: solution</h2>
         <ol className="mt-4 list-decimal space-y-3 pl-6">

@@ -1,4 +1,5 @@
 // Lets a teacher build an assignment link with custom settings, allowed actions and hidden hints.
+
 import { useState } from 'react';
 import { errorMessageOf } from '../../../base/lab-error';
 import { EXERCISES } from '../../../course/content/exercises/index';
@@ -13,10 +14,11 @@ import {
   type Task,
   taskLink,
 } from '../../../course/grading/task';
+import { pageUrl } from '../../browser/address';
 import { DialogFrame } from '../../components/dialog-frame';
 import { CheckboxGroup, Select } from '../../components/fields';
 import { SegmentedControl } from '../../components/segmented-control';
-import { BUILDER_ROUTE } from '../lessons/lesson-routes';
+import { BUILDER_ROUTE } from '../../state/routes';
 import { LinkField } from '../sharing/link-field';
 import { localhostWarning } from '../sharing/run-names-and-links';
 
@@ -57,7 +59,7 @@ function TaskOptions({ task }: { readonly task: Task }) {
   const [quorum, setQuorum] = useState({ n, r, w });
   const link = taskLink(task, { actions, hides, settings: exercise.choices === undefined ? quorum : {} });
   const error = errorMessageOf(() => parseTaskLink(link));
-  const address = `${window.location.origin}${window.location.pathname}#${link}`;
+  const address = pageUrl(`#${link}`);
   return (
     <>
       <CheckboxGroup
@@ -98,7 +100,7 @@ function TaskOptions({ task }: { readonly task: Task }) {
         .
       </p>
       <div className="mt-4 min-h-20">
-        {error === undefined && <LinkField address={address} note={localhostWarning(window.location)} />}
+        {error === undefined && <LinkField address={address} note={localhostWarning()} />}
         <p role="status" className="text-warn">
           {error}
         </p>

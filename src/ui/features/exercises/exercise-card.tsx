@@ -1,17 +1,19 @@
 // The exercise card: goal, progressive hints and check result.
+
 import { useEffect, useRef } from 'react';
 import { describeAllowedActions } from '../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { answerLetter } from '../../../course/lessons/lesson-text';
+import { navigate } from '../../browser/address';
 import { IS_EMBED, mayMoveFocus } from '../../browser/embedding';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { countText } from '../../format/numbers';
-import { assignmentRoute } from '../../state/enrolments';
 import { changeExercise, type OpenExercise, type Solution, useShownExercise } from '../../state/exercise-state';
+import { assignmentRoute } from '../../state/routes';
 import { closeRun, useRuns } from '../../state/runs';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork, checkExercise } from './check-work';
@@ -70,7 +72,7 @@ function CardHeader({ open }: OpenExerciseProps) {
   const leaveExercise = () => {
     useRuns.getState().opening?.cancel();
     closeRun(run);
-    if (task.assignment !== undefined) window.location.assign(assignmentRoute(task.assignment));
+    if (task.assignment !== undefined) navigate(assignmentRoute(task.assignment));
   };
   return (
     <header className="flex flex-wrap items-baseline gap-x-3">

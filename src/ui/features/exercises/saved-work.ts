@@ -5,6 +5,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import { countCommands, type StudentWork } from '../../../course/grading/attempt';
 import { parseResultFile, type Result, resultFileText } from '../../../course/grading/result-file';
 import type { Task } from '../../../course/grading/task';
+import { currentHash, entryState, writeEntry } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import type { Solution } from '../../state/exercise-state';
 import {
@@ -18,7 +19,7 @@ import {
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
 
-/** Stores the attempt. A copy in `history.state` survives a reload even if browser storage is blocked or full. */
+/** Stores the attempt. A copy in the history entry survives a reload even if browser storage is blocked or full. */
 export function saveAttempt(work: StudentWork, hints: number): void {
   const last = work.commands.at(-1);
   const until = last === undefined || last.at < work.until ? work.until : addTime(last.at, 1);
@@ -28,14 +29,14 @@ export function saveAttempt(work: StudentWork, hints: number): void {
     savedAtMs: Date.now(),
   };
   writeAttempt(work.task.link, attempt).catch(warnNotSaved);
-  if (window.location.hash === `#${work.task.link}`) window.history.replaceState(attempt, '');
+  if (currentHash() === `#${work.task.link}`) writeEntry('replace', { state: attempt });
 }
 
 /** Returns the newer of the stored attempt and the one in the browser's history entry. */
 export async function loadAttempt(
   task: Task,
 ): Promise<{ readonly work: StudentWork; readonly hints: number } | undefined> {
-  return [attemptSchema.safeParse(window.history.state).data, await readAttempt(task.link)]
+  return [attemptSchema.safeParse(entryState()).data, await readAttempt(task.link)]
     .filter((attempt) => attempt !== undefined)
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .flatMap(({ exercise, hints }) => {

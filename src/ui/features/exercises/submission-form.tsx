@@ -5,7 +5,7 @@ import type { StudentWork } from '../../../course/grading/attempt';
 import type { Grade } from '../../../course/grading/grading';
 import { resultFileText } from '../../../course/grading/result-file';
 import { IS_EMBED } from '../../browser/embedding';
-import { assignmentRoute } from '../../state/enrolments';
+import { assignmentRoute, exerciseRoute } from '../../state/routes';
 import { HandInForm } from './hand-in-form';
 
 export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork; readonly grade: Grade }) {
@@ -24,7 +24,7 @@ export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork
     <HandInForm name={name} textOf={(student) => resultFileText(student, work, grade)}>
       {next !== undefined && !IS_EMBED && (
         <a
-          href={`#exercise=${next.name}`}
+          href={exerciseRoute(next.name)}
           className="rounded-sm text-ink-2 underline underline-offset-2 hover:text-ink"
         >
           Next: {next.title}

@@ -1,18 +1,20 @@
 // Opens a file according to its detected type. Runs, lessons and exercise results open alongside the main cluster; data
 // opens in the import dialog. Errors appear as toasts and leave the page unchanged.
+
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { checkFileSize } from '../../../interop/data/data-file';
 import type { FileContent } from '../../../interop/files/detect-file';
 import { openFileInWorker, terminateFileWorker } from '../../../interop/files/files-client';
 import type { OpenOptions } from '../../../interop/files/input-formats';
 import { parseRun } from '../../../lab/runs/run-file';
+import { currentHash, navigate } from '../../browser/address';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { toast } from '../../browser/toast';
 import type { Page } from '../../context/page-context';
 import { importProgress } from '../../state/course-progress';
 import { startLesson } from '../../state/lesson-player';
+import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../state/routes';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../lessons/lesson-routes';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
 import { readDroppedFiles } from './folder-files';
@@ -42,7 +44,7 @@ async function withErrorToast(name: string, work: () => Promise<void>): Promise<
 
 function showInDialog(file: SelectedFile): void {
   useSelectedFile.setState(({ count }) => ({ file, count: count + 1 }));
-  if (window.location.hash === COURSE_ROUTE) window.location.assign(CLUSTER_ROUTE);
+  if (currentHash() === COURSE_ROUTE) navigate(CLUSTER_ROUTE);
   openDialog('data');
 }
 

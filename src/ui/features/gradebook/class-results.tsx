@@ -1,14 +1,16 @@
 // Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
+
 import { sumPoints } from '../../../course/assignments/assignment';
 import { runFromResultFile } from '../../../course/grading/grading-job';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from '../../../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../interop/gradebook/reports';
+import { navigate } from '../../browser/address';
 import { showError, toast } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../state/routes';
 import { closeRun, openRun, useRuns } from '../../state/runs';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
 import { saveTextFile } from '../assignments/text-files';
-import { CLUSTER_ROUTE, GRADING_ROUTE } from '../lessons/lesson-routes';
 
 export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   const { assignment, students, files } = gradebook;
@@ -61,7 +63,7 @@ let lastRun = '';
 
 async function showStudentRun(student: StudentGrade, { title, result = '', seed }: ItemGrade): Promise<void> {
   const run = runFromResultFile(result, seed);
-  window.location.assign(CLUSTER_ROUTE);
+  navigate(CLUSTER_ROUTE);
   closeRun(lastRun);
   if (!(await openRun(run, { name: `${title}: ${student.name}` }))) return;
   lastRun = useRuns.getState().shown;
@@ -69,7 +71,7 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
     id: 'student-run',
     duration: Number.POSITIVE_INFINITY,
     closeButton: true,
-    action: { label: 'Back to grades', onClick: () => window.location.assign(GRADING_ROUTE) },
+    action: { label: 'Back to grades', onClick: () => navigate(GRADING_ROUTE) },
   });
 }
 

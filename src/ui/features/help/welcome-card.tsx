@@ -1,13 +1,15 @@
 // The card shown on a first visit: what Ringside is, three ways to start, and a suggested experiment.
+
 import { Bug, GraduationCap, type LucideIcon, Play } from 'lucide-react';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useActiveClientForm } from '../../state/clients';
+import { COURSE_ROUTE, DEMO_ROUTE } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
 import { MAX_NODES_WITH_LINKS } from '../../views/ring/ring-geometry';
-import { COURSE_ROUTE, DEMO_ROUTE } from '../lessons/lesson-routes';
 
 /** `compact` is for small screens, where the card goes above the ring. */
 export function WelcomeCard({ compact = false }: { readonly compact?: boolean }) {
@@ -17,13 +19,13 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       icon: Play,
       label: 'Watch the demo',
       detail: 'A partition, a conflict and its repair, in one minute.',
-      open: () => window.location.assign(DEMO_ROUTE),
+      open: () => navigate(DEMO_ROUTE),
     },
     {
       icon: GraduationCap,
       label: 'Take the course',
       detail: 'Short lessons and exercises, from hashing to quorums.',
-      open: () => window.location.assign(COURSE_ROUTE),
+      open: () => navigate(COURSE_ROUTE),
     },
     {
       icon: Bug,

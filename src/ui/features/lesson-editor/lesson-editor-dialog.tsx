@@ -94,7 +94,7 @@ function LessonEditor({ draft, onClose }: { readonly draft: LessonFile; readonly
           ))}
         </ol>
         {renderTextField('Follow-up task', 'try')}
-        <LinkField {...lessonLink(JSON.stringify(draft), window.location)} />
+        <LinkField {...lessonLink(JSON.stringify(draft))} />
       </div>
     </DialogFrame>
   );

@@ -21,6 +21,7 @@ import {
   toggleSlowPlayback,
   useLessonPlayer,
 } from '../../state/lesson-player';
+import { DEMO_ROUTE } from '../../state/routes';
 import { openDialog } from '../../state/ui-store';
 import { useDraft } from '../lesson-editor/draft';
 import { AutoplaySwitch } from './autoplay-switch';
@@ -28,7 +29,6 @@ import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { LessonFooter } from './lesson-footer';
 import { LessonObjective } from './lesson-objective';
-import { DEMO_ROUTE } from './lesson-routes';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
 import { TaskCard } from './task-card';

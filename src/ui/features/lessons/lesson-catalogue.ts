@@ -1,9 +1,13 @@
 // Loads the built-in lessons on first use.
+
 import { useEffect, useState } from 'react';
+import { LabError } from '../../../base/lab-error';
 import { CHAPTER_NAMES } from '../../../course/content/lessons/chapter-names';
 import type { Lesson } from '../../../course/lessons/lesson';
+import { currentHash } from '../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
-import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
+import { type ActiveLesson, isBuiltInLesson, startLesson } from '../../state/lesson-player';
+import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../state/routes';
 
 /** Returns the lessons in course order. */
 export const loadLessons = async (): Promise<readonly Lesson[]> =>
@@ -20,6 +24,17 @@ export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): L
 /** Returns a lesson's JSON source, or undefined for an unknown name. */
 export const loadLessonSource = async (name: string): Promise<string | undefined> =>
   (await withChunkRetry(() => import('./built-in-lessons'))).LESSON_SOURCES.get(name);
+
+/** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */
+export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<boolean> {
+  const address = currentHash();
+  const text = await loadLessonSource(name);
+  if (currentHash() !== address) return false;
+  if (text === undefined)
+    throw new LabError('no-such-lesson', `There is no lesson “${name}”. Choose one from the course.`);
+  const hash = lessonRoute(name);
+  return startLesson(text, { step, hash, autoplay: hash === DEMO_ROUTE });
+}
 
 /** Returns undefined while the lessons load, and an empty list if loading fails. */
 export function useLessons(): readonly Lesson[] | undefined {

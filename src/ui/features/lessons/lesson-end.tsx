@@ -1,17 +1,18 @@
 // The final lesson card: the takeaway, and either an experiment to try or a review and links to further work.
 
 import { ChevronLeft } from 'lucide-react';
+import { navigate } from '../../browser/address';
 import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
-import { assignmentRoute, readEnrolments } from '../../state/enrolments';
+import { readEnrolments } from '../../state/enrolments';
 import { type ActiveLesson, endsInLaboratory, goToPreviousStep, isBuiltInLesson } from '../../state/lesson-player';
+import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute } from '../../state/routes';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
 import { LessonFooter } from './lesson-footer';
-import { COURSE_ROUTE, DEMO_ROUTE, lessonRoute } from './lesson-routes';
 
 const LessonSummary = lazyComponent(async () => (await import('./lesson-summary')).LessonSummary);
 
@@ -39,11 +40,11 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
       <LessonFooter>
         <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
         {assignment !== undefined && (
-          <Button onClick={() => window.location.assign(assignmentRoute(assignment.id))}>Back to the assignment</Button>
+          <Button onClick={() => navigate(assignmentRoute(assignment.id))}>Back to the assignment</Button>
         )}
-        {!IS_EMBED && <Button onClick={() => window.location.assign(COURSE_ROUTE)}>All lessons</Button>}
+        {!IS_EMBED && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
         {next !== undefined && !IS_EMBED && (
-          <Button look="primary" title={next.title} onClick={() => window.location.assign(lessonRoute(next.name))}>
+          <Button look="primary" title={next.title} onClick={() => navigate(lessonRoute(next.name))}>
             {lesson.hash === DEMO_ROUTE ? 'Start the course' : chapterOf(lesson) ? 'Next chapter' : 'Next lesson'}
           </Button>
         )}

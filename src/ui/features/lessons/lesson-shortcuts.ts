@@ -1,5 +1,7 @@
 // Lesson shortcuts: presenter remote keys move between steps, and letters or digits choose an answer.
+
 import { answerLetter } from '../../../course/lessons/lesson-text';
+import { navigate } from '../../browser/address';
 import { reportUnlessCancelled } from '../../browser/chunk-retry';
 import {
   type ActiveLesson,
@@ -10,9 +12,9 @@ import {
   selectAnswer,
   useLessonPlayer,
 } from '../../state/lesson-player';
+import { lessonRoute } from '../../state/routes';
 import { useRuns } from '../../state/runs';
 import { lessonAfter, loadLessons } from './lesson-catalogue';
-import { lessonRoute } from './lesson-routes';
 
 /** Returns the key's handler, or undefined if the lesson does not override the key. */
 export function lessonShortcutHandler(key: string): (() => void) | undefined {
@@ -35,7 +37,7 @@ export function lessonShortcutHandler(key: string): (() => void) | undefined {
 /** Lets a presentation remote advance from one lesson to the next. */
 async function openNextLesson(active: ActiveLesson): Promise<void> {
   const next = lessonAfter(active, await loadLessons());
-  if (next !== undefined) window.location.assign(lessonRoute(next.name));
+  if (next !== undefined) navigate(lessonRoute(next.name));
 }
 
 /** Exits presentation mode and returns whether it was active. */

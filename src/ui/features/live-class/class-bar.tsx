@@ -1,9 +1,11 @@
 // The teacher's toolbar in a live class: the join code, the current activity's controls and moderation.
+
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { assignedSideAndNode, CART_KEY } from '../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../classroom/wire/rejections';
 import { answerLetter } from '../../../course/lessons/lesson-text';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
@@ -12,9 +14,9 @@ import { useCanAct } from '../../context/page-context';
 import { countText } from '../../format/numbers';
 import { summarizeKey } from '../../selectors/key-summary';
 import { type ActiveLesson, replayStep, useShownLesson } from '../../state/lesson-player';
+import { COURSE_ROUTE } from '../../state/routes';
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
-import { COURSE_ROUTE } from '../lessons/lesson-routes';
 import { connectToClass, endClass, leaveClass } from './class-session';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { JoinDialog } from './join-dialog';
@@ -135,7 +137,7 @@ function CartControls({ live }: { readonly live: LiveClass }) {
   if (isMainRun && live.teacher.state?.activity.kind === 'cart') return <ActiveCartControls live={live} />;
   return (
     <>
-      <Button onClick={() => window.location.assign(COURSE_ROUTE)}>Choose a lesson</Button>
+      <Button onClick={() => navigate(COURSE_ROUTE)}>Choose a lesson</Button>
       <Button onClick={() => showErrorOnFailure(openCart(live))}>Open the shared cart</Button>
     </>
   );

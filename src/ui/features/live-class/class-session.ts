@@ -1,6 +1,8 @@
 // Connects this tab to its class, executes the students' requests and keeps their phones in sync with the page.
+
 import { RequestQueue } from '../../../classroom/client/request-queue';
 import { TeacherClient } from '../../../classroom/client/teacher-client';
+import { currentUrl } from '../../browser/address';
 import { shownLesson } from '../../state/lesson-player';
 import { useTeaching } from '../../state/teaching';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
@@ -40,7 +42,7 @@ export function connectToClass(key?: string): void {
     },
   });
   const teacher: TeacherClient = new TeacherClient(
-    window.location.href,
+    currentUrl(),
     { secret: getOrCreateClassSecret(), key },
     { onChange: scheduleRefresh, onParticipant: (student) => requests.enqueueStudentRequest(student) },
   );

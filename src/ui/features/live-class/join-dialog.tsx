@@ -1,6 +1,8 @@
 // The dialog that the teacher projects so that students can join: an address, the join code and a QR code.
+
 import { useMemo } from 'react';
 import { encode } from 'uqr';
+import { currentUrl } from '../../browser/address';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { countText } from '../../format/numbers';
@@ -9,7 +11,7 @@ import type { LiveClass } from './class-store';
 export function JoinDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
   const { room, state, students } = live.teacher;
   if (room === undefined) return null;
-  const page = new URL('join.html', room.publicUrl ?? window.location.href).href;
+  const page = new URL('join.html', room.publicUrl ?? currentUrl()).href;
   return (
     <DialogFrame
       wide="full"

@@ -2,7 +2,7 @@
 import type { TeacherClient } from '../../../classroom/client/teacher-client';
 import type { Activity, Poll } from '../../../classroom/wire/schemas';
 import type { ActiveLesson } from '../../state/lesson-player';
-import { lessonRoute } from '../lessons/lesson-routes';
+import { lessonRoute } from '../../state/routes';
 
 export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient): Activity {
   const { story, step, phase, hash } = lesson;

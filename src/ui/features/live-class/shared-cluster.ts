@@ -1,4 +1,5 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
+
 import type { RequestResult } from '../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../classroom/wire/cart';
@@ -6,6 +7,7 @@ import type { Participant } from '../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../classroom/wire/schemas';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { replaceHash } from '../../browser/address';
 import { currentNodes } from '../../context/nodes';
 import { isResponsive } from '../../selectors/node-conditions';
 import { leaveLesson } from '../../state/lesson-player';
@@ -84,7 +86,7 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   const lab = await whenMainLabOpens();
   leaveLesson();
   showRun(MAIN_RUN);
-  window.history.replaceState(null, '', window.location.pathname + window.location.search);
+  replaceHash('');
   const { goTo, select, choose } = useUiStore.getState();
   goTo('live');
   select({ selectedKey: CART_KEY, selectedRequest: undefined });

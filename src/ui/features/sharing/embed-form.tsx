@@ -1,6 +1,8 @@
 // The Embed part of the share dialog: what to embed, its theme, and the code to copy.
+
 import { useState } from 'react';
 import type { Run } from '../../../lab/runs/run-file';
+import { pageUrl } from '../../browser/address';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useShownExercise } from '../../state/exercise-state';
 import { isLessonFinished, useShownLesson } from '../../state/lesson-player';
@@ -34,14 +36,14 @@ export function EmbedForm({ run }: { readonly run: Run }) {
       <LinkField
         label="Embed code"
         address={address && embedCode({ link: address, title, theme })}
-        note={address === undefined ? note : localhostWarning(window.location)}
+        note={address === undefined ? note : localhostWarning()}
       />
     </>
   );
 }
 
 const embedContentForRun = (run: Run): Content => ({
-  ...runLink(run, window.location),
+  ...runLink(run),
   label: 'Run',
   title: run.name ?? 'run',
 });
@@ -53,7 +55,7 @@ function useEmbeddableCourseContent(): readonly Content[] {
   const embedContent = (label: string, title: string, hash: string): Content => ({
     label,
     title,
-    address: new URL(hash, window.location.href).href,
+    address: pageUrl(hash),
     note: undefined,
   });
   if (task !== undefined && task.assignment === undefined)

@@ -91,7 +91,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
         ) : (
           <>
             <div data-focus-first>
-              <LinkField {...runLink(named, window.location)} />
+              <LinkField {...runLink(named)} />
             </div>
             <ExportMenu name={named.name} />
           </>

@@ -1,0 +1,69 @@
+// The page's addresses, which are all URL hashes: how each is written and what it opens. A new page needs a `Route`
+// here and a case in src/ui/app/app.tsx. Links that encode a run, a task or an assignment are parsed by their own layer.
+
+import { useSyncExternalStore } from 'react';
+import { CHAPTER_NAMES } from '../../course/content/lessons/chapter-names';
+import { currentLessonName } from '../../course/content/lessons/former-names';
+import { currentHash, onHashChange } from '../browser/address';
+import { type Dialog, parseStage, type Stage } from './ui-store';
+
+export const COURSE_ROUTE = '#lessons';
+export const BUILDER_ROUTE = '#assign';
+export const GRADING_ROUTE = '#grade';
+export const CLUSTER_ROUTE = '#cluster';
+export const lessonRoute = (name: string): string => `#lesson=${name}`;
+export const chapterRoute = (number: number): string => `#chapter=${number}`;
+export const DEMO_ROUTE = lessonRoute('demo');
+export const handoutRoute = (name: string): string => `#handout=${name}`;
+export const exerciseRoute = (name: string): string => `#exercise=${name}`;
+export const codingRoute = (name: string): string => `#code=${name}`;
+export const stageRoute = (stage: Stage): string => `#stage=${stage}`;
+/** The address of an assignment that the student has started in this browser. */
+export const assignmentRoute = (id: string): string => `#assignment/${id}`;
+
+/** The top-level page selected by the URL hash. */
+export type Route =
+  | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' }
+  | { readonly is: 'assignment' | 'coding'; readonly hash: string }
+  | { readonly is: 'handout'; readonly lesson: string };
+
+function parseRoute(hash: string): Route {
+  if (hash === BUILDER_ROUTE) return { is: 'builder' };
+  if (hash === GRADING_ROUTE) return { is: 'grading' };
+  if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
+  if (hash.startsWith('#code=')) return { is: 'coding', hash };
+  const handout = /^#handout=([\w-]+)$/.exec(hash)?.[1];
+  if (handout !== undefined) return { is: 'handout', lesson: currentLessonName(handout) };
+  return { is: hash === COURSE_ROUTE ? 'course' : 'cluster' };
+}
+
+export const useRoute = (): Route => parseRoute(useSyncExternalStore(onHashChange, currentHash));
+
+export const parseStageRoute = (hash: string): Stage | undefined =>
+  parseStage(/^#stage=(\w+)$/.exec(hash)?.[1]?.toLowerCase());
+
+const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', 'debug-conflict'];
+
+/** Returns undefined for a dialog without an address. */
+export const dialogRoute = (dialog: Dialog | undefined): string | undefined =>
+  ROUTED_DIALOGS.some((routed) => routed === dialog) ? `#${dialog}` : undefined;
+
+export const parseDialogRoute = (hash: string): Dialog | undefined =>
+  ROUTED_DIALOGS.find((dialog) => hash === dialogRoute(dialog));
+
+/** Returns the key in a teacher's link to a live class. */
+export const parseTeacherRoute = (hash: string): string | undefined => /^#teach=(.*)/.exec(hash)?.[1];
+
+export interface LinkedLesson {
+  readonly name: string;
+  /** Zero-based. */
+  readonly step: number | undefined;
+}
+
+/** `#lesson=read-repair/3` and `#chapter=5/3` name a third step. */
+export function parseLessonRoute(hash: string): LinkedLesson | undefined {
+  const [, kind, id, step] = /^#(lesson|chapter)=([\w-]+)(?:\/(\d+))?$/.exec(hash) ?? [];
+  if (id === undefined) return undefined;
+  const name = kind === 'chapter' ? (CHAPTER_NAMES[Number(id) - 1] ?? `chapter ${id}`) : currentLessonName(id);
+  return { name, step: step === undefined ? undefined : Number(step) - 1 };
+}
