@@ -64,7 +64,7 @@ export const shortValueText = (value: ValueSummary | undefined, characters = 16,
 /** Shortens a key to both its ends or, if one of `others` has the same ends, to the part that differs. */
 export function shortKey(key: string, others: Iterable<string>, characters = 24): ShortText {
   const width = Math.max(MIN_CHARACTERS, Math.floor(characters));
-  if (key.length <= width && /^[!-~]+$/.test(key)) return unmarked(key);
+  if (key.length <= width && /^[!-~]+( [!-~]+)*$/.test(key)) return unmarked(key);
   const ends = (text: string) => truncateMiddle(oneLine(text), width);
   const keys = [...new Set(others).add(key)];
   if (keys.length > MAX_COMPARED_KEYS) {

@@ -99,7 +99,7 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
         <g key={`${a} ${b}`} data-cut={isCut ? `${a}-${b}` : undefined} stroke={isCut ? 'var(--bad)' : 'var(--line)'}>
           <path d={path?.d} fill="none" strokeDasharray={isCut ? '3 5' : undefined} />
           {isCut && mark !== undefined && (
-            <text {...mark} dy="0.35em" textAnchor="middle" fill="var(--bad)" {...HALO} fontSize="11">
+            <text {...mark} dy="0.35em" textAnchor="middle" fill="var(--bad)" {...HALO} fontSize="12">
               {forth === back ? 'cut' : forth ? `${a}→${b} cut` : `${b}→${a} cut`}
             </text>
           )}
@@ -226,7 +226,7 @@ const Entry = memo(function Entry(props: EntryProps) {
           <rect width={(barWidth * percent) / 100} height="6" rx="3" fill={`var(--${percent < 50 ? 'ok' : 'warn'})`} />
         </g>
       ) : (
-        <text x={width - 6} y="13" fontSize="11" textAnchor="end" fill={tone === undefined ? 'var(--ink-2)' : colour}>
+        <text x={width - 6} y="13" fontSize="12" textAnchor="end" fill={tone === undefined ? 'var(--ink-2)' : colour}>
           {statusText(kind, belief, width > 150)}
         </text>
       )}

@@ -47,10 +47,9 @@ export function GossipView() {
   const lab = useLab();
   const current = useView();
   const hidden = useContext(HiddenParts);
-  const isOnStage = useUiStore((ui) => ui.stage === 'gossip') || hidden !== undefined;
-  const [chosenLook, setLook] = useState<Look>();
+  const [chosenLook, setLook] = useState<Look>('nodes');
   const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden?.includes('network');
-  const look = canDrawNodes ? (chosenLook ?? (isOnStage ? 'nodes' : 'matrix')) : 'matrix';
+  const look = canDrawNodes ? chosenLook : 'matrix';
   const shown = useThrottledView(look === 'matrix');
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [chosen, setChosen] = useState<Focus>();

@@ -208,7 +208,7 @@ function CounterCard({ counters, changed }: CounterCardProps) {
             {tone && (
               <rect x={x - width / 2 + 1} y="-16" width={width - 2} height="32" rx="4" fill={`var(--${tone}-soft)`} />
             )}
-            <text x={x} y="-4" fontSize="11" fontWeight="500">
+            <text x={x} y="-4" fontSize="12" fontWeight="500">
               {name}
             </text>
             <text x={x} y="11.5" fontWeight="700">

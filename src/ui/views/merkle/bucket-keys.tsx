@@ -1,11 +1,15 @@
 // Lists the keys of differing buckets, with the versions that each replica holds.
+
 import type { NodeId } from '../../../base/ids';
 import type { ComparedKey, MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
+import { type OtherValues, shortKey } from '../../../trace/text/short-value';
 import type { MerkleRoundView } from '../../../trace/views/views';
+import { MarkedText } from '../../components/marked-text';
 import { NodeName } from '../../components/node-name';
 import { countText } from '../../format/numbers';
-import { valuePreviewText, vectorClockText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
+import { HeldValues } from './held-values';
 import { describeKeyDifference } from './merkle-text';
 
 interface BucketKeysProps {
@@ -55,6 +59,7 @@ export function BucketKeys({ comparison, round, lines }: BucketKeysProps) {
             bucket={bucket}
             pair={pair}
             keys={keys}
+            names={detailed}
             total={counts?.keys[bucket] ?? 0}
             differing={counts?.differing[bucket] ?? 0}
           />
@@ -77,11 +82,13 @@ interface BucketProps {
   readonly bucket: number;
   readonly pair: readonly [NodeId, NodeId];
   readonly keys: readonly ComparedKey[];
+  /** The differing keys of all the buckets shown. */
+  readonly names: readonly string[];
   readonly total: number;
   readonly differing: number;
 }
 
-function Bucket({ bucket, pair, keys, total, differing }: BucketProps) {
+function Bucket({ bucket, pair, keys, names, total, differing }: BucketProps) {
   const same = keys.filter(({ differs }) => !differs).map(({ key }) => key);
   const unnamed = total - differing - same.length;
   const sameText = `${same.join(', ')}${unnamed > 0 ? ` and ${unnamed} more` : ''}`;
@@ -98,7 +105,7 @@ function Bucket({ bucket, pair, keys, total, differing }: BucketProps) {
             : countText(total, 'key')}
         </span>
       </h3>
-      {keys.map((row) => row.differs && <DifferingKey key={row.key} pair={pair} row={row} />)}
+      {keys.map((row) => row.differs && <DifferingKey key={row.key} pair={pair} row={row} names={names} />)}
       {same.length > 0 && (
         <p className="truncate text-ink-2" title={sameText}>
           {differing > 0 && 'Same on both: '}
@@ -111,11 +118,10 @@ function Bucket({ bucket, pair, keys, total, differing }: BucketProps) {
 
 function DifferingKey({
   pair,
+  names,
   row: { key, versions },
-}: {
-  readonly pair: BucketProps['pair'];
-  readonly row: ComparedKey;
-}) {
+}: Pick<BucketProps, 'pair' | 'names'> & { readonly row: ComparedKey }) {
+  const others = versions?.flatMap((held) => held?.siblings.map(({ value }) => value) ?? []) ?? [];
   return (
     <div data-key={key} className="-mx-1 rounded-md bg-warn/10 px-1 py-0.5">
       <div className="flex justify-between gap-2">
@@ -125,32 +131,35 @@ function DifferingKey({
           className="min-w-0 truncate text-left font-mono font-semibold"
           onClick={() => useUiStore.getState().select({ selectedKey: key })}
         >
-          {key}
+          <MarkedText short={shortKey(key, names, 20)} />
         </button>
         <span className="shrink-0 font-medium">
           {versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}
         </span>
       </div>
-      {versions && pair.map((node, side) => <HeldVersions key={node} node={node} held={versions[side]} />)}
+      {versions &&
+        pair.map((node, side) => (
+          <HeldVersions key={node} name={key} node={node} held={versions[side]} others={others} />
+        ))}
     </div>
   );
 }
 
 interface HeldVersionsProps {
+  readonly name: string;
+  readonly others: OtherValues;
   readonly node: NodeId;
   readonly held: ReplicaSummary | undefined;
 }
 
-function HeldVersions({ node, held }: HeldVersionsProps) {
+function HeldVersions({ name, others, node, held }: HeldVersionsProps) {
   const { siblings = [], clock = [] } = held ?? {};
-  const values = siblings.map(({ value }) => valuePreviewText(value));
-  const text = values.length > 1 ? `${values.length} siblings: ${values.join(', ')}` : (values[0] ?? 'nothing');
   const clockText = `clock ${vectorClockText(clock)}`;
   return (
     <p className="flex gap-2">
       <NodeName node={node} className="font-semibold" />
-      <span className="min-w-0 flex-1 truncate font-mono" title={text}>
-        {text}
+      <span className="grow font-mono whitespace-nowrap">
+        <HeldValues name={name} values={siblings.map(({ value }) => value)} others={others} />
       </span>
       {held && (
         <span className="max-w-[40%] truncate font-mono" title={clockText}>

@@ -1,25 +1,23 @@
 // Finds the value that an anti-entropy round moves, from what the two replicas held when the round started.
+
 import type { NodeId } from '../../../base/ids';
+import type { OtherValues } from '../../../trace/text/short-value';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
-import { shortValueText } from '../../format/values';
 
 export interface KeyRepair {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
   /** The values that `to` lacks. */
-  readonly sent: string;
+  readonly sent: OtherValues;
   /** What `to` held before. */
-  readonly before: string;
+  readonly before: OtherValues;
 }
 
 export function heldBy({ versions }: ClusterView, key: string, replica: NodeId) {
   const history = versions.get(key);
   return (history?.holders.get(replica)?.holds ?? []).flatMap((id) => history?.versions.get(id) ?? []);
 }
-
-export const valuesText = (versions: ReturnType<typeof heldBy>): string =>
-  versions.map(({ value }) => shortValueText(value)).join(' | ') || 'no value';
 
 /** `start` is the cluster at the round's start. Returns undefined if the trace does not show who lacks what. */
 export function findKeyRepair(
@@ -39,7 +37,8 @@ export function findKeyRepair(
             own.id === id || own.context.some(({ actor, counter }) => actor === dot.actor && counter >= dot.counter),
         ),
     );
-    if (lacking.length > 0) return { key, from, to, sent: valuesText(lacking), before: valuesText(held) };
+    if (lacking.length > 0)
+      return { key, from, to, sent: lacking.map(({ value }) => value), before: held.map(({ value }) => value) };
   }
   return undefined;
 }

@@ -1,8 +1,11 @@
 // Draws a key's value on both replicas. When the stale one stores the newer value, that value slides over to it.
+
+import { type OtherValues, shortKey } from '../../../trace/text/short-value';
 import type { MerkleRoundView } from '../../../trace/views/views';
-import { useViewSelector } from '../../context/lab-context';
+import { useViewSelector, useViewSource } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
-import { heldBy, type KeyRepair, valuesText } from './key-repair';
+import { HeldValues } from './held-values';
+import { heldBy, type KeyRepair } from './key-repair';
 
 interface KeyTransferProps {
   readonly round: MerkleRoundView;
@@ -14,12 +17,11 @@ const CURRENT = 'border-ok bg-ok-soft text-ok';
 const STALE = 'border-warn bg-warn-soft text-warn';
 
 export function KeyTransfer({ round, repair: { key, from, to, sent, before } }: KeyTransferProps) {
-  const stored = useViewSelector(({ view }) =>
-    (view.versions.get(key)?.holders.get(to)?.since ?? 0) > round.startedAt
-      ? valuesText(heldBy(view, key, to))
-      : undefined,
-  );
-  const isStored = stored !== undefined;
+  const holder = useViewSelector(({ view }) => view.versions.get(key)?.holders.get(to));
+  const { view } = useViewSource().snapshot();
+  const isStored = (holder?.since ?? 0) > round.startedAt;
+  const stored = heldBy(view, key, to).map(({ value }) => value);
+  const show = (values: OtherValues) => <HeldValues name={key} values={values} others={[...before, ...sent]} />;
   const others = round.keysDiffering - 1;
   return (
     <section
@@ -29,32 +31,40 @@ export function KeyTransfer({ round, repair: { key, from, to, sent, before } }: 
       className={`rounded-lg border bg-panel px-2.5 py-1.5 ${isStored ? 'border-ok' : 'border-warn'}`}
     >
       <h3 className="mb-1 flex justify-between gap-2">
-        <b className="truncate font-mono font-semibold">{key}</b>
+        <b className="truncate font-mono font-semibold" title={key}>
+          {shortKey(key, view.versions.keys(), 20).text}
+        </b>
         <span className={`shrink-0 font-medium ${isStored ? 'text-ok' : 'text-warn'}`}>
           {to} {isStored ? 'is repaired' : 'is stale'}
         </span>
       </h3>
       <div className="grid grid-cols-[auto_minmax(0,1fr)] items-center gap-x-2 text-[1.15em]">
         <b className="font-semibold">{from}</b>
-        <span className={`w-fit ${PILL} ${CURRENT}`}>{sent}</span>
+        <span className={`w-fit ${PILL} ${CURRENT}`}>{show(sent)}</span>
         <span aria-hidden className="flex h-[2.6em] flex-col items-center text-ink-2">
           <span className="w-px grow bg-current" />
           <span className="border-x-4 border-t-6 border-x-transparent border-t-current" />
         </span>
-        <span className="truncate text-right text-[0.87em] text-ink-2">{isStored && `${to} had ${before}`}</span>
+        <span className="truncate text-right text-[0.87em] text-ink-2">
+          {isStored && (
+            <>
+              {to} had {show(before)}
+            </>
+          )}
+        </span>
         <b className="font-semibold">{to}</b>
         <span className="grid justify-items-start *:col-start-1 *:row-start-1">
           <span
-            aria-hidden={isStored}
+            inert={isStored}
             className={`${PILL} ${STALE} ${isStored ? 'invisible motion-safe:transition-[visibility] motion-safe:duration-1500' : ''}`}
           >
-            {before}
+            {show(before)}
           </span>
           {isStored && (
             <span
               className={`${PILL} ${CURRENT} z-10 motion-safe:transition-transform motion-safe:duration-1500 motion-safe:ease-in-out motion-safe:starting:translate-y-[calc(-100%-2.6em)]`}
             >
-              {stored}
+              {show(stored)}
             </span>
           )}
         </span>

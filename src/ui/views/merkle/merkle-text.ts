@@ -1,9 +1,9 @@
 // The Merkle view's sentences and captions.
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
+import { shortKey } from '../../../trace/text/short-value';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import {
   bucketsUnder,
   isAboveRepair,
@@ -156,10 +156,20 @@ export function describeKeyDifference(
 
 /** Gives the cause of the first listed difference, if one replica simply has an older version. */
 export function missedWriteText({ pair, listed }: MerkleComparison): string | undefined {
-  const row = listed.flatMap(({ keys }) => keys).find(({ differs }) => differs);
+  const rows = listed.flatMap(({ keys }) => keys);
+  const row = rows.find(({ differs }) => differs);
   const difference = row?.versions && describeKeyDifference(pair, row.versions);
   const stale = pair.find((node) => difference === `${node} is stale`);
-  return row && stale && `${stale} lacks the latest write of ${truncateMiddle(row.key, 24)}.`;
+  return (
+    row &&
+    stale &&
+    `${stale} lacks the latest write of ${
+      shortKey(
+        row.key,
+        rows.map(({ key }) => key),
+      ).text
+    }.`
+  );
 }
 
 /** Counts the differing pairs besides the displayed one, or names the only one. */

@@ -1,11 +1,11 @@
 // The Messages view: a sequence diagram of the story so far, which scrolls to its latest message.
 import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { MessageId } from '../../../base/ids';
+import { shortKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView, useViewSource } from '../../context/lab-context';
-import { truncateMiddle } from '../../format/truncate';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { shownIndexOf } from '../common/shown-index';
@@ -52,7 +52,7 @@ export function MessagesView() {
         <h2 data-headline="" data-part="headline" className="mr-auto min-w-0 truncate text-sm font-semibold">
           {keys.length === 0
             ? 'Messages'
-            : `Messages about ${keys.map((key) => truncateMiddle(key, 24)).join(' and ')}`}
+            : `Messages about ${keys.map((key) => shortKey(key, keys).text).join(' and ')}`}
         </h2>
         <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
           <SegmentedControl small label="Spacing" value={spacing} options={SPACINGS} onChange={setSpacing} />

@@ -1,16 +1,7 @@
 // Tracks what each node holds while the trace is read. The trace does not record the contents of a read response.
 import type { RequestId } from '../../../base/ids';
 import { covers, versionId } from '../../../trace/events/causality';
-import type { Clock, Dot, LabEvent, SiblingSummary, ValueSummary } from '../../../trace/events/event';
-import { shortValueText } from '../../format/values';
-
-export const shortValue = (value: ValueSummary | undefined): string =>
-  value === undefined ? 'tombstone' : `“${shortValueText(value)}”`;
-
-export function shortValues(siblings: readonly Pick<SiblingSummary, 'value'>[]): string {
-  if (siblings.length > 2) return `${siblings.length} siblings`;
-  return siblings.map(({ value }) => shortValue(value)).join(' and ') || 'nothing';
-}
+import type { Clock, Dot, LabEvent, SiblingSummary } from '../../../trace/events/event';
 
 interface Held {
   readonly siblings: readonly SiblingSummary[];
@@ -65,11 +56,14 @@ export class ReplicaValues {
   }
 
   /** Describes what the node would return for the key. Undefined if the events read so far do not determine that. */
-  heldBy(node: string, key: string): { readonly text: string; readonly isStale: boolean } | undefined {
+  heldBy(
+    node: string,
+    key: string,
+  ): { readonly siblings: readonly SiblingSummary[]; readonly isStale: boolean } | undefined {
     const [replica, hint] = [this.replicas.get(`${node} ${key}`), this.hints.get(`${node} ${key}`)];
     const held = replica ?? hint;
     if (held === undefined || (replica !== undefined && hint !== undefined)) return undefined;
-    return { text: shortValues(held.siblings), isStale: this.isStale(key, held) };
+    return { siblings: held.siblings, isStale: this.isStale(key, held) };
   }
 
   /** True if everything in `held` predates the key's last acknowledged write. */

@@ -1,9 +1,13 @@
 // Draws a sequence diagram. A message in flight grows towards its receiver with the frame clock.
-import { memo, useEffect, useMemo, useRef } from 'react';
+
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { MessageId } from '../../../base/ids';
 import { frameClock, useFrame } from '../../browser/frame-clock';
+import { Button } from '../../components/button';
+import { MarkedText } from '../../components/marked-text';
+import { WholeValue } from '../../components/whole-value';
 import { textWidth, truncateToWidth } from '../ring/text-fit';
-import { type Arrow, describeItem, isSpan, type Lane, type Sequence, type Tone } from './sequence';
+import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
 import {
   AXIS_WIDTH,
   arrowLabel,
@@ -65,6 +69,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
     [sequence, spacing, showsDisk, width, height, scale],
   );
   const svg = useMessageMotion(layout);
+  const [opened, setOpened] = useState<readonly QuotedValue[]>([]);
   const frame = (rows: number) => ({
     width: Math.floor(layout.width * scale),
     height: Math.floor(rows * scale),
@@ -109,10 +114,28 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
             return <ArrowLine key={key} {...{ placed, spacing, isEmphasised }} arrow={item} />;
           })}
           {parts.map(({ placed, key }) => (
-            <ItemLabel key={key} placed={placed} onSelect={onSelect} />
+            <ItemLabel key={key} placed={placed} onSelect={onSelect} onOpen={setOpened} />
           ))}
         </svg>
       </div>
+      {opened.length > 0 && (
+        <div className="sticky bottom-2 left-0 z-2 h-0">
+          <section
+            aria-label="Whole value"
+            className="absolute right-2 bottom-0 flex max-w-[min(28rem,90%)] items-start gap-3 rounded-lg border border-line bg-panel p-2.5 shadow-raised"
+          >
+            <div className="min-w-0 space-y-2 self-center">
+              {opened.map(({ key, value }, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: two siblings can have the same value
+                <WholeValue key={i} name={key} value={value} />
+              ))}
+            </div>
+            <Button size="small" onClick={() => setOpened([])}>
+              Close
+            </Button>
+          </section>
+        </div>
+      )}
     </>
   );
 });
@@ -165,8 +188,8 @@ function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: Sequ
       <text x={x} y="17.5" fill="var(--ink)">
         {name}
       </text>
-      <text x={x} y="36" fontSize="10.5" fontWeight="400" fill="var(--ink-2)">
-        {truncateToWidth(lane.role, layout.laneWidth * 1.1)}
+      <text x={x} y="36" fontWeight="400" fill="var(--ink-2)">
+        {truncateToWidth(lane.role, layout.laneWidth - 2)}
       </text>
     </g>
   );
@@ -177,7 +200,7 @@ function TimeAxis({ layout: { ticks, folds, width, placed } }: { readonly layout
   return (
     <g fill="var(--ink-2)" fontWeight="400">
       {ticks.map(({ y, text }) => (
-        <text key={y} x={AXIS_WIDTH - 4} y={y + 3.5} fontSize="10.5" textAnchor="end">
+        <text key={y} x={AXIS_WIDTH - 4} y={y + 3.5} textAnchor="end">
           {text}
         </text>
       ))}
@@ -254,18 +277,24 @@ function ArrowLine({ arrow, placed: { x1, y1, x2, y2, label }, spacing, isEmphas
 interface ItemLabelProps {
   readonly placed: Placed;
   readonly onSelect: SequenceDiagramProps['onSelect'];
+  readonly onOpen: (values: readonly QuotedValue[]) => void;
 }
 
-function ItemLabel({ placed: { item, label }, onSelect }: ItemLabelProps) {
+function ItemLabel({ placed: { item, label }, onSelect, onOpen }: ItemLabelProps) {
   const isArrow = item.kind === 'arrow';
   const colour = COLOURS[isArrow && item.state === 'lost' ? 'bad' : item.tone];
   const id = isArrow ? item.id : undefined;
+  const { quoted = [] } = item;
+  const onClick = () => {
+    onOpen(quoted);
+    if (id !== undefined) onSelect?.(id);
+  };
   const box = label && { x: label.x, y: label.y - LABEL_HEIGHT / 2, width: label.width, height: LABEL_HEIGHT, rx: 8 };
   return (
     <g
       data-item={item.kind}
       data-tone={item.tone}
-      {...(id && onSelect && { onClick: () => onSelect(id), className: 'cursor-pointer' })}
+      {...(((id && onSelect) || quoted.length > 0) && { onClick, className: 'cursor-pointer' })}
     >
       {item.kind === 'note' && box && <rect {...box} fill={FILLS[item.tone]} stroke={colour} />}
       {label && (
@@ -277,9 +306,22 @@ function ItemLabel({ placed: { item, label }, onSelect }: ItemLabelProps) {
           fontWeight={item.kind === 'disk' ? 400 : undefined}
           {...(item.kind !== 'note' && HALO)}
         >
-          {isArrow ? arrowLabel(item) : item.text}
+          {withMarks(isArrow ? arrowLabel(item) : item.text, quoted)}
         </text>
       )}
     </g>
+  );
+}
+
+/** Marks what differs in each of the values that `text` quotes. */
+function withMarks(text: string, [first, ...others]: readonly QuotedValue[]): ReactNode {
+  const start = first === undefined ? 0 : text.indexOf(`“${first.short.text}”`) + 1;
+  if (first === undefined || start === 0) return text;
+  return (
+    <>
+      {text.slice(0, start)}
+      <MarkedText short={first.short} isSvg />
+      {withMarks(text.slice(start + first.short.text.length), others)}
+    </>
   );
 }

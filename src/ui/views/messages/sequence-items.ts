@@ -1,14 +1,15 @@
 // Turns trace events into the arrows, notes and spans of a sequence diagram, with their labels.
+
 import { labTime, type MessageId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
 import type { RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import { countReturnedValues, quorumName, verdictOf } from '../../selectors/request-summary';
-import { ReplicaValues, shortValue, shortValues } from './replica-values';
+import { ReplicaValues } from './replica-values';
 import { type Arrow, clientLane, type Item, type Moment, type Note, type Span, type Tone } from './sequence';
 import type { StoryEvent } from './story-events';
+import { type KnownValues, ValueLabels } from './value-labels';
 
 /** The messages and trace indexes that the story's beats refer to. Other background work is left out. */
 export interface Cited {
@@ -16,7 +17,7 @@ export interface Cited {
   readonly events: ReadonlySet<number>;
 }
 
-type Label = Pick<Arrow, 'text' | 'tone'>;
+type Label = Pick<Arrow, 'text' | 'tone' | 'quoted'>;
 
 const FIXED_LABELS: Partial<Readonly<Record<MessageKind, Label>>> = {
   CoordinateWrite: { text: 'forward', tone: 'request' },
@@ -39,15 +40,10 @@ const BULK_CAUSES: Partial<Readonly<Record<MessageKind, StoreCause>>> = {
   SendRange: 'streamed',
   SendCopies: 'rebuilt',
 };
-const MAX_KEY_CHARACTERS = 14;
 const MAX_NAMED_LINKS = 3;
 
-export function itemsOf(
-  events: readonly StoryEvent[],
-  requests: ReadonlyMap<RequestId, RequestView>,
-  cited: Cited,
-): readonly Item[] {
-  const builder = new ItemBuilder(requests, cited);
+export function itemsOf(events: readonly StoryEvent[], view: KnownValues, cited: Cited): readonly Item[] {
+  const builder = new ItemBuilder(view.requests.recent, new ValueLabels(view), cited);
   for (const each of events) builder.apply(each);
   return builder.finish();
 }
@@ -79,6 +75,7 @@ class ItemBuilder {
 
   constructor(
     private readonly requests: ReadonlyMap<RequestId, RequestView>,
+    private readonly labels: ValueLabels,
     private readonly cited: Cited,
   ) {}
 
@@ -106,10 +103,10 @@ class ItemBuilder {
     const { id, to, type, due } = event;
     const request = event.request && this.requests.get(event.request);
     if (event.request !== undefined && request === undefined) return;
-    const { text, tone } = this.labelOf(event, from, request);
+    const label = this.labelOf(event, from, request);
     const arrow: Arrow = {
-      ...{ kind: 'arrow', id, from, to, tone, state: 'in-flight', start: this.now },
-      text: event.copyOf === undefined ? text : `${text} (duplicate)`,
+      ...{ kind: 'arrow', id, from, to, ...label, state: 'in-flight', start: this.now },
+      text: event.copyOf === undefined ? label.text : `${label.text} (duplicate)`,
       request: type === 'RepairReplica' ? this.storing.get(`${to} read-repair`) : event.request,
       end: { ...this.now, at: due, index: Number.POSITIVE_INFINITY },
     };
@@ -138,8 +135,9 @@ class ItemBuilder {
     if (type.startsWith('Refuse')) return { text: MESSAGE_NAMES[type], tone: 'bad' };
     if (type === 'ReplicatePut' && request !== undefined) {
       const owner = request.replicas.find(({ node }) => node === to)?.standsInFor;
-      const write = request.op === 'get' ? 'write back' : `store ${shortValue(request.value)}`;
-      return { text: owner === undefined ? write : `hint for ${owner}`, tone: 'request' };
+      if (owner !== undefined) return { text: `hint for ${owner}`, tone: 'request' };
+      if (request.op === 'get') return { text: 'write back', tone: 'request' };
+      return { ...this.labels.quote(request.key, [request], 'store '), tone: 'request' };
     }
     if (type === 'ReturnReplica' && request !== undefined) return this.readLabel(from, request.key);
     return { text: MESSAGE_NAMES[type], tone: type.startsWith('Acknowledge') ? 'ok' : 'plain' };
@@ -149,7 +147,10 @@ class ItemBuilder {
     if (found === false) return { text: 'not found', tone: this.values.isStale(key) ? 'warn' : 'plain' };
     const held = this.values.heldBy(node, key);
     if (held === undefined) return { text: 'response', tone: 'plain' };
-    return held.isStale ? { text: `stale ${held.text}`, tone: 'warn' } : { text: held.text, tone: 'ok' };
+    return {
+      ...this.labels.quote(key, held.siblings, held.isStale ? 'stale ' : ''),
+      tone: held.isStale ? 'warn' : 'ok',
+    };
   }
 
   private onArrival(event: EventOf<'MessageDelivered' | 'MessageLost'>): void {
@@ -193,8 +194,9 @@ class ItemBuilder {
     const { node } = event;
     switch (event.kind) {
       case 'RequestReceived': {
-        const text = `${op} ${truncateMiddle(key, MAX_KEY_CHARACTERS)}${op === 'put' ? ` = ${shortValue(view.value)}` : ''}`;
-        this.addClientMessage(view, { text, tone: 'request' }, clientLane(view.client), view.via);
+        const text = `${op} ${this.labels.keyText(key)}`;
+        const label = op === 'put' ? this.labels.quote(key, [view], `${text} = `) : { text };
+        this.addClientMessage(view, { ...label, tone: 'request' }, clientLane(view.client), view.via);
         break;
       }
       case 'CoordinationStarted':
@@ -235,7 +237,7 @@ class ItemBuilder {
         // Only the entry node's response reaches the client. If that node died, the lab responds in its place.
         if ((node !== LAB && node !== view.via) || this.answered.has(request)) break;
         this.answered.add(request);
-        this.addClientMessage(view, responseLabel(view, event.at), node, clientLane(view.client));
+        this.addClientMessage(view, responseLabel(view, event.at, this.labels), node, clientLane(view.client));
         break;
       case 'RequestClosed':
         this.closeAll(({ lane, request: own }) => lane === node && own === request);
@@ -253,7 +255,7 @@ class ItemBuilder {
     if (replica === node) {
       const stored = this.lastNotes.get(node);
       const isStored = read === undefined && stored?.request === request && stored.tone === 'ok';
-      response = isStored ? stored : this.note(node, read?.text ?? 'ack', read?.tone ?? 'ok', request);
+      response = isStored ? stored : this.note(node, read ?? 'ack', read?.tone ?? 'ok', request);
     } else if (found === false && response !== undefined) Object.assign(response, read);
     if (response?.request === request) response.text += isLate ? ' · late' : ` · ${answered} of ${needed}`;
     if (isLate || answered < needed) return;
@@ -264,7 +266,7 @@ class ItemBuilder {
 
   private addClientMessage({ request, client }: RequestView, label: Label, from: string, to: string): void {
     const { now } = this;
-    if (from === LAB || to === LAB) this.note(clientLane(client), label.text, label.tone, request);
+    if (from === LAB || to === LAB) this.note(clientLane(client), label, label.tone, request);
     else
       this.add({ kind: 'arrow', id: undefined, from, to, ...label, request, start: now, end: now, state: 'delivered' });
   }
@@ -280,14 +282,14 @@ class ItemBuilder {
         const isLocalRepair =
           event.cause === 'read-repair' && request && this.requests.get(request)?.coordinator === node;
         const how = event.cause === 'recovered' ? 'recovers ' : isLocalRepair ? 'read repair: ' : '';
-        const text = `${how}${isStale ? 'stale ' : ''}${shortValues(event.siblings)}`;
+        const text = this.labels.quote(event.key, event.siblings, `${how}${isStale ? 'stale ' : ''}`);
         this.note(node, text, isStale ? 'warn' : 'ok', request);
         break;
       }
       case 'HintStored':
         this.note(
           node,
-          `◆ ${shortValues(event.siblings)} for ${event.owner}`,
+          this.labels.quote(event.key, event.siblings, '◆ ', ` for ${event.owner}`),
           'warn',
           this.storing.get(`${node} replicated`),
         );
@@ -376,8 +378,9 @@ class ItemBuilder {
     return item;
   }
 
-  private note(lane: string, text: string, tone: Tone, request?: RequestId): Note {
-    const note = this.add<Note>({ kind: 'note', lane, text, tone, request, start: this.now });
+  private note(lane: string, words: string | Omit<Label, 'tone'>, tone: Tone, request?: RequestId): Note {
+    const label = typeof words === 'string' ? { text: words } : words;
+    const note = this.add<Note>({ kind: 'note', lane, ...label, tone, request, start: this.now });
     this.lastNotes.set(lane, note);
     return note;
   }
@@ -410,17 +413,15 @@ class ItemBuilder {
   }
 }
 
-function responseLabel(request: RequestView, at: number): Label {
-  const { op, outcome, siblings = [], merged, missed, startedAt } = request;
+function responseLabel(request: RequestView, at: number, labels: ValueLabels): Label {
+  const { op, key, outcome, siblings = [], merged, missed, startedAt } = request;
   const took = durationText((at - startedAt) / 1000);
   if (outcome === 'failed') return { text: `${verdictOf(request).text} · ${took}`, tone: 'bad' };
   if (outcome !== 'ok') return { text: `outcome unknown · ${took}`, tone: 'warn' };
   if (op !== 'get') return { text: `ok · ${took}`, tone: 'ok' };
   const values = merged === undefined ? siblings : [merged];
-  const text = countReturnedValues(request) === 0 ? 'not found' : shortValues(values);
-  if (missed !== undefined) return { text: `stale: ${text} · ${took}`, tone: 'warn' };
-  return {
-    text: `${values.length === 2 ? 'siblings ' : ''}${text} · ${took}`,
-    tone: values.length > 1 ? 'warn' : 'ok',
-  };
+  const prefix = missed !== undefined ? 'stale: ' : values.length === 2 ? 'siblings ' : '';
+  const tone = missed !== undefined || values.length > 1 ? 'warn' : 'ok';
+  if (countReturnedValues(request) === 0) return { text: `${prefix}not found · ${took}`, tone };
+  return { ...labels.quote(key, values, prefix, ` · ${took}`), tone };
 }

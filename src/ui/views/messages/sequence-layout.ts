@@ -49,7 +49,7 @@ const FOLD_HEIGHT = 34;
 const FOOT = 20;
 const MIN_LANE_WIDTH = 44;
 const MAX_LANE_WIDTH = 230;
-export const AXIS_WIDTH = 42;
+export const AXIS_WIDTH = 48;
 const NOTE_MARGIN = 70;
 const NOTE_PADDING = 14;
 /** A longer period without events is folded, unless a message is in flight. */

@@ -5,7 +5,7 @@ import { type Item, isSpan, type Lane, lanesOf, type Sequence } from './sequence
 import { type Cited, itemsOf } from './sequence-items';
 import type { StoryEvent } from './story-events';
 
-type Cluster = Pick<ClusterView, 'nodes' | 'cluster' | 'requests'>;
+type Cluster = Pick<ClusterView, 'nodes' | 'cluster' | 'requests' | 'versions'>;
 
 /** The story starts at most this many requests back, and has at most this many items. */
 export const MAX_REQUESTS = 6;
@@ -16,7 +16,7 @@ const MAX_IDLE_LANES = 8;
 const NOTHING_CITED: Cited = { messages: new Set(), events: new Set() };
 
 export function storySequence(events: readonly StoryEvent[], view: Cluster, cited = NOTHING_CITED): Sequence {
-  const all = itemsOf(events, view.requests.recent, cited);
+  const all = itemsOf(events, view, cited);
   const starts = events.filter(({ event }) => event.kind === 'RequestReceived');
   const from = Math.max(
     starts.length > MAX_REQUESTS ? (starts.at(-MAX_REQUESTS)?.index ?? 0) : Number.NEGATIVE_INFINITY,
@@ -35,7 +35,7 @@ export function requestSequence(
 ): Sequence {
   const end = (omitsLate && request.answeredAt) || Number.POSITIVE_INFINITY;
   const early = events.filter(({ event }) => event.kind !== 'MessageSent' || event.at < end);
-  const all = itemsOf(early, view.requests.recent, NOTHING_CITED);
+  const all = itemsOf(early, view, NOTHING_CITED);
   const own = all.filter((item) => item.request === request.request);
   const from = own[0]?.start.index ?? 0;
   const lastAt = Math.max(request.closedAt ?? Number.POSITIVE_INFINITY, ...own.map(({ start }) => start.at));

@@ -1,5 +1,8 @@
 // The contents of a sequence diagram: a lane for each client and node, and the messages and notes between them.
+
 import type { LabTime, MessageId, RequestId } from '../../../base/ids';
+import type { ValueSummary } from '../../../trace/events/event';
+import type { ShortText } from '../../../trace/text/short-value';
 
 /** `request` is drawn in the accent colour, `ok` green, `warn` amber and `bad` red. */
 export type Tone = 'request' | 'ok' | 'warn' | 'bad' | 'plain';
@@ -21,8 +24,17 @@ export interface Lane {
   readonly role: string;
 }
 
+/** A value that an item's text quotes. */
+export interface QuotedValue {
+  readonly key: string;
+  readonly value: ValueSummary;
+  readonly short: ShortText;
+}
+
 interface Part {
   text: string;
+  /** The values in `text`, in order. Each appears there as `“${short.text}”`. */
+  quoted?: readonly QuotedValue[];
   tone: Tone;
   /** The request that caused this, if any. */
   readonly request?: RequestId | undefined;

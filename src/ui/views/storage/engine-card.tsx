@@ -1,8 +1,8 @@
 // Draws a log, memtable or SSTable as a card, including what the displayed read found there.
 import { type ReactNode, useState } from 'react';
+import { shortKey } from '../../../trace/text/short-value';
 import type { TableSearch } from '../../../trace/views/views';
 import { Button } from '../../components/button';
-import { truncateMiddle } from '../../format/truncate';
 import { EntryList, type EntryListProps } from './entry-list';
 import type { FollowedRead, ReadStep } from './read-steps';
 import { rangeText, recordKeyLabel } from './record-text';
@@ -49,7 +49,7 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
       className={`truncate text-ink-2 ${isCompact ? 'flex-1 basis-[7.5em]' : 'w-full'}`}
     >
       {rangeText(...range)
-        .map((end) => truncateMiddle(end, 18))
+        .map((end, _, ends) => shortKey(end, ends, 18).text)
         .join(' … ')}
     </p>
   );

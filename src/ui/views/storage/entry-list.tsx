@@ -1,8 +1,12 @@
 // Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
-import { useState } from 'react';
+
+import { createContext, useContext, useState } from 'react';
+import { shortKey } from '../../../trace/text/short-value';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
-import { valuePreviewText } from '../../format/values';
+import { MarkedText } from '../../components/marked-text';
+import { ValueButton } from '../../components/value-button';
+import { HiddenParts } from '../common/view-frame';
 import { type Entry, isClientTombstone } from './read-steps';
 import { clientKeyOfRecord, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
@@ -18,6 +22,12 @@ export interface EntryListProps {
   readonly isFound?: boolean;
   readonly onFollow: (key: string) => void;
 }
+
+/** The entries of all cards by record key. Keys and values are shortened against them. */
+export const ListedEntries = createContext<ReadonlyMap<string, readonly Entry[]>>(new Map());
+
+const KEY_CHARACTERS = 18;
+const VALUE_CHARACTERS = { lab: 16, lesson: 24 } as const;
 
 const UNLISTED: Readonly<Record<Unlisted['unlisted'], string>> = {
   'over-limit': 'Not listed: too much data to inspect',
@@ -93,44 +103,56 @@ interface EntryRowProps {
 function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const [name, key] = [recordKeyLabel(entry.key), clientKeyOfRecord(entry.key)];
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
-  const value = valueText(entry);
+  const listed = useContext(ListedEntries);
+  const characters = VALUE_CHARACTERS[useContext(HiddenParts) === undefined ? 'lab' : 'lesson'];
+  const others = (listed.get(entry.key) ?? []).flatMap(({ value }) => value?.siblings.map((one) => one.value) ?? []);
+  const keys = name.length > KEY_CHARACTERS ? Array.from(listed.keys(), recordKeyLabel) : [];
+  const description = describeRecord(entry);
   const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';
   const tone = isTombstone ? 'italic' : 'text-ink-2';
   return (
-    <li data-entry={entry.key} data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}>
+    <li
+      data-entry={entry.key}
+      data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}
+      className={`flex gap-[0.67em] rounded-sm px-1 whitespace-nowrap ${look}`}
+    >
       <button
         type="button"
         tabIndex={-1}
         disabled={key === undefined}
-        title={`${name}: ${value} (sequence number ${entry.sequence})`}
+        title={`${name} (sequence number ${entry.sequence})`}
         onClick={() => key !== undefined && onFollow(key)}
-        className={`flex min-h-0! w-full gap-[0.67em] rounded-sm px-1 text-left whitespace-nowrap not-disabled:hover:bg-raised pointer-coarse:pointer-events-none ${look}`}
+        className="flex min-h-0! max-w-2/3 min-w-[4.5em]! gap-[0.67em] rounded-sm text-left not-disabled:hover:bg-raised pointer-coarse:pointer-events-none"
       >
         {isLog && (
           <span data-part="numbers" className="font-mono text-ink-2">
             #{entry.sequence}
           </span>
         )}
-        <span
-          className={`max-w-2/3 min-w-[4.5em] truncate font-mono ${key === undefined ? 'text-ink-2' : ''} ${struck}`}
-        >
-          {name}
+        <span className={`min-w-[4.5em] truncate font-mono ${key === undefined ? 'text-ink-2' : ''} ${struck}`}>
+          {key === undefined ? name : <MarkedText short={shortKey(name, keys, KEY_CHARACTERS)} />}
         </span>
-        <span
-          className={`max-w-[13em] in-[.lesson-stage]:max-w-none min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}
-        >
-          {value}
-        </span>
-        {entry.isShadowed && <span className="ml-auto text-ink-2 italic">shadowed</span>}
       </button>
+      <span className={`min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}>
+        {description ?? (
+          <ValueButton
+            name={key ?? name.replace(/^hint for .*?: /, '')}
+            value={entry.value?.siblings[0]?.value}
+            tabIndex={-1}
+            {...{ others, characters }}
+          />
+        )}
+      </span>
+      {entry.isShadowed && <span className="ml-auto text-ink-2 italic">shadowed</span>}
     </li>
   );
 }
 
-function valueText(entry: Entry): string {
+/** Returns undefined for a record with exactly one value. */
+function describeRecord(entry: Entry): string | undefined {
   if (entry.value === undefined) return 'engine tombstone';
   if (isClientTombstone(entry)) return 'client tombstone';
-  const { versions, siblings, bytes } = entry.value;
+  const { versions, bytes } = entry.value;
   if (versions === 0) return `${bytes} B`;
-  return versions === 1 ? valuePreviewText(siblings[0]?.value) : `${versions} siblings`;
+  return versions === 1 ? undefined : `${versions} siblings`;
 }

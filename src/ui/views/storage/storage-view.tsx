@@ -1,7 +1,10 @@
 // The Storage view: one node's log, memtables and SSTables with their keys, and one read followed through them.
-import { useContext, useId, useState } from 'react';
+
+import { useContext, useId, useMemo, useState } from 'react';
+import { groupBy } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { shortKey } from '../../../trace/text/short-value';
 import type { StorageView as EngineView } from '../../../trace/views/views';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
@@ -13,7 +16,6 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { bytesText, countText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import { useIsExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
@@ -22,6 +24,7 @@ import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
+import { ListedEntries } from './entry-list';
 import { clientKeyOfRecord } from './record-text';
 import { allListedEntries, type StoragePicture } from './storage-picture';
 import { currentClientRead, pickNodeToShow } from './storage-subject';
@@ -68,6 +71,7 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
   const { headline, detail } = storageHeading(node, isLive, snapshot);
   const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
+  const listed = useMemo(() => groupBy(engine ? allListedEntries(engine.picture) : [], (entry) => entry.key), [engine]);
   const { fillMemtables, loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
   const hasKeys = useViewSelector(({ view }) => view.versions.size > 0);
@@ -90,7 +94,9 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
         )}
         {snapshot !== undefined && engine !== undefined && (
           <section aria-label="Engine">
-            <EngineDiagram node={snapshot.node} at={snapshot.at} {...engine} room={room} onFollow={followKey} />
+            <ListedEntries value={listed}>
+              <EngineDiagram node={snapshot.node} at={snapshot.at} {...engine} room={room} onFollow={followKey} />
+            </ListedEntries>
             <Footer node={snapshot.node} {...engine} canFill={canFill} onRead={() => followKey('')} />
           </section>
         )}
@@ -119,12 +125,13 @@ function OtherReplicas({ node }: { readonly node: NodeId }) {
   const key = useUiStore((ui) => ui.selectedKey);
   const { config } = useLab();
   const changes = useViewSelector(({ view }) => view.ring.changes);
+  const name = useViewSelector(({ view }) => key && shortKey(key, view.versions.keys(), 32).text);
   if (key === undefined) return null;
   const replicas = preferenceListOf(config, key, changes);
   if (replicas.includes(node)) return null;
   return (
     <p data-optional="" className="mb-2 flex flex-wrap gap-x-2 text-xs text-ink-2">
-      {node} is not a replica of “{truncateMiddle(key, 32)}”.
+      {node} is not a replica of “{name}”.
       {replicas.map((selectedNode) => (
         <Button key={selectedNode} look="link" onClick={() => useUiStore.getState().select({ selectedNode })}>
           Show {selectedNode}

@@ -1,31 +1,18 @@
-// Compares the clocks of two versions entry by entry and names their relation. With one version, shows only its origin.
+// Compares the clocks of two versions entry by entry and names their relation.
 import type { VersionNode } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
-import { valuePreviewText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
-import type { KeyModel } from './key-model';
-import type { Relation } from './relation';
-import { describeVersion } from './version-text';
+import type { Pair, Relation } from './relation';
 
 interface ClockComparisonProps {
-  /** Oldest first. */
-  readonly versions: readonly VersionNode[];
-  readonly relation: Relation | undefined;
-  readonly model: KeyModel;
+  readonly pair: Pair;
+  readonly relation: Relation;
 }
 
 const MAX_ROWS = 10;
 
-export function ClockComparison({ versions: [a, b], relation, model }: ClockComparisonProps) {
-  if (a === undefined) return null;
-  const frame = 'rounded-lg border border-line bg-panel px-3 py-2';
-  if (b === undefined || relation === undefined)
-    return (
-      <section aria-label="Selected version" className={`${frame} text-xs wrap-anywhere`}>
-        <VersionLink version={a} /> {describeVersion(a, model.statusOf(a)).slice(a.label.length)}
-      </section>
-    );
+export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps) {
   const differing = relation.rows.filter(({ left, right }) => left !== right);
   const rows = relation.rows.length > MAX_ROWS ? differing.slice(0, MAX_ROWS) : relation.rows;
   const omitted = relation.rows.length - rows.length;
@@ -34,7 +21,12 @@ export function ClockComparison({ versions: [a, b], relation, model }: ClockComp
   const byDots = relation.kind === 'dots';
   const byTime = relation.kind === 'timestamps';
   return (
-    <section aria-label="Clock comparison" data-relation={relation.kind} data-part="clock comparison" className={frame}>
+    <section
+      aria-label="Clock comparison"
+      data-relation={relation.kind}
+      data-part="clock comparison"
+      className="rounded-lg border border-line bg-panel px-3 py-2"
+    >
       <h3 className="text-sm font-semibold">{relation.title}</h3>
       <table className="my-1 w-full text-center font-mono text-xs">
         <thead>
@@ -106,7 +98,7 @@ function ClockEntry({ text, isAhead }: { readonly text: string; readonly isAhead
   );
 }
 
-function VersionLink({ version: { label, request, mintedAt, value } }: { readonly version: VersionNode }) {
+export function VersionLink({ version: { label, request, mintedAt } }: { readonly version: VersionNode }) {
   const goToVersion = () => {
     const { select, goTo } = useUiStore.getState();
     if (request !== undefined) select({ selectedRequest: request });
@@ -115,7 +107,7 @@ function VersionLink({ version: { label, request, mintedAt, value } }: { readonl
   return (
     <button
       type="button"
-      title={`${valuePreviewText(value)}\nGo to the moment that ${label} was written`}
+      title={`Go to the moment that ${label} was written`}
       className="group p-0.5"
       onClick={goToVersion}
     >

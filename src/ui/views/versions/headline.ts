@@ -2,12 +2,11 @@
 import { groupBy } from '../../../base/collections';
 import { joinWithAnd } from '../../../base/text/format-list';
 
-import type { VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 import { latestWriteLostTo } from './relation';
-import { labelsWithValue, shortLabels } from './version-text';
+import { labelsWithValue, originText, shortLabels } from './version-text';
 
 /** A placeholder for the key's name in a headline. The view replaces it with the key chooser. */
 export const KEY = '{key}';
@@ -62,7 +61,7 @@ export function keyHeadline(model: KeyModel): Headline {
       home.length === 1 ? 'The only replica' : home.length === 2 ? 'Both replicas' : `All ${home.length} replicas`;
     return {
       headline: `${replicas} of ${KEY} ${home.length === 1 ? 'holds' : 'hold'} ${version}`,
-      detail: originText(current),
+      detail: originText(current, key),
     };
   }
   const isOne = behind.length === 1;
@@ -70,9 +69,6 @@ export function keyHeadline(model: KeyModel): Headline {
     behind.length > 3 ? `${behind.length} of ${home.length} nodes` : joinWithAnd(behind.map(({ node }) => node));
   return { headline: `${who} ${isOne ? 'has a stale replica' : 'have stale replicas'} of ${KEY}`, detail };
 }
-
-const originText = ({ request, client, coordinator }: VersionNode): string =>
-  request === undefined ? '' : `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator}.`;
 
 /** Groups the replicas by what they lack: `n1 and n2 lack D4; n5 lacks D3.` */
 function staleReplicasText(

@@ -1,16 +1,19 @@
 // The key's name in the headline. It opens a searchable list of the keys in the trace.
+
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
+import { shortKey } from '../../../trace/text/short-value';
 import { Input } from '../../components/fields';
+import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';
-import { useView } from '../../context/lab-context';
-import { truncateMiddle } from '../../format/truncate';
+import { useView, useViewSelector } from '../../context/lab-context';
 import { summarizeKey } from '../../selectors/key-summary';
 import { selectKeyAndFillForm } from '../../state/clients';
 
 const MAX_KEYS = 100;
 
 export function KeyChooser({ shown }: { readonly shown: string }) {
+  const name = useViewSelector(({ view }) => shortKey(shown, view.versions.keys(), 28).text);
   return (
     <Popover
       label="Keys"
@@ -22,9 +25,7 @@ export function KeyChooser({ shown }: { readonly shown: string }) {
           aria-description="Choose another key"
           className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.lesson-stage]:min-h-0! in-[.lesson-stage]:min-w-0! in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
         >
-          <bdi className="in-[.lesson-stage]:before:content-['“'] in-[.lesson-stage]:after:content-['”']">
-            {truncateMiddle(shown, 28)}
-          </bdi>
+          <bdi className="in-[.lesson-stage]:before:content-['“'] in-[.lesson-stage]:after:content-['”']">{name}</bdi>
           <ChevronDown aria-hidden data-controls="" data-optional="" className="ml-1 inline size-3.5 text-ink-2" />
         </button>
       }
@@ -38,6 +39,7 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
   const { view } = useView();
   const [search, setSearch] = useState('');
   const keys = [...view.versions.keys()].filter((key) => key.includes(search));
+  const listed = keys.slice(0, MAX_KEYS);
   const choose = (key: string) => {
     selectKeyAndFillForm(key);
     onChosen();
@@ -56,7 +58,7 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
         }}
       />
       <ul className="max-h-64 overflow-y-auto">
-        {keys.slice(0, MAX_KEYS).map((key) => {
+        {listed.map((key) => {
           const { siblings } = summarizeKey(view, key);
           return (
             <li key={key}>
@@ -66,7 +68,9 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
                 onClick={() => choose(key)}
                 className="flex min-h-7 w-full items-center gap-2 rounded-md px-1.5 text-left -outline-offset-2 hover:bg-raised"
               >
-                <span className="min-w-0 flex-1 truncate font-mono text-xs">{key}</span>
+                <span className="min-w-0 flex-1 truncate font-mono text-xs">
+                  <MarkedText short={shortKey(key, listed, siblings.length > 1 ? 24 : 34)} />
+                </span>
                 {siblings.length > 1 && <span className="text-xs text-warn">{siblings.length} siblings</span>}
               </button>
             </li>

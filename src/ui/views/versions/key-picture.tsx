@@ -1,14 +1,14 @@
 // Lays out the Versions view: two columns in a wide container, otherwise one scrolling column.
+
 import { useContext, useState } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
+import { ValueButton } from '../../components/value-button';
+import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
-import { useCanAct } from '../../context/page-context';
-import { valuePreviewText } from '../../format/values';
 import { describeTombstone } from '../../selectors/tombstones';
-import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { HiddenParts } from '../common/view-frame';
 import { CauseList, useLastClickedCauseList } from './cause-list';
@@ -20,6 +20,7 @@ import { PreferenceList } from './preference-list';
 import { compareVersions, orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare } from './relation';
 import { ReplicaLanes } from './replica-lanes';
 import type { FollowedKey } from './use-key-model';
+import { VersionCard } from './version-card';
 import { VersionGraph } from './version-graph';
 import { scaledTextVariables } from './version-text';
 
@@ -64,7 +65,7 @@ interface PartsProps {
   readonly isSideways: boolean;
 }
 
-function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSideways }: PartsProps) {
+function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, isSideways }: PartsProps) {
   const hidden = useContext(HiddenParts) ?? [];
   const [column, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / unit;
@@ -85,13 +86,15 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
   const hasGraph = !hidden.includes('graph');
   const graph = width > 0 && hasGraph && (
     <VersionGraph
-      {...{ model, textOf, width, unit, isSideways, compared, picked }}
+      {...{ model, wholeValueOf, width, unit, isSideways, compared, picked }}
       fills={isWide}
       onPick={togglePicked}
     />
   );
   const lanes = width > 0 && <ReplicaLanes model={model} width={width} isAlone={!hasGraph} />;
-  const comparison = compared.length > 0 && <ClockComparison versions={compared} relation={relation} model={model} />;
+  const comparison = isCompared && pair && relation && <ClockComparison pair={pair} relation={relation} />;
+  const selected = picked.at(-1);
+  const card = selected && <VersionCard version={selected} {...{ model, wholeValueOf }} />;
   const causes = explanation && <CauseList name={model.name} explanation={explanation} />;
   // In one column, put the comparison next to the graph if it compares siblings or the user asked for it.
   const isComparisonFirst = !isWide && (picked.length > 0 || model.summary.siblings.length > 1);
@@ -100,6 +103,7 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
       data-part="details"
       className={`flex flex-col gap-3 ${isWide ? '-m-1 w-77 shrink-0 overflow-y-auto p-1 in-[.lesson-stage]:justify-center-safe' : ''}`}
     >
+      {isWide && card}
       {isCauseFirst && causes}
       {!isComparisonFirst && comparison}
       {!isCauseFirst && causes}
@@ -112,6 +116,7 @@ function KeyVersionsPanels({ followed: { model, textOf }, unit, isWide, isSidewa
     <>
       <div ref={column} className={`flex min-w-0 flex-1 flex-col ${isWide ? 'gap-2' : 'mb-3 gap-3'}`}>
         {graph}
+        {!isWide && card}
         {isComparisonFirst && comparison}
         <div
           className={
@@ -133,43 +138,36 @@ function pickedOrDefaultPair([first, second]: readonly VersionNode[], model: Key
 }
 
 const SHOWN_AT_FIRST = 5;
+/** Longer values are shortened in the list. */
+const MAX_LISTED_CHARACTERS = 34;
 
-/** Lists a key's current values, with a button to resolve siblings. */
+/** Lists a key's current values. */
 function SiblingList({ model }: { readonly model: KeyModel }) {
-  const { select, choose } = useUiStore.getState();
-  const canAct = useCanAct();
   const [isExpanded, setExpanded] = useState(false);
   const siblings = model.summary.siblings.toSorted((a, b) => (orderByCreation(a, b)[0] === a ? -1 : 1));
   if (siblings.length === 0) return null;
   const title = siblings.length > 1 ? 'Siblings' : 'Value';
-  const openResolveDialog = () => {
-    select({ selectedKey: model.name });
-    choose({ dialog: 'resolve' });
-  };
   return (
     <section aria-label={title} data-optional="">
-      <div className="flex items-center justify-between">
-        <h3 className="font-semibold">
-          <GlossaryText text={title} />
-        </h3>
-        {siblings.length > 1 && (
-          <Button size="small" data-controls="" disabled={!canAct} onClick={openResolveDialog}>
-            Resolve…
-          </Button>
-        )}
-      </div>
+      <h3 className="font-semibold">
+        <GlossaryText text={title} />
+      </h3>
       <ul className="mt-0.5 space-y-1 text-xs">
         {(isExpanded ? siblings : siblings.slice(-SHOWN_AT_FIRST)).map((version) => (
           <li key={version.id} className="flex items-baseline gap-2">
             <span className={`shrink-0 font-semibold ${siblings.length > 1 ? 'text-warn' : ''}`}>{version.label}</span>
             {version.value === undefined ? (
               <TombstoneText version={version} model={model} />
+            ) : version.value.preview.length <= MAX_LISTED_CHARACTERS ? (
+              <WholeValue name={model.name} value={version.value} />
             ) : (
-              <span
-                title={valuePreviewText(version.value)}
-                className="line-clamp-3 min-w-0 font-mono break-all text-ellipsis"
-              >
-                {valuePreviewText(version.value)}
+              <span className="min-w-0 font-mono">
+                <ValueButton
+                  name={model.name}
+                  value={version.value}
+                  others={siblings.map(({ value }) => value)}
+                  characters={MAX_LISTED_CHARACTERS}
+                />
               </span>
             )}
           </li>

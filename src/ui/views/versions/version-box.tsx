@@ -1,6 +1,9 @@
-// One version in the graph: its label and writer, its vector clock, and its value or what it changed.
+// One version in the graph: its label and writer, its vector clock, and its value.
+
 import { type CSSProperties, useContext } from 'react';
+import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
+import { MarkedText } from '../../components/marked-text';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
@@ -9,21 +12,15 @@ import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
-import type { Change } from './value-change';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
-import { breakAtCommas, describeVersion, type ShownClock } from './version-text';
+import { describeVersion, type ShownClock } from './version-text';
 
 export interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
   readonly clock: ShownClock | undefined;
-  /** The full value, shown on its own line above the changes. Undefined if the box has no such line. */
-  readonly value: string | undefined;
+  readonly value: ShortText;
   readonly hasTimestamp: boolean;
-  /** Whether the value wraps onto a second line. */
-  readonly wraps: boolean;
-  /** How the value differs from the version's parents. Undefined for a tombstone. */
-  readonly changes: readonly Change[] | undefined;
   /** Whether this version is the common ancestor of the last merge. */
   readonly isAncestor: boolean;
   readonly isCompared: boolean;
@@ -42,14 +39,6 @@ const LOOKS: Readonly<Record<VersionStatus, string>> = {
   unheld: 'border-dotted border-line-strong bg-panel',
 };
 const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = { 'false-sibling': 'false sibling', overruled: 'lost' };
-const TONES: Readonly<Record<Change['kind'], string>> = {
-  added: 'text-ok',
-  removed: 'text-bad',
-  changed: '',
-  value: '',
-  note: 'font-sans text-ink-2',
-};
-const MAX_CHANGES = 8;
 
 export function VersionBox({
   version,
@@ -57,8 +46,6 @@ export function VersionBox({
   clock,
   value,
   hasTimestamp,
-  wraps,
-  changes,
   isAncestor,
   isCompared,
   isPicked,
@@ -70,19 +57,15 @@ export function VersionBox({
   const isNeutral = hidden.includes('status');
   const isPlain = hidden.includes('label') && hidden.includes('clock');
   const status = model.statusOf(version);
-  const listed = changes?.slice(0, MAX_CHANGES) ?? [];
-  const changed = listed.flatMap(({ kind, text }) => (kind === 'value' ? [] : text.slice(0, 80))).join(', ');
   const description = [
     isPlain
       ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
-      : describeVersion(version, status),
-    changed && `Change: ${changed}.`,
+      : describeVersion(version, status, model.key),
     lostWriteText(version, model),
   ]
     .filter(Boolean)
     .join(' ');
   const tag = isAncestor ? 'ancestor' : TAGS[status];
-  const line = `w-full font-mono ${wraps ? 'line-clamp-2' : 'truncate'} ${status === 'overruled' ? 'line-through' : ''}`;
   const isSibling = status === 'sibling' || status === 'false-sibling';
   return (
     <button
@@ -92,7 +75,7 @@ export function VersionBox({
       title={description}
       data-version={version.id}
       data-status={status}
-      data-part={`version ${isSibling ? 'sibling' : status}${changes === undefined ? ' tombstone' : ''}`}
+      data-part={`version ${isSibling ? 'sibling' : status}${version.value === undefined ? ' tombstone' : ''}`}
       style={place}
       className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${LOOKS[isNeutral ? 'superseded' : status]} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => onPick(version)}
@@ -115,15 +98,9 @@ export function VersionBox({
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      {value !== undefined && <span className={line}>{wraps ? breakAtCommas(value) : value}</span>}
-      <span className={line}>
-        {changes === undefined && <Tombstone version={version} model={model} status={status} />}
-        {listed.map(({ kind, text, part }, i) => (
-          <span key={part ?? kind} className={TONES[kind]}>
-            {i > 0 && ' '}
-            {wraps ? breakAtCommas(text) : text.slice(0, 80)}
-          </span>
-        ))}
+      <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
+        {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
+        {version.value !== undefined && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
       </span>
     </button>
   );

@@ -3,16 +3,16 @@
 import { useContext, useLayoutEffect, useState } from 'react';
 import { versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
+import { type OtherValues, shortValue, shortValueText } from '../../../trace/text/short-value';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
-import { valuePreviewText, vectorClockText } from '../../format/values';
+import { vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
-import { describeValueChanges } from './value-change';
 import { VersionBox, type VersionBoxProps } from './version-box';
 import {
   type Cell,
@@ -23,9 +23,9 @@ import {
   type ShownGraph,
   tileVersions,
 } from './version-layout';
-import { breakAtCommas, hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
+import { hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
 
-interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
+interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
   /** The available width before scaling; multiply by `unit` to get px. */
   readonly width: number;
   readonly unit: number;
@@ -40,7 +40,7 @@ interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'textOf'> {
 
 const BOX = { frame: 10, line: 16, minWidth: 108, sidewaysWidth: 140, maxWidth: 180 } as const;
 const CHARACTER = 7.25;
-/** If a key's version count and value lengths are within these limits, each box also shows the whole value. */
+/** If a key's version count and value lengths are within these limits, the boxes widen to show whole values. */
 const SHORT = { versions: 8, characters: 32 } as const;
 const GAP = { rank: 24, track: 8 } as const;
 /** Room for the outline of a selected box. */
@@ -54,31 +54,22 @@ const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
-function planVersionBox(
-  { model: { key, settings, summary }, textOf, width: room, fills }: VersionGraphProps,
-  hidden: readonly string[],
-) {
-  const values =
-    key.versions.size > SHORT.versions ? [] : [...key.versions.values()].flatMap((one) => textOf(one) ?? []);
-  const longest = Math.max(0, ...values.map(({ text }) => text.length));
-  const isShort = values.length > 0 && longest <= SHORT.characters;
-  const isStructured = key.versions.size > 1 && values.some(({ text }) => /^[[{]/.test(text));
+function planVersionBox({ model: { key, settings } }: VersionGraphProps, hidden: readonly string[]) {
+  const values = key.versions.size > SHORT.versions ? [] : [...key.versions.values()].map(({ value }) => value);
+  const longest = Math.max(0, ...values.map((value) => shortValueText(value, 2 * SHORT.characters, values).length));
+  const isShort = longest <= SHORT.characters;
   const has = {
     clock: !hidden.includes('clock'),
     timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
-    value: isShort && isStructured && !hidden.includes('change'),
   };
   const recent = [...key.versions.values()].slice(-MAX_VERSIONS);
   const splitsDot = has.clock && settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
   const clocks = splitsDot ? recent.map(({ context, dot }) => `[${vectorClockText(context)}] + ${versionId(dot)}`) : [];
   const widest = Math.min(SHORT.characters, Math.max(isShort ? longest : 0, ...clocks.map(({ length }) => length)));
   const width = Math.max(COMFORTABLE_WIDTH, Math.ceil(widest * CHARACTER) + 18);
-  const merges = isShort ? [...key.versions.values()].map(({ parents }) => parents.length) : [];
-  const tracks = Math.max(summary.siblings.length, ...merges);
-  const wraps = fills && isShort && tracks > 1 && Math.min(3, tracks) * (longest * CHARACTER + 18 + GAP.track) > room;
-  const lines = 2 + [...Object.values(has), wraps].filter(Boolean).length;
+  const lines = 2 + Object.values(has).filter(Boolean).length;
   const gap = hidden.includes('ancestry') ? GAP.track : GAP.rank;
-  return { has, splitsDot, wraps, width, gap, height: BOX.frame + lines * BOX.line };
+  return { has, splitsDot, width, gap, height: BOX.frame + lines * BOX.line };
 }
 
 type Box = ReturnType<typeof planVersionBox>;
@@ -103,7 +94,7 @@ function layoutShownVersions(
 }
 
 export function VersionGraph(props: VersionGraphProps) {
-  const { model, textOf, fills, compared, picked } = props;
+  const { model, wholeValueOf, fills, compared, picked } = props;
   const { key, name, summary } = model;
   const lessonHides = useContext(HiddenParts);
   const hides = lessonHides ?? [];
@@ -134,21 +125,10 @@ export function VersionGraph(props: VersionGraphProps) {
     const { x, y } = grid.corner(shown.cells.get(id));
     return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: box.height * unit };
   };
-  const versionTexts = (versions: readonly (VersionNode | undefined)[]) =>
-    versions.flatMap((one) => (one && textOf(one)) ?? []);
-  const changesFromParents = (version: VersionNode) => {
-    const value = textOf(version);
-    const parents = versionTexts(version.parents.map((id) => key.versions.get(id)));
-    const rivals = parents.length > 0 ? [] : versionTexts(shown.versions.filter((one) => one.parents.length === 0));
-    if (value !== undefined && hides.includes('change')) return [{ kind: 'value', text: value.text } as const];
-    return (
-      value &&
-      describeValueChanges(value, parents, rivals, box.wraps ? SHORT.characters : characters).filter(
-        ({ kind }) => !box.has.value || kind !== 'value',
-      )
-    );
-  };
   const merge = findMergeNote(key, summary.siblings);
+  const parents = new Set(shown.versions.flatMap((version) => version.parents));
+  const related = [...key.versions.values()].filter((one) => parents.has(one.id) || shown.versions.includes(one));
+  const values = [...related.map(wholeValueOf), merge?.value];
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
   return (
@@ -170,10 +150,8 @@ export function VersionGraph(props: VersionGraphProps) {
               version={version}
               model={model}
               clock={box.has.clock ? shownClock(version, model, box.splitsDot) : undefined}
-              value={box.has.value ? textOf(version)?.text : undefined}
-              wraps={box.wraps}
+              value={shortValue(wholeValueOf(version), values, characters)}
               hasTimestamp={box.has.timestamp}
-              changes={changesFromParents(version)}
               isAncestor={merge?.ancestor.includes(version.id) === true}
               isCompared={compared.includes(version)}
               isPicked={picked.includes(version)}
@@ -184,7 +162,7 @@ export function VersionGraph(props: VersionGraphProps) {
           ))}
           {shown.cells.has(MERGE) && (
             <MergeBox
-              wraps={box.wraps}
+              values={values}
               place={boxStyleOf(MERGE)}
               characters={characters}
               siblings={summary.siblings}
@@ -202,7 +180,7 @@ export function VersionGraph(props: VersionGraphProps) {
         )}
         {shown.versions.length > 1 && !box.splitsDot && (
           <span data-optional="" data-controls="">
-            Select two versions to compare.
+            Select a version to see what became of it, or two to compare them.
           </span>
         )}
         {hides.includes('ancestry') && grid.height * zoom > height + 1 && <span>Scroll up for earlier versions.</span>}
@@ -311,14 +289,15 @@ function Edges({
 
 type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
 
-interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters' | 'wraps'> {
+interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters'> {
+  readonly values: OtherValues;
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
   readonly merge: MergeNote | undefined;
 }
 
 /** The box after a key's siblings. Shows their merged value, or the context that a put needs to replace them. */
-function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) {
+function MergeBox({ place, characters, values, siblings, merge }: MergeBoxProps) {
   const frame = 'absolute flex flex-col justify-center rounded-lg border border-dashed px-1 text-center text-xs';
   if (merge === undefined)
     return (
@@ -329,7 +308,7 @@ function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) 
       </div>
     );
   const isMerged = merge.outcome === 'merged';
-  const result = mergeResultText(merge);
+  const result = mergeResultText(merge, values, 2 * characters);
   return (
     <div
       data-merge={merge.outcome}
@@ -339,17 +318,15 @@ function MergeBox({ place, characters, wraps, siblings, merge }: MergeBoxProps) 
       className={`${frame} ${isMerged ? 'border-accent' : 'border-line-strong'}`}
     >
       <p className="truncate font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
-      <p className={`${wraps ? 'line-clamp-2' : 'truncate'} ${isMerged ? 'font-mono' : 'text-warn'}`}>
-        {wraps ? breakAtCommas(result) : result}
-      </p>
+      <p className={`line-clamp-2 ${isMerged ? 'font-mono break-all' : 'text-warn'}`}>{result}</p>
     </div>
   );
 }
 
-function mergeResultText(merge: MergeNote): string {
+function mergeResultText(merge: MergeNote, values: OtherValues, characters: number): string {
   switch (merge.outcome) {
     case 'merged':
-      return valuePreviewText(merge.value);
+      return shortValueText(merge.value, characters, values);
     case 'conflict':
       return conflictText(merge);
     case 'no-ancestor':

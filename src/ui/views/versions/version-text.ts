@@ -1,8 +1,9 @@
 // Text for a version's vector clock, value and origin.
+
 import { covers } from '../../../trace/events/causality';
+import { shortValueText } from '../../../trace/text/short-value';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { versionLabelsText } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
@@ -56,20 +57,19 @@ export function shownClock(
   return dropped.length > 0 ? { ...shown, dropped, note: 'dropped' } : shown;
 }
 
-/** Lets compact JSON wrap after its commas. */
-export const breakAtCommas = (text: string): string => text.replaceAll(',', ',\u200b');
-
 /** Returns labels such as `D3 D4`, or a count if there are more than three. */
 export const shortLabels = (key: KeyView, ids: readonly string[]): string =>
   ids.length > 3 ? `${ids.length} siblings` : versionLabelsText(key, ids);
+
+const valuesOf = ({ versions }: KeyView) => Array.from(versions.values(), ({ value }) => value);
 
 /** Like `shortLabels`, but adds the value of a single version if it is a very short scalar: `D2 (12)`. */
 export function labelsWithValue(key: KeyView, ids: readonly string[]): string {
   const version = ids.length === 1 ? key.versions.get(ids[0] ?? '') : undefined;
   const text = version && valuePreviewText(version.value);
-  return text !== undefined && text.length <= 7 && !/^[[{]/.test(text)
-    ? `${version?.label} (${text})`
-    : shortLabels(key, ids);
+  if (version === undefined || text === undefined || text.length > 7 || /^[[{]/.test(text))
+    return shortLabels(key, ids);
+  return `${version.label} (${shortValueText(version.value, 16, valuesOf(key))})`;
 }
 
 /** Returns CSS variables that scale an element's spacing and text sizes by `unit`. */
@@ -91,10 +91,24 @@ const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
 };
 
 /** Describes a version's dot, clock, status, value and origin. */
-export function describeVersion(version: VersionNode, status: VersionStatus): string {
+export function describeVersion(version: VersionNode, status: VersionStatus, key: KeyView): string {
   const by = version.request === undefined ? '' : ` for ${version.request}`;
   const of = version.client === undefined ? '' : ` from ${version.client}`;
-  const value = version.value === undefined ? '✝ deleted' : truncateMiddle(valuePreviewText(version.value), 80);
+  const value = version.value === undefined ? '✝ deleted' : shortValueText(version.value, 80, valuesOf(key));
   const { actor, counter } = version.dot;
   return `${version.label} has the context [${version.context.length === 0 ? '' : vectorClockText(version.context)}] and the dot ${actor}:${counter}, ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
 }
+
+/** Says who wrote a version, and gives its clock with the clocks of the versions that it replaced. */
+export function originText({ request, client, coordinator, clock, parents }: VersionNode, key: KeyView): string {
+  if (request === undefined) return '';
+  const replaced = parents.flatMap((id) => key.versions.get(id) ?? []);
+  const names = replaced.map((parent) => `${parent.label} [${vectorClockText(parent.clock)}]`);
+  const replacing =
+    names.length === 0 ? '' : `, replacing ${names.length > 2 ? `${names.length} siblings` : names.join(' and ')}`;
+  return `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator} with the clock [${vectorClockText(clock)}]${replacing}.`;
+}
+
+/** Says what became of a version, as the rest of a sentence that starts with its label. */
+export const fateText = (version: VersionNode, model: KeyModel): string =>
+  `is ${STATUS_LABELS[model.statusOf(version)]}.`;

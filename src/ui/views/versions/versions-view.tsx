@@ -1,8 +1,11 @@
 // The Versions view: one key's version graph, the comparison of two clocks, what each replica held, and the causes of
 // a conflict or a stale read.
+
 import type { NodeId } from '../../../base/ids';
+import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
+import { useCanAct } from '../../context/page-context';
 import { clockText, durationText } from '../../format/numbers';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
@@ -51,6 +54,7 @@ function KeyVersions({ name }: { readonly name: string }) {
       }
       detail={note === '' ? undefined : <span className="in-[.lesson-stage]:@max-md:hidden">{note}</span>}
       action={isEmpty ? action : undefined}
+      controls={model.summary.siblings.length > 1 ? <ResolveButton name={name} /> : undefined}
     >
       <WallClocks model={model} isLarge={isEmpty} />
       {!isEmpty && <KeyVersionsLayout key={name} followed={followed} />}
@@ -63,6 +67,20 @@ function KeyVersions({ name }: { readonly name: string }) {
           </div>
         ))}
     </ViewFrame>
+  );
+}
+
+function ResolveButton({ name }: { readonly name: string }) {
+  const canAct = useCanAct();
+  const openDialog = () => {
+    const { select, choose } = useUiStore.getState();
+    select({ selectedKey: name });
+    choose({ dialog: 'resolve' });
+  };
+  return (
+    <Button look="primary" disabled={!canAct} onClick={openDialog}>
+      Resolve…
+    </Button>
   );
 }
 

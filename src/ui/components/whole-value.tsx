@@ -1,0 +1,44 @@
+// Shows a value in full, including what lies beyond its preview in the trace.
+import { useMemo } from 'react';
+import type { ValueSummary } from '../../trace/events/event';
+import { useLab } from '../context/lab-context';
+import { findWholeValue, useKeyRecords } from '../context/whole-values';
+import { bytesText } from '../format/numbers';
+
+interface WholeValueProps {
+  /** The value's key. */
+  readonly name: string;
+  /** Undefined for a tombstone. */
+  readonly value: ValueSummary | undefined;
+}
+
+/** A longer value scrolls, so it needs the keyboard focus. */
+const MAX_UNSCROLLED_CHARACTERS = 80;
+
+export function WholeValue({ name, value }: WholeValueProps) {
+  const lab = useLab();
+  const logged = useMemo(() => value && findWholeValue(lab, name, value), [lab, name, value]);
+  const { result, problem } = useKeyRecords(name, value !== undefined && logged === undefined);
+  if (value === undefined) return <p className="text-xs">✝ deleted</p>;
+  const whole = logged ?? findWholeValue(lab, name, value, result?.nodes);
+  const { preview, type, sizeBytes } = whole ?? value;
+  const isLong = preview.length > MAX_UNSCROLLED_CHARACTERS || preview.includes('\n');
+  return (
+    <div className="min-w-0 text-xs">
+      <p
+        data-whole-value=""
+        {...(isLong && { tabIndex: 0 })}
+        className="max-h-40 overflow-y-auto font-mono whitespace-pre-wrap wrap-anywhere"
+      >
+        {type === 'string' ? `"${preview}"` : type === 'bytes' ? `0x${preview}` : preview}
+      </p>
+      {whole === undefined && (
+        <p className="text-ink-2">
+          The start of {bytesText(sizeBytes)}.{' '}
+          {problem ??
+            (result === undefined ? 'Reading the rest from the nodes…' : 'The rest was not found on any node.')}
+        </p>
+      )}
+    </div>
+  );
+}

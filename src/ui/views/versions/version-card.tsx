@@ -1,0 +1,38 @@
+// The version that the user selected: its whole value, what it replaced, and what became of it.
+import type { VersionNode } from '../../../trace/views/views';
+import { WholeValue } from '../../components/whole-value';
+import { truncateEnd } from '../../format/truncate';
+import { VersionLink } from './clock-comparison';
+import type { FollowedKey } from './use-key-model';
+import { describeValueChanges } from './value-change';
+import { fateText, originText } from './version-text';
+
+const MAX_CHANGE_CHARACTERS = 160;
+
+interface VersionCardProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
+  readonly version: VersionNode;
+}
+
+export function VersionCard({ version, model, wholeValueOf }: VersionCardProps) {
+  const value = wholeValueOf(version);
+  const parents = version.parents.flatMap((id) => {
+    const parent = model.key.versions.get(id);
+    return (parent && wholeValueOf(parent)) ?? [];
+  });
+  const changes = value === undefined ? [] : describeValueChanges(value, parents);
+  return (
+    <section
+      aria-label="Selected version"
+      className="space-y-1 rounded-lg border border-accent bg-panel px-3 py-2 text-xs wrap-anywhere"
+    >
+      <p className="font-semibold">
+        <VersionLink version={version} /> {fateText(version, model)}
+      </p>
+      <WholeValue name={model.name} value={version.value} />
+      <p className="text-ink-2">
+        {originText(version, model.key)}
+        {changes.length > 0 && ` Change: ${truncateEnd(changes.join(', '), MAX_CHANGE_CHARACTERS)}.`}
+      </p>
+    </section>
+  );
+}
