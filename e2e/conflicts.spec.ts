@@ -1,5 +1,5 @@
 // Creating and resolving a conflict by keyboard, including screen reader announcements.
-import { inPage, openQuiet, operations, viewTab } from './support/lab-page';
+import { inPage, openQuiet, operations, showTab, showVersions, viewTab } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -138,7 +138,7 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   const view = page.locator('[data-stage=versions]');
   await view.getByRole('button', { name: 'Create two siblings' }).click();
   await expect(view.getByRole('heading', { level: 2 })).toHaveText('cart:alice has 2 siblings');
-  await expect(view.locator('[data-status=sibling]')).toContainText([/\+ "(ink|cup)"$/, /\+ "(ink|cup)"$/]);
+  await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/^(ink|cup)$/, /^(ink|cup)$/]);
   const comparison = view.getByRole('region', { name: 'Clock comparison' });
   await expect(comparison).toContainText('D2 and D3 are concurrent');
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
@@ -146,6 +146,9 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   const picks = [/^D1 has the context/, /^D3 has the context/].map((name) => view.getByRole('button', { name }));
   for (const pick of picks) await pick.press('Enter');
   await expect(comparison).toContainText('D3 descends from D1');
+  await expect(view.getByRole('region', { name: 'Selected version' })).toContainText(
+    /with the clock \[.*\], replacing D1 \[n\d:1\]\. Change: \+ (ink|cup)\./,
+  );
   for (const pick of picks) await pick.press('Enter');
 
   const causes = view.getByRole('region', { name: 'Causes' });
@@ -154,4 +157,48 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   await expect(holdingBoth).toHaveCount(0);
   await causes.getByRole('button', { name: /kept them as siblings/ }).press('Enter');
   await expect(holdingBoth).toHaveCount(1);
+});
+
+test('in a laptop’s window, Versions shows the graph, five lanes and Resolve for a write on each side of a partition', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    const [phone, laptop, cart] = [lab.client('phone'), lab.client('laptop'), ['pen', 'ink', 'cup']];
+    await phone.put('cart:alice', cart, { via: 'n1' });
+    await laptop.get('cart:alice');
+    await lab.partition([['n1', 'n2']]);
+    await laptop.put('cart:alice', [...cart, 'notebook'], { via: 'n4' });
+    await phone.put('cart:alice', [...cart, 'stapler'], { via: 'n1' });
+    await lab.runFor(1000);
+  });
+  await showVersions(page);
+  const view = page.locator('[data-stage=versions]');
+  await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/notebook$/, /stapler$/]);
+  const parts = view.locator('[data-version], [data-lane]').or(view.getByRole('button', { name: 'Resolve…' }));
+  await expect(parts).toHaveCount(3 + 5 + 1);
+  for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect(view.locator('[data-replica=stale]')).toHaveCount(0);
+  expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
+});
+
+test('siblings that differ only beyond their previews look different, and a click shows the whole value', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    for (const qty of [2, 3]) await lab.put('order', { note: 'fragile '.repeat(40), qty });
+  });
+  await showVersions(page);
+  await expect(page.locator('[data-version] [data-differs]')).toHaveText(['qty: 2', 'qty: 3']);
+  await page.locator('[data-version]').last().click();
+  await expect(page.getByRole('region', { name: 'Selected version' })).toContainText('fragile ","qty":3}');
+
+  await showTab(page, 'Messages');
+  const puts = page.locator('[data-item=arrow]', { hasText: 'put order' });
+  await expect(puts).toHaveCount(2);
+  expect(new Set(await puts.allTextContents()).size).toBe(2);
+  await puts.last().locator('text').click();
+  await expect(page.getByRole('region', { name: 'Whole value' })).toContainText('fragile ","qty":3}');
 });

@@ -224,7 +224,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
   const lost = page.locator('[data-status=overruled]');
-  await expect(lost).toContainText('"late');
+  await expect(lost).toContainText('late clock');
   await expect(lost).toHaveAttribute('aria-label', /discarded: written 1\.\d+ s; D\d was written 3\.\d+ s/);
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(
     /D\d \(written 1\.\d+ s\) in favour of the concurrent write D\d/,

@@ -1,9 +1,9 @@
-// The Storage tab shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
+// The Storage view shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
 import { client, inPage, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 
-test('the Storage tab shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
+test('the Storage view shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
   page,
 }) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
@@ -30,7 +30,7 @@ test('the Storage tab shows memtable flushes, and a kill loses the memtable but 
   await expect(view).toContainText('This disk is empty.');
 });
 
-test('the Storage tab shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
+test('the Storage view shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
   page,
 }) => {
   await openQuiet(page, { nodes: 3, memtableBytes: 16_384 });
@@ -125,7 +125,7 @@ test('the first undo restores a wiped disk, and the second reverts the kill befo
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('live');
 });
 
-test('arrow keys step through time even after an inspector tab was clicked', async ({ page }) => {
+test('arrow keys step through time even after a view tab was clicked', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('a', 1));
   await showTab(page, 'Storage');
