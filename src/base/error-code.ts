@@ -36,6 +36,7 @@ export type ErrorCode =
   | 'bad-seed'
   | 'bad-seeds'
   | 'bad-speed'
+  | 'bad-problem'
   | 'bad-task'
   | 'bad-time'
   | 'bad-value'

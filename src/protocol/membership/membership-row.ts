@@ -1,5 +1,5 @@
 // One peer's entry in a node's membership table (rule 22).
-import type { LabTime, NodeId } from '../../base/ids';
+import { type LabTime, type NodeId, usFromMs } from '../../base/ids';
 
 export interface MembershipRow {
   readonly node: NodeId;
@@ -32,3 +32,7 @@ export const isNewer = (
   a: { readonly incarnation: number; readonly heartbeat: number },
   b: { readonly incarnation: number; readonly heartbeat: number },
 ): boolean => a.incarnation > b.incarnation || (a.incarnation === b.incarnation && a.heartbeat > b.heartbeat);
+
+/** True if a heartbeat that last advanced at `sinceUs` has stood still for long enough to suspect its node (rule 23). */
+export const isOverdue = (sinceUs: number, nowUs: number, suspectAfterMs: number): boolean =>
+  nowUs - sinceUs >= usFromMs(suspectAfterMs);

@@ -7,7 +7,7 @@ import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
 import { applyHeartbeat, refuteSuspicion, sendGossip, setStatus } from './gossip';
 import type { AnswerSuspicion, AskSuspicion } from './gossip-messages';
-import { isNewer, type MembershipRow } from './membership-row';
+import { isNewer, isOverdue, type MembershipRow } from './membership-row';
 
 /** After this many `suspectAfterMs` periods of suspicion, even repeated or stale confirmations are accepted. */
 const LONG_SUSPICION_PERIODS = 3;
@@ -38,7 +38,7 @@ export function detectFailures(core: Core): void {
 }
 
 const isSilent = (core: Core, row: MembershipRow): boolean =>
-  core.now - row.lastHeartbeatAt >= usFromMs(core.settings.suspectAfterMs);
+  isOverdue(row.lastHeartbeatAt, core.now, core.settings.suspectAfterMs);
 
 // True if this node has been receiving messages for `suspectAfterMs`. Before that, a peer's silence proves nothing.
 const hasReliableView = (core: Core): boolean =>

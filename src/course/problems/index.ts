@@ -1,0 +1,32 @@
+// All kinds of problem. To add one, put its folder here and list it.
+import { didYouMean } from '../../base/text/did-you-mean';
+import { COMPARE_CLOCKS } from './compare-clocks/kind';
+import { GOSSIP_MERGE } from './gossip-merge/kind';
+import { MERKLE_DESCENT } from './merkle-descent/kind';
+import { MOVED_KEYS } from './moved-keys/kind';
+import { PREFERENCE_LIST } from './preference-list/kind';
+import { check, type ProblemKind } from './problem';
+import { QUORUM_SIZES } from './quorum-sizes/kind';
+import { READ_PATH } from './read-path/kind';
+import { SLOPPY_QUORUM } from './sloppy-quorum/kind';
+import { WRITE_CLOCKS } from './write-clocks/kind';
+
+export const PROBLEM_KINDS: readonly ProblemKind[] = [
+  PREFERENCE_LIST,
+  MOVED_KEYS,
+  QUORUM_SIZES,
+  SLOPPY_QUORUM,
+  WRITE_CLOCKS,
+  COMPARE_CLOCKS,
+  GOSSIP_MERGE,
+  MERKLE_DESCENT,
+  READ_PATH,
+];
+
+/** Throws LabError `bad-problem`. */
+export function getProblemKind(name: string): ProblemKind {
+  const kind = PROBLEM_KINDS.find((each) => each.name === name);
+  const names = PROBLEM_KINDS.map((each) => each.name);
+  check(kind !== undefined, `There is no kind of problem '${name}'${didYouMean(name, names)}`);
+  return kind;
+}

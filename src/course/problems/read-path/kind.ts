@@ -1,0 +1,178 @@
+// Which SSTables a get skips and reads, and its result (rule 35).
+import { utf8 } from '../../../base/bytes';
+import { pick, type RandomStream } from '../../../base/random';
+import { joinWithAnd } from '../../../base/text/format-list';
+import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '../../../protocol/records';
+import { bloomHash, bloomMayContain, buildBloomFilter } from '../../../storage/sstable/bloom-filter';
+import { sorted, type Values } from '../answers';
+import { NO_REPAIR, upTo } from '../clusters';
+import { firstDifference } from '../marking';
+import { defineKind, type Problem } from '../problem';
+
+/** `value` is undefined for a tombstone. */
+interface Entry {
+  readonly key: string;
+  readonly value: number | undefined;
+}
+
+interface Numbers {
+  readonly key: string;
+  /** The SSTables from the oldest, then the memtable. */
+  readonly layers: readonly (readonly Entry[])[];
+}
+
+const TABLES = 3;
+const MEMTABLE_BYTES = 256;
+/** Three values of this length fill the memtable, with or without a tombstone or the node's own records. */
+const VALUE_CHARACTERS = 52;
+/** About one filter in 800 gives a false positive, so this many tries practically always find one. */
+const MAX_TRIES = 20_000;
+const NOT_FOUND = 'not found';
+
+function filterPasses(entries: readonly Entry[], layer: number, key: string): boolean {
+  const keys = [...entries.map((entry) => dataKey(entry.key)), ...(layer === 0 ? [INCARNATION_KEY, IDENTITY_KEY] : [])];
+  return bloomMayContain(buildBloomFilter(keys.map((one) => bloomHash(utf8(one)))), bloomHash(utf8(dataKey(key))));
+}
+
+function generate(random: RandomStream): Numbers {
+  const wanted = random.integer(35, 75);
+  const key = `k${wanted}`;
+  const values = random.sample(upTo(90), 4).map((value) => value + 10);
+  const holds = [random.chance(0.7), random.chance(0.4), random.chance(0.2), random.chance(0.08)];
+  const layers: Entry[][] = [];
+  for (const [layer, hasKey] of holds.entries()) {
+    const isDeleted =
+      hasKey && layer < TABLES && holds.slice(0, layer).filter(Boolean).length === 1 && random.chance(0.4);
+    const own = hasKey ? [{ key, value: isDeleted ? undefined : values[layer] }] : [];
+    const count = layer === TABLES ? 2 - own.length : hasKey && !isDeleted ? 2 : 3;
+    const passes = hasKey || (layer < TABLES && random.chance(0.35));
+    const used = new Set([key, ...layers.flat().map((entry) => entry.key)]);
+    let entries: Entry[] = [];
+    for (let tries = 0; tries < MAX_TRIES; tries++) {
+      // Every table has keys on both sides of the wanted one, so that its key range never rules it out.
+      const numbers = [random.integer(10, wanted - 1), random.integer(wanted + 1, 99), random.integer(10, 99)];
+      const keys = [...new Set(numbers.slice(0, count).map((number) => `k${number}`))];
+      if (keys.length < count || keys.some((one) => used.has(one))) continue;
+      entries = [...own, ...keys.map((one) => ({ key: one, value: pick(random, upTo(90)) + 10 }))];
+      if (filterPasses(entries, layer, key) === passes) break;
+    }
+    layers.push(entries);
+  }
+  return { key, layers };
+}
+
+function pose({ key, layers }: Numbers): Problem {
+  const places = layers
+    .map((entries, layer) => ({
+      name: layer === TABLES ? 'the memtable' : `T${layer + 1}`,
+      isTable: layer < TABLES,
+      entries,
+      entry: entries.find((one) => one.key === key),
+      passes: filterPasses(entries, layer, key),
+    }))
+    .reverse();
+  const source = places.find(({ entry }) => entry !== undefined);
+  const reached = places.slice(1, source === undefined ? undefined : places.indexOf(source) + 1);
+  const skipped = sorted(reached.flatMap(({ name, passes }) => (passes ? [] : name)));
+  const read = reached.flatMap(({ name, passes }) => (passes ? name : []));
+  const result = String(source?.entry?.value ?? NOT_FOUND);
+  const names = places.slice(1).map(({ name }) => name);
+  const explainTables = (expected: Values) => (given: Values) => {
+    const name = firstDifference(names, given, expected);
+    const table = reached.find((place) => place.name === name);
+    if (name === '')
+      return 'Each SSTable is read at most once, and the newest first, so that the first entry found is the current one.';
+    if (table === undefined)
+      return `The get stops at ${source?.name}, which has an entry for ${key}. It never reaches ${name} or its filter.`;
+    if (!table.passes)
+      return `${name}’s filter says “absent”. A Bloom filter has no false negatives, so the get skips the table.`;
+    return `${name}’s filter says “maybe”, so the get must read the table${table.entry ? '' : ', although this is a false positive'}.`;
+  };
+  const outcome =
+    source === undefined
+      ? `No table has ${key}, so it is not found.`
+      : result === NOT_FOUND
+        ? `The newest entry for ${key} is the tombstone in ${source.name}. It hides older values, so the key is not found.`
+        : `The newest entry for ${key} is in ${source.name}, so the get returns ${result}.`;
+  const entriesText = (entries: readonly Entry[]): string =>
+    sorted(entries.map((entry) => `${entry.key}\u00a0=\u00a0${entry.value ?? 'tombstone'}`)).join(', ');
+  const write = (entry: Entry) =>
+    entry.value === undefined
+      ? { delete: entry.key, client: 'shop' }
+      : { put: [entry.key, `${entry.value} `.padEnd(VALUE_CHARACTERS, '.')], client: 'shop' };
+  return {
+    question: `A node gets the key ${key}. Which SSTables does it read, and what does it return?`,
+    rules: [
+      'T1 was flushed first and T3 last. Nothing is cached or compacted.',
+      'The node checks an SSTable’s Bloom filter only when the search reaches that table.',
+    ],
+    figure: {
+      kind: 'tables',
+      tables: [
+        {
+          title: 'The node’s storage',
+          columns: ['Place', 'Entries', `Bloom filter for ${key}`],
+          rows: places
+            .toReversed()
+            .map(({ name, isTable, entries, passes }) =>
+              isTable
+                ? [name, entriesText(entries), passes ? 'maybe' : 'absent']
+                : ['Memtable', entriesText(entries), 'no filter'],
+            ),
+        },
+      ],
+    },
+    parts: [
+      {
+        label: 'SSTables that it reaches, but skips because of their filter',
+        format: { type: 'set', names: sorted(names) },
+        expected: skipped,
+        explain: explainTables(skipped),
+      },
+      {
+        label: 'SSTables that it reads, in order',
+        format: { type: 'list', names: sorted(names) },
+        expected: read,
+        explain: explainTables(read),
+      },
+      {
+        label: 'Result',
+        format: {
+          type: 'choice',
+          names: [
+            ...sorted(places.flatMap(({ entry }) => (entry?.value === undefined ? [] : String(entry.value)))),
+            ...(source ? [] : [String(layers[0]?.[0]?.value)]),
+            NOT_FOUND,
+          ],
+        },
+        expected: [result],
+        explain: () => outcome,
+      },
+    ],
+    config: { ...NO_REPAIR, nodes: 1, n: 1, r: 1, w: 1, memtableBytes: MEMTABLE_BYTES, cacheBytes: 0 },
+    steps: [
+      {
+        setup: layers.flat().map(write),
+        do: [{ get: key, client: 'shop', as: 'wanted' }],
+        say: `The get skips ${joinWithAnd(skipped) || 'no table'} and reads ${joinWithAnd(read) || 'no table'}. ${outcome}`,
+        show: {
+          stage: 'storage',
+          node: 'n1',
+          request: 'wanted',
+          key,
+          highlight: ['bloom'],
+          hide: ['metadata', 'legend', 'log'],
+        },
+      },
+    ],
+  };
+}
+
+export const READ_PATH = defineKind({
+  name: 'read-path',
+  title: 'The read path',
+  chapter: 'write-path',
+  version: 1,
+  generate,
+  pose,
+});

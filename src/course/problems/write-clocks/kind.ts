@@ -1,0 +1,186 @@
+// The clock of each of several writes, and the siblings that survive it (rules 9, 10).
+import { pick, type RandomStream } from '../../../base/random';
+import { joinWithAnd } from '../../../base/text/format-list';
+import { valueFrom } from '../../../protocol/value';
+import { type Clock, mergeClocks } from '../../../protocol/versions/clock';
+import { createVersion, EMPTY_SET, type VersionSet } from '../../../protocol/versions/version-set';
+import { answerText, clockValues, counterIn, sorted, type Values } from '../answers';
+import { letters, NO_REPAIR, upTo } from '../clusters';
+import { checkNames } from '../form-fields';
+import { firstDifference } from '../marking';
+import { check, defineKind, type FormField, type Part, type Problem } from '../problem';
+
+interface Write {
+  readonly value: string;
+  readonly via: string;
+  /** The write, counted from 1, just after which the client read the key. 0 if it has not read it. */
+  readonly readAfter: number;
+}
+
+interface Numbers {
+  readonly writes: readonly Write[];
+}
+
+const MAX_WRITES = 10;
+
+// Each client has seen its coordinator's previous write, so plain and dotted version vectors give the same answer.
+function generate(random: RandomStream): Numbers {
+  const writes: Write[] = [];
+  for (const i of upTo(4)) {
+    const readAfter = i === 0 ? 0 : random.integer(Math.max(1, i - 2), i);
+    const unseen = writes.slice(readAfter).map(({ via }) => via);
+    writes.push({
+      value: `D${i + 1}`,
+      via: pick(
+        random,
+        letters(3).filter((node) => !unseen.includes(node)),
+      ),
+      readAfter,
+    });
+  }
+  return { writes: writes.some(({ readAfter }, i) => readAfter < i) ? writes : generate(random).writes };
+}
+
+/** The versions are named D1, D2, … as in the Versions view. */
+const versionName = (index: number): string => `D${index + 1}`;
+const valuesOf = (clock: Clock): Values => clockValues(clock.map(({ actor, counter }) => [actor, counter]));
+const clockText = (clock: Values): string => answerText({ type: 'clock' }, clock);
+
+function replay(writes: readonly Write[]) {
+  const sets: VersionSet[] = [EMPTY_SET];
+  const siblingsAfter = (count: number): Values =>
+    sorted(sets[count]?.siblings.map(({ writtenUs }) => versionName(writtenUs)) ?? []);
+  return writes.map(({ value, via, readAfter }, i) => {
+    const context = sets[readAfter]?.clock ?? [];
+    const write = { context, value: valueFrom(value), actor: via, timeMs: 0, writtenUs: i };
+    const { set, dot } = createVersion(sets[i] ?? EMPTY_SET, write);
+    sets.push(set);
+    return {
+      name: versionName(i),
+      via,
+      context: valuesOf(context),
+      clock: valuesOf(mergeClocks(context, [{ ...dot, timeMs: 0 }])),
+      read: siblingsAfter(readAfter),
+      before: siblingsAfter(i),
+      siblings: siblingsAfter(i + 1),
+    };
+  });
+}
+
+type Outcome = ReturnType<typeof replay>[number];
+
+function explainClock({ name, via, context, clock, read }: Outcome, nodes: Values, given: Values): string {
+  const wrong = nodes.find((node) => counterIn(given, node) !== counterIn(clock, node)) ?? via;
+  const seen = `${name}’s client had read ${joinWithAnd(read) || 'nothing'}, so its context is ${clockText(context)}.`;
+  if (wrong === via)
+    return `${seen} The coordinator ${via} numbers its own writes, and this is number ${counterIn(clock, via)}.`;
+  return counterIn(given, wrong) > counterIn(clock, wrong)
+    ? `${seen} Only the coordinator’s counter rises. Receiving a replica is not a write, and unread versions do not count, so ${wrong} stays at ${counterIn(clock, wrong)}.`
+    : `${seen} The new clock keeps every entry of the context, including ${wrong}:${counterIn(clock, wrong)}.`;
+}
+
+function explainSiblings({ name, read, before, siblings }: Outcome, all: Values, given: Values): string {
+  const wrong = firstDifference(all, given, siblings);
+  if (wrong === name) return `The new version ${name} is always stored.`;
+  if (siblings.includes(wrong))
+    return `${name}’s client had not read ${wrong}. A later write does not win: the two are concurrent, and both stay.`;
+  if (read.includes(wrong) && before.includes(wrong))
+    return `${name}’s client had read ${wrong}, so ${name} replaces it.`;
+  return `${wrong} was not stored when ${name} was written, so it cannot be a sibling now.`;
+}
+
+function pose({ writes }: Numbers): Problem {
+  const nodes = sorted(writes.map(({ via }) => via));
+  checkNames(nodes);
+  const outcomes = replay(writes);
+  const all = outcomes.map(({ name }) => name);
+  const hasValues = writes.some(({ value }, i) => value !== versionName(i));
+  return {
+    question: `Clients write one key ${writes.length} times. What is each version’s clock, and which versions survive?`,
+    rules: [
+      'Each write reaches all replicas before the next. A read returns every stored version, and the merge of their clocks as its context.',
+      'A version’s clock is its client’s context, with the coordinator’s entry set to the number of writes that it has coordinated.',
+      'A write replaces only versions that its client had read.',
+    ],
+    figure: {
+      kind: 'tables',
+      tables: [
+        {
+          title: 'Writes, in order',
+          columns: ['Version', ...(hasValues ? ['Value'] : []), 'Coordinator', 'Its client read the key'],
+          rows: writes.map(({ value, via, readAfter }, i) => [
+            versionName(i),
+            ...(hasValues ? [value] : []),
+            via,
+            readAfter === 0 ? 'never' : `just after ${versionName(readAfter - 1)}`,
+          ]),
+        },
+      ],
+    },
+    parts: outcomes.flatMap((outcome, i): Part[] => {
+      const clock: Part = {
+        label: `Clock of ${outcome.name}`,
+        format: { type: 'clock', names: nodes },
+        expected: outcome.clock,
+        explain: (given) => explainClock(outcome, nodes, given),
+      };
+      const siblings: Part = {
+        label: `Versions stored after ${outcome.name}`,
+        format: { type: 'set', names: all.slice(0, i + 1) },
+        expected: outcome.siblings,
+        explain: (given) => explainSiblings(outcome, all, given),
+      };
+      return i === 0 ? [clock] : [clock, siblings];
+    }),
+    config: { ...NO_REPAIR, nodes: nodes.map((id) => ({ id })), n: nodes.length, r: 1, w: nodes.length },
+    steps: outcomes.map(({ name, via, context, clock, siblings }, i) => {
+      const { value, readAfter = 0 } = writes[i] ?? {};
+      return {
+        do: [
+          { put: ['cart', value], via, as: `write${i + 1}`, ...(readAfter > 0 && { context: `write${readAfter}` }) },
+          { whenIdle: true },
+        ],
+        say: `${via} coordinates ${name} with the context ${clockText(context)}, which gives the clock ${clockText(clock)}. The replicas now store ${joinWithAnd(siblings)}.`,
+        show: { stage: 'versions', key: 'cart', hide: ['caption'] },
+      };
+    }),
+  };
+}
+
+const WRITES_FIELD: FormField<readonly Write[]> = {
+  label: 'Writes, one a line: a value, “via” its coordinator, and “after” the number of the write that its client read',
+  read(text) {
+    const lines = text.split(/[\n;]/).filter((line) => line.trim() !== '');
+    check(lines.length >= 2 && lines.length <= MAX_WRITES, `enter 2 to ${MAX_WRITES} writes`);
+    return lines.map((line, i) => {
+      const [, value, via, after = '0'] =
+        /^([^{}]{1,60}?)\s+via\s+(\w+)(?:\s+after\s+D?(\d+))?$/i.exec(line.trim()) ?? [];
+      check(value !== undefined && via !== undefined, `write line ${i + 1} like “pen via A” or “ink via B after 1”`);
+      check(Number(after) <= i, `write ${i + 1} can only come after an earlier write`);
+      return { value, via, readAfter: Number(after) };
+    });
+  },
+  write: (writes) =>
+    writes
+      .map(({ value, via, readAfter }) => `${value} via ${via}${readAfter === 0 ? '' : ` after ${readAfter}`}`)
+      .join('\n'),
+};
+
+export const WRITE_CLOCKS = defineKind<Numbers>({
+  name: 'write-clocks',
+  title: 'Clocks of successive writes',
+  chapter: 'vector-clocks',
+  version: 1,
+  generate,
+  pose,
+  form: { writes: WRITES_FIELD },
+  examples: {
+    'Dynamo’s Figure 3': {
+      writes: 'D1 via Sx\nD2 via Sx after 1\nD3 via Sy after 2\nD4 via Sz after 2\nD5 via Sx after 4',
+    },
+    'Two clients, one cart': {
+      writes:
+        'pen via A\ncup via A\npen, ink via A after 1\npen, cup, tea via A after 2\npen, cup, ink, map via A after 3',
+    },
+  },
+});
