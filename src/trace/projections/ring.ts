@@ -2,7 +2,6 @@
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
-import { tokensField } from '../../protocol/ring/chosen-tokens';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, RingView } from '../views/views';
 import type { Projection } from './projection';
@@ -97,7 +96,7 @@ const addedHostFromEvent = ({
   seed,
   replaces,
 }: EventOf<'NodeAdded'>): AddedHost => ({
-  member: { id: subject, capacity, rack, ...dcField(dc), ...tokensField(tokens) },
+  member: { id: subject, capacity, rack, ...dcField(dc), ...(tokens && { tokens }) },
   seed,
   replaces,
 });

@@ -1,6 +1,7 @@
 // Which SSTables a get skips and reads, and its result (rule 35).
 import { utf8 } from '../../../base/bytes';
-import { pick, type RandomStream } from '../../../base/random';
+import { getOrInsert } from '../../../base/collections';
+import type { RandomStream } from '../../../base/random';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '../../../protocol/records';
 import { bloomHash, bloomMayContain, buildBloomFilter } from '../../../storage/sstable/bloom-filter';
@@ -25,13 +26,16 @@ const TABLES = 3;
 const MEMTABLE_BYTES = 256;
 /** Three values of this length fill the memtable, with or without a tombstone or the node's own records. */
 const VALUE_CHARACTERS = 52;
-/** About one filter in 800 gives a false positive, so this many tries practically always find one. */
+/** Bounds the search for a false positive, which a filter gives about once in some thousand tables. */
 const MAX_TRIES = 20_000;
 const NOT_FOUND = 'not found';
 
+const hashes = new Map<string, number>();
+const hashOf = (record: string): number => getOrInsert(hashes, record, () => bloomHash(utf8(record)));
+
 function filterPasses(entries: readonly Entry[], layer: number, key: string): boolean {
   const keys = [...entries.map((entry) => dataKey(entry.key)), ...(layer === 0 ? [INCARNATION_KEY, IDENTITY_KEY] : [])];
-  return bloomMayContain(buildBloomFilter(keys.map((one) => bloomHash(utf8(one)))), bloomHash(utf8(dataKey(key))));
+  return bloomMayContain(buildBloomFilter(keys.map(hashOf)), hashOf(dataKey(key)));
 }
 
 function generate(random: RandomStream): Numbers {
@@ -53,7 +57,7 @@ function generate(random: RandomStream): Numbers {
       const numbers = [random.integer(10, wanted - 1), random.integer(wanted + 1, 99), random.integer(10, 99)];
       const keys = [...new Set(numbers.slice(0, count).map((number) => `k${number}`))];
       if (keys.length < count || keys.some((one) => used.has(one))) continue;
-      entries = [...own, ...keys.map((one) => ({ key: one, value: pick(random, upTo(90)) + 10 }))];
+      entries = [...own, ...keys.map((one) => ({ key: one, value: random.integer(10, 99) }))];
       if (filterPasses(entries, layer, key) === passes) break;
     }
     layers.push(entries);
