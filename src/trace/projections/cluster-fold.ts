@@ -38,8 +38,8 @@ export interface FoldState {
   readonly loads: LoadsState;
 }
 
-// Order matters. `nodes` and `storage` need `versions` as it was before the event, to see what a node lost. `loads`
-// needs the updated `requests`.
+// Order matters. `nodes` and `storage` need `versions` as it was before the event, to see what a node lost. `versions`
+// needs `hints` likewise. `versions` and `loads` need the updated `requests`.
 const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } = {
   cluster: clusterProjection,
   nodes: nodesProjection,
@@ -90,8 +90,9 @@ export const countStateEntries = (state: FoldState): number =>
 const countViewEntries = <Name extends ViewName>(name: Name, state: FoldState): number =>
   PROJECTIONS[name].weight(state[name]);
 
-export function applyEvent(state: FoldState, event: LabEvent): void {
-  for (const name of NAMES) applyToProjection(name, state, event);
+/** REQUIRES: `names` are in the order of PROJECTIONS. */
+export function applyEvent(state: FoldState, event: LabEvent, names = NAMES): void {
+  for (const name of names) applyToProjection(name, state, event);
 }
 
 const applyToProjection = <Name extends ViewName>(name: Name, state: FoldState, event: LabEvent): void =>

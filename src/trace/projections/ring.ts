@@ -19,6 +19,7 @@ export const ringProjection: Projection<RingState> = {
     first: [],
     added: [],
     left: [],
+    removed: new Map(),
     term: 0,
     epoch: 0,
     claimant: undefined,
@@ -127,6 +128,8 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void
   });
   state.joining = joiningNodes(state);
   const removed = nodesRemovedBy(changes);
+  const stamp = { at: event.at, node: event.node as NodeId };
+  state.removed = new Map([...removed].map((node) => [node, state.removed.get(node) ?? stamp]));
   state.leaving = state.leaving.filter((node) => !removed.has(node));
   for (const pending of [change, ...queue]) markLeaving(state, pending && leavingNodeOf(pending));
 }

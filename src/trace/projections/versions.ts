@@ -5,7 +5,8 @@ import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, HolderView, KeyNote, KeyView, RequestsView, VersionNode } from '../views/views';
+import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
+import { hintKey } from './hints';
 import { keyNoteFromEvent } from './key-notes';
 import type { Projection } from './projection';
 import {
@@ -31,7 +32,7 @@ export const versionsProjection: Projection<VersionsState> = {
   initial: () => new Map(),
   copy: (state) => new Map(state),
   weight: (state) => state.size,
-  apply(state: VersionsState, event: LabEvent, { requests }: ClusterView): void {
+  apply(state: VersionsState, event: LabEvent, whole: ClusterView): void {
     switch (event.kind) {
       case 'VersionMinted':
       case 'VersionStored': {
@@ -39,41 +40,102 @@ export const versionsProjection: Projection<VersionsState> = {
         const limit = maxVersionsPerKey(state.size);
         const next =
           event.kind === 'VersionMinted'
-            ? applyVersionCreated(view, event, requests, limit)
+            ? applyVersionCreated(view, event, whole, limit)
             : applyVersionStored(view, event, limit);
         setBounded(state, event.key, next, MAX_KEYS);
+        const [had, has] = [view, next].map(({ holders }) => holders.get(event.node as NodeId)?.holds ?? []);
+        const dropped = had?.filter((id) => !has?.includes(id)) ?? [];
+        if (event.kind === 'VersionStored' && dropped.some((id) => next.versions.get(id)?.removal))
+          markRemoved(state, event.key, dropped, undefined);
         return;
       }
+      case 'RequestAnswered':
+        markAcknowledged(state, event, whole);
+        return;
       case 'TombstoneReaped':
-        dropReplica(state, event.key, event.node as NodeId);
+        dropReplica(state, event.key, event.node as NodeId, event);
+        amend(state, event.key, event.dots.map(versionId), ({ purge = event }) => ({ purge }));
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
+      case 'WriteOverruled': {
+        const losers = event.losers.map(({ dot }) => versionId(dot));
+        amend(state, event.key, losers, ({ overruled = event }) => ({ overruled }));
+        addNote(state, event.key, keyNoteFromEvent(event));
+        return;
+      }
       case 'SiblingsMerged':
-      case 'WriteOverruled':
       case 'ClockTruncated':
       case 'KeyResurrected':
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
       case 'KeyHandedOff':
-        if (event.hintFor === undefined) dropReplica(state, event.key, event.node as NodeId);
+        if (event.hintFor === undefined) dropReplica(state, event.key, event.node as NodeId, event);
+        else markHintRemoved(state, event, event.hintFor, whole);
+        return;
+      case 'HintDeleted':
+      case 'HintExpired':
+      case 'HintLost':
+        markHintRemoved(state, event, event.owner, whole);
         return;
       case 'RecordUnreadable':
-        if (event.what === 'copy') dropReplica(state, event.key, event.node as NodeId);
+        if (event.what === 'copy') dropReplica(state, event.key, event.node as NodeId, event);
         return;
-      case 'HintsRecovered':
-        for (const { key } of findUnrecoveredKeys(state, event).missing) dropReplica(state, key, event.node as NodeId);
+      case 'HintsRecovered': {
+        const node = event.node as NodeId;
+        for (const { key } of findUnrecoveredKeys(state, event).missing) dropReplica(state, key, node, event);
+        const recovered = new Set(event.hints.map(({ owner, key }) => hintKey(node, owner, key)));
+        for (const [id, { holder, key, holds }] of whole.hints.held)
+          if (holder === node && !recovered.has(id)) markRemoved(state, key, holds, event);
         return;
+      }
       case 'DiskWiped':
       case 'NodeLeft':
-        dropAllReplicasOfNode(state, event.subject);
-        return;
       case 'NodeStarted':
-        if (event.freshDisk) dropAllReplicasOfNode(state, event.subject);
+        if (event.kind === 'NodeStarted' && !event.freshDisk) return;
+        for (const key of state.keys()) dropReplica(state, key, event.subject, event);
+        for (const { holder, key, holds } of whole.hints.held.values())
+          if (holder === event.subject) markRemoved(state, key, holds, event);
         return;
       default:
     }
   },
 };
+
+/** Records a fact on some versions of a key. facts/write-fate.ts derives their fates from these. */
+function amend(
+  state: VersionsState,
+  key: string,
+  ids: readonly string[],
+  change: (version: VersionNode) => Partial<VersionNode>,
+): void {
+  const view = state.get(key);
+  if (view === undefined || ids.length === 0) return;
+  const versions = new Map(view.versions);
+  for (const id of ids) {
+    const version = versions.get(id);
+    if (version !== undefined) versions.set(id, { ...version, ...change(version) });
+  }
+  state.set(key, { ...view, versions });
+}
+
+const markRemoved = (state: VersionsState, key: string, ids: readonly string[], removal: Removal | undefined): void =>
+  amend(state, key, ids, () => ({ removal }));
+
+function markHintRemoved(
+  state: VersionsState,
+  event: Removal & { key: string },
+  owner: NodeId,
+  { hints }: ClusterView,
+): void {
+  markRemoved(state, event.key, hints.held.get(hintKey(event.node as NodeId, owner, event.key))?.holds ?? [], event);
+}
+
+function markAcknowledged(state: VersionsState, event: EventOf<'RequestAnswered'>, { requests }: ClusterView): void {
+  const request = requests.recent.get(event.request);
+  if (event.outcome !== 'ok' || request?.minted === undefined || request.via !== event.node) return;
+  const acknowledged = { startedAt: request.startedAt, at: event.at, by: request.counted, needed: request.needed };
+  amend(state, event.key, [versionId(request.minted)], () => ({ acknowledged }));
+}
 
 // A note is dropped if its key is not tracked, for example because the key was written before the trace began.
 function addNote(state: VersionsState, key: string, note: KeyNote): void {
@@ -131,7 +193,7 @@ function internClock(clock: Clock, known: Clock = []): Clock {
 function applyVersionCreated(
   view: KeyView,
   event: EventOf<'VersionMinted'>,
-  { recent }: RequestsView,
+  { requests, nodes }: ClusterView,
   limit: number,
 ): KeyView {
   const { dot, value, request, at, writtenMs } = event;
@@ -139,6 +201,7 @@ function applyVersionCreated(
   const clock = internClock(event.clock, context);
   const id = versionId(dot);
   const seen = view.seen + 1;
+  const skew = nodes.get(event.node as NodeId)?.clock;
   const version: VersionNode = {
     id,
     label: `D${seen}`,
@@ -151,7 +214,8 @@ function applyVersionCreated(
     writtenMs,
     coordinator: event.node as NodeId,
     request,
-    client: recent.get(request)?.client,
+    client: requests.recent.get(request)?.client,
+    ...(skew && { skewMs: skew.offsetMs + (skew.driftPpm * (at - skew.setAt)) / 1e9 }),
   };
   const versions = new Map(view.versions);
   // Raise the limit if necessary, so that no version that a node still stores is evicted.
@@ -199,14 +263,12 @@ function withUntracedVersions(
   return { ...view, seen, versions: touched ? relinkParents(versions) : versions };
 }
 
-function dropAllReplicasOfNode(state: VersionsState, node: NodeId): void {
-  for (const key of state.keys()) dropReplica(state, key, node);
-}
-
-function dropReplica(state: VersionsState, key: string, node: NodeId): void {
+function dropReplica(state: VersionsState, key: string, node: NodeId, removal: Removal): void {
   const view = state.get(key);
-  if (view === undefined || !view.holders.has(node)) return;
+  const holder = view?.holders.get(node);
+  if (view === undefined || holder === undefined) return;
   const holders = new Map(view.holders);
   holders.delete(node);
   state.set(key, { ...view, holders });
+  markRemoved(state, key, holder.holds, removal);
 }

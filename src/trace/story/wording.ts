@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import { truncateMiddle } from '../../base/text/truncate';
 import type { SiblingSummary, ValueSummary } from '../events/event';
-import { shortValueText } from '../text/short-value';
+import { type OtherValues, shortValueText } from '../text/short-value';
 
 const MAX_WORDS = 20;
 const MAX_CHARACTERS = 24;
@@ -21,9 +21,11 @@ export function firstThatFits(wordings: readonly string[]): string {
 
 export const keyText = (key: string): string => truncateMiddle(key.replace(/\s+/g, ' '), MAX_CHARACTERS);
 
-export function quoted(value: ValueSummary | undefined): string {
+/** `others` are the key's other values, from which the short form distinguishes this one. */
+export function quoted(value: ValueSummary | undefined, others: OtherValues = []): string {
   if (value === undefined) return 'a tombstone';
-  return `“${shortValueText(value, MAX_CHARACTERS).replace(/^"(.*)"$/s, '$1')}”`;
+  const text = shortValueText(value, MAX_CHARACTERS, others);
+  return `“${/^"\s*"$/.test(text) ? text.slice(1, -1) : text}”`;
 }
 
 /** Names up to two versions, and counts more. */

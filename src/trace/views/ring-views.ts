@@ -19,6 +19,8 @@ export interface RingView {
   /** Current nodes that were added after the cluster was created. */
   readonly added: readonly AddedHost[];
   readonly left: readonly NodeId[];
+  /** When each removed or replaced node stopped being a member, and which node first adopted that ring. */
+  readonly removed: ReadonlyMap<NodeId, { readonly at: LabTime; readonly node: NodeId }>;
   /** Nodes that were added but are not yet members. */
   readonly joining: readonly NodeId[];
   /** Nodes whose removal or replacement is requested and not complete. */

@@ -3,6 +3,21 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
 import type { Clock, Dot } from '../../protocol/versions/clock';
 import type { MergeConflict, MergeOutcome, StoreCause } from '../../protocol/versions/version-events';
+import type { EventOf } from '../events/event';
+
+/** An event that removes replicas or hints from a disk, other than a merge with a newer version. */
+export type Removal = EventOf<
+  | 'DiskWiped'
+  | 'NodeStarted'
+  | 'NodeLeft'
+  | 'RecordUnreadable'
+  | 'HintsRecovered'
+  | 'KeyHandedOff'
+  | 'TombstoneReaped'
+  | 'HintDeleted'
+  | 'HintExpired'
+  | 'HintLost'
+>;
 
 /** One write in a key's history. */
 export interface VersionNode {
@@ -28,6 +43,21 @@ export interface VersionNode {
   readonly request: RequestId | undefined;
   /** The writing client. Undefined if the client has no name or the request is no longer in the `requests` view. */
   readonly client: string | undefined;
+  /** How far the coordinator's clock was ahead of lab time. Absent if it was not skewed. */
+  readonly skewMs?: number;
+  /** Set once the client has been told that the write succeeded. `by` lists the nodes that counted towards W. */
+  readonly acknowledged?: {
+    readonly startedAt: LabTime;
+    readonly at: LabTime;
+    readonly by: readonly NodeId[];
+    readonly needed: number;
+  };
+  /** The event that last removed this version from a disk. Undefined if a merge has replaced it somewhere since. */
+  readonly removal?: Removal | undefined;
+  /** The first time that last-write-wins discarded this version. */
+  readonly overruled?: EventOf<'WriteOverruled'>;
+  /** The first purge of this tombstone. */
+  readonly purge?: EventOf<'TombstoneReaped'>;
 }
 
 export interface HolderView {

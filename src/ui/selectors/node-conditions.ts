@@ -80,8 +80,4 @@ export function isRestartUnnoticed({ nodes, membership, links }: ClusterView, no
 export const isIsolated = ({ nodes, ring }: ClusterView, node: NodeId): boolean =>
   nodes.get(node)?.selfDoubt === true && ring.members.some(({ id }) => id !== node);
 
-/** Whether the node is live and not paused. */
-export function isResponsive({ nodes }: Pick<ClusterView, 'nodes'>, node: NodeId): boolean {
-  const shown = nodes.get(node);
-  return shown?.state === 'live' && !shown.paused;
-}
+export { isResponsive } from '../../trace/facts/faults';

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { TWO_REGIONS } from '../../lab/settings/region-presets';
+import { anomalyOf } from '../../trace/story/anomaly-text';
 import { diagnoseMissedQuorum } from './quorum-shortfall';
-import { anomalyOf } from './request-anomalies';
 
 function explain(lab: ObservableLab, result: OperationResult) {
   const view = lab.trace.latest();

@@ -27,9 +27,3 @@ export function quorumConditionsOf(request: RequestView, view: ClusterView, via 
 
 export const isConditionMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
   [...nodes].filter(counts).length >= needed;
-
-/** Whether both requests need a majority of the same datacenter. If so, their quorums overlap even if R + W ≤ N. */
-export const needSameDatacenterQuorum = (a: RequestView, b: RequestView, view: ClusterView): boolean =>
-  quorumConditionsOf(a, view).some(
-    ({ dc }) => dc !== undefined && quorumConditionsOf(b, view).some((other) => other.dc === dc),
-  );

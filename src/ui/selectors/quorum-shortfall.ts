@@ -1,5 +1,6 @@
 // Diagnoses a missed quorum: which replicas were unreachable, and how to fix that in the current cluster state.
 import type { NodeId } from '../../base/ids';
+import { isCut } from '../../trace/facts/faults';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { isConditionMetBy, quorumConditionsOf } from './quorum-conditions';
 import { rejectionText } from './request-summary';
@@ -96,7 +97,6 @@ function isRebuilding(view: ClusterView, node: NodeId): boolean {
 
 const isDiskFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.full !== undefined;
 
-const isLinkCut = (view: ClusterView, a: NodeId, b: NodeId): boolean =>
-  view.links.cut.has(`${a}>${b}`) || view.links.cut.has(`${b}>${a}`);
+const isLinkCut = (view: ClusterView, a: NodeId, b: NodeId): boolean => isCut(view, a, b) || isCut(view, b, a);
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;

@@ -1,10 +1,11 @@
 // The latest requests as their clients saw them, oldest first.
+
+import { anomalyOf } from '../../../trace/story/anomaly-text';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import { useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
-import { anomalyOf } from '../../selectors/request-anomalies';
 import { quorumName, type Verdict, verdictOf } from '../../selectors/request-summary';
 import { currentScene, useShownLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';

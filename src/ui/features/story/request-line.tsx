@@ -1,5 +1,6 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 import { useState } from 'react';
+import { type Anomaly, anomalyOf } from '../../../trace/story/anomaly-text';
 import type { Beat } from '../../../trace/story/beat';
 import { shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
@@ -12,7 +13,6 @@ import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
-import { type Anomaly, anomalyOf } from '../../selectors/request-anomalies';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
 import { staleReadBeginsAt } from '../../selectors/stale-read-start';
 import { playRerun } from '../../state/rerun-playback';

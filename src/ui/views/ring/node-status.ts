@@ -1,5 +1,6 @@
 // A node's status on the ring: its actual state and how its peers' failure detectors see it.
 import type { NodeId } from '../../../base/ids';
+import { answeredInTime } from '../../../trace/facts/read-diagnosis';
 import type { ClusterView, NodeView, RequestView } from '../../../trace/views/views';
 import { describePendingHints } from '../../selectors/held-hints';
 import {
@@ -13,7 +14,6 @@ import {
   ringRole,
   shortClockOrDiskLabel,
 } from '../../selectors/node-conditions';
-import { answeredInTime } from '../../selectors/request-anomalies';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
 
 export interface NodeStatus {

@@ -7,9 +7,9 @@ import { withStoredRecords } from '../../../lab/inspection/stored-versions';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { RingChange, Settings } from '../../../trace/events/event';
+import { anomalyOf } from '../../../trace/story/anomaly-text';
 import type { ClusterView, KeyView, RequestView } from '../../../trace/views/views';
 import { type KeySummary, summarizeKey } from '../../selectors/key-summary';
-import { anomalyOf } from '../../selectors/request-anomalies';
 import { type Frame, type Holding, type KeyPast, KeyTrace, laneId, sameIds } from './key-trace';
 import { createVersionClassifier, type VersionClassifier } from './version-status';
 

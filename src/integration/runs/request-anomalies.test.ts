@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
-import { anomalyOf } from './request-anomalies';
+import { anomalyOf } from '../../trace/story/anomaly-text';
 
 const anomalies = (lab: ObservableLab) => {
   const view = lab.trace.latest();
@@ -52,9 +52,7 @@ describe('anomaly detection for successful requests', () => {
     await lab.whenIdle();
     expect(anomalies(lab)[1]).toMatchObject({
       kind: 'lost',
-      explanation: expect.stringContaining(
-        'D1 was concurrent with this write and replaced it because it has the later timestamp',
-      ),
+      explanation: `D2 was discarded: D1 has a later timestamp, because ${coordinator}’s clock was 60 s behind`,
     });
     expect(anomalies(lab)[0]).toBeUndefined();
     await lab.close();

@@ -1,0 +1,28 @@
+// The facts about replicas, requests and faults for code that reads the trace event by event. It runs the same
+// projections as the trace log, so that its answers cannot differ from those of the views.
+import type { LabEvent } from '../events/event';
+import { applyEvent, copyState, type FoldState, initialState } from '../projections/cluster-fold';
+import type { ClusterView } from '../views/views';
+
+const NAMES = ['cluster', 'nodes', 'links', 'requests', 'versions', 'hints', 'ring'] as const;
+
+/** The views from which src/trace/facts derives everything. A ClusterView is one. */
+export type FactView = Pick<ClusterView, (typeof NAMES)[number]>;
+
+export class FactTracker {
+  private readonly state: FoldState;
+
+  /** `start` is a view from a TraceLog, which is copied. Without it, the tracker starts before the first event. */
+  constructor(start?: ClusterView) {
+    this.state = start === undefined ? initialState() : copyState(start as FoldState);
+  }
+
+  /** The same object throughout, which `apply` modifies. */
+  get view(): FactView {
+    return this.state;
+  }
+
+  apply(event: LabEvent): void {
+    if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyEvent(this.state, event, NAMES);
+  }
+}

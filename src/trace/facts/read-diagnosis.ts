@@ -1,0 +1,73 @@
+// Why a read missed an acknowledged write. A cause is given only if the trace proves it.
+import type { NodeId } from '../../base/ids';
+import { versionId } from '../events/causality';
+import type { ReplicaView, RequestView, VersionNode } from '../views/views';
+import type { FactView } from './fact-tracker';
+import { fateOfVersion, type WriteFate } from './write-fate';
+
+type Cause =
+  /** No node had the write any more, so no quorum could have returned it. */
+  | { readonly kind: 'lost'; readonly fate: WriteFate & { readonly kind: 'lost' } }
+  /** These nodes had acknowledged the write, and responded without it. */
+  | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[] }
+  /** The read waited for every node, but these did not respond. */
+  | { readonly kind: 'silent'; readonly nodes: readonly NodeId[] }
+  /** The key's home replicas changed between the write and the read. */
+  | { readonly kind: 'ring-changed' }
+  /** The quorums would have overlapped, but these fallbacks counted towards one of them. */
+  | { readonly kind: 'read-fallback' | 'write-fallback'; readonly fallbacks: readonly ReplicaView[] }
+  /** R + W ≤ N. */
+  | { readonly kind: 'small-quorums'; readonly w: number; readonly n: number; readonly isPerRequest: boolean };
+
+export interface ReadDiagnosis {
+  /** The newest acknowledged write that the read missed. Undefined if the view has evicted it. */
+  readonly missed: VersionNode | undefined;
+  readonly cause: Cause | undefined;
+}
+
+/** Returns undefined unless the read returned without a write that had been acknowledged before it began. */
+export function diagnoseRead(view: FactView, read: RequestView): ReadDiagnosis | undefined {
+  if (read.outcome !== 'ok' || read.missed === undefined) return undefined;
+  const missed = view.versions.get(read.key)?.versions.get(versionId(read.missed.dot));
+  return { missed, cause: missed && findCause(view, read, missed) };
+}
+
+/** Whether the replica's response arrived before the client got its own. */
+export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
+  state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;
+
+export const respondersOf = (request: RequestView): readonly ReplicaView[] =>
+  request.replicas.filter((replica) => answeredInTime(request, replica));
+
+function findCause(view: FactView, read: RequestView, missed: VersionNode): Cause | undefined {
+  const fate = fateOfVersion(view, read.key, missed.id, read.answeredAt);
+  if (fate?.kind === 'lost' && (fate.loss?.at ?? 0) <= (read.answeredAt ?? 0)) return { kind: 'lost', fate };
+  const responders = respondersOf(read);
+  const forgotten = responders.map(({ node }) => node).filter((node) => missed.acknowledged?.by.includes(node));
+  if (forgotten.length > 0) return { kind: 'forgotten', nodes: forgotten };
+  const silent = read.replicas.filter((replica) => !responders.includes(replica)).map(({ node }) => node);
+  if (read.all && silent.length > 0) return { kind: 'silent', nodes: silent };
+  const write = missed.request && view.requests.recent.get(missed.request);
+  const n = view.cluster.settings?.n;
+  if (write === undefined || n === undefined) return undefined;
+  if (read.needed + write.needed <= n && !needSameDatacenter(view, read, write))
+    return { kind: 'small-quorums', w: write.needed, n, isPerRequest: (read.quorum ?? write.quorum) !== undefined };
+  for (const [kind, request] of [
+    ['read-fallback', read],
+    ['write-fallback', write],
+  ] as const) {
+    const fallbacks = respondersOf(request).filter(({ role }) => role === 'fallback');
+    if (fallbacks.length > 0) return { kind, fallbacks };
+  }
+  return write.preference.some((node) => !read.preference.includes(node)) ? { kind: 'ring-changed' } : undefined;
+}
+
+/** Whether both requests need a majority of one datacenter. If so, their quorums overlap even if R + W ≤ N. */
+function needSameDatacenter({ nodes }: FactView, read: RequestView, write: RequestView): boolean {
+  const [a, b] = [read, write].map(({ quorum, via }) => {
+    const levels = Object.values(quorum ?? {});
+    if (levels.includes('each_quorum')) return true;
+    return levels.includes('local_quorum') ? nodes.get(via as NodeId)?.dc : undefined;
+  });
+  return a !== undefined && b !== undefined && (a === true || b === true || a === b);
+}

@@ -1,0 +1,148 @@
+// What each node stores for a key, which of those versions are current, and which replicas are stale.
+import type { NodeId } from '../../base/ids';
+import { covers } from '../events/causality';
+import type { Dot, Settings } from '../events/event';
+import type { HintView, KeyView, VersionNode } from '../views/views';
+import type { FactView } from './fact-tracker';
+import { isGone } from './faults';
+
+export interface KeyState {
+  readonly key: KeyView | undefined;
+  /** Stored versions that no other supersedes. With last-write-wins or `cp` consistency, only the winner. */
+  readonly siblings: readonly VersionNode[];
+  /** With last-write-wins or `cp` consistency: stored versions that the winner will replace when it reaches them. */
+  readonly losing: readonly VersionNode[];
+  /** The nodes that have a replica of the key. */
+  readonly nodes: readonly NodeId[];
+  readonly hints: readonly HintView[];
+}
+
+/**
+ * Compares the key's replicas and hints on the nodes for which `includes` returns true: by default, all but those that
+ * are down and removed. `allHints` must contain the key's hints.
+ */
+export function keyStateOf(
+  view: FactView,
+  name: string,
+  includes = (node: NodeId) => !isGone(view, node),
+  allHints: Iterable<HintView> = view.hints.held.values(),
+): KeyState {
+  const key = view.versions.get(name);
+  const hints: HintView[] = [];
+  for (const hint of allHints) if (hint.key === name && includes(hint.holder)) hints.push(hint);
+  if (key === undefined) return { key, siblings: [], losing: [], nodes: [], hints };
+  const { settings } = view.cluster;
+  const nodes = [...key.holders.keys()].filter(includes);
+  const ids = new Set([
+    ...nodes.flatMap((node) => key.holders.get(node)?.holds ?? []),
+    ...hints.flatMap(({ holds }) => holds),
+  ]);
+  const purged = [...key.versions.values()].filter(({ purge }) => purge?.because === 'confirmed');
+  const held = [...ids]
+    .flatMap((id) => key.versions.get(id) ?? [])
+    .filter((version) => !purged.some((tombstone) => staysDeleted(key, version, tombstone, settings)));
+  const concurrent = withoutAncestors(held);
+  const winner = winningVersion(held, concurrent, settings);
+  if (winner === undefined) return { key, siblings: concurrent, losing: [], nodes, hints };
+  return { key, siblings: [winner], losing: concurrent.filter((one) => one !== winner), nodes, hints };
+}
+
+/**
+ * After a confirmed purge, the replicas reject the deleted versions that an old disk brings back (rule 28). Such a
+ * version counts as stored only if a replica has accepted it since.
+ */
+function staysDeleted(
+  key: KeyView,
+  version: VersionNode,
+  tombstone: VersionNode,
+  settings: Settings | undefined,
+): boolean {
+  const purgedAt = tombstone.purge?.at ?? 0;
+  if (version.value === undefined || (version.request !== undefined && version.mintedAt > purgedAt)) return false;
+  if (!(outranks(tombstone, version, settings) ?? covers(tombstone.context, version.dot))) return false;
+  return ![...key.holders.values()].some(
+    ({ holds, cause, since }) => since > purgedAt && cause !== 'recovered' && holds.includes(version.id),
+  );
+}
+
+export interface ReplicaStatus {
+  /**
+   * `current`: the replica holds the only current version. `sibling`: it holds at least one of several. `stale`: it
+   * holds no current version, but another node does. `empty`: no node holds the key, or its tombstone is being purged.
+   */
+  readonly status: 'current' | 'sibling' | 'stale' | 'empty';
+  /** Ids of the versions that the node holds. */
+  readonly holds: readonly string[];
+  /** Ids of the current versions that it does not have. */
+  readonly lacks: readonly string[];
+}
+
+/** Compares one node's replica, without its hints, with the current versions. REQUIRES: `state` covers all nodes. */
+export const replicaStatus = (state: KeyState, node: NodeId): ReplicaStatus =>
+  statusOf(state, state.key?.holders.get(node)?.holds ?? []);
+
+/** Like `replicaStatus`, for what the node would respond to a read: its replica merged with its hints. */
+export function responseStatus(view: FactView, name: string, node: NodeId): ReplicaStatus {
+  const state = keyStateOf(view, name);
+  const own = state.hints.filter(({ holder }) => holder === node);
+  if (own.length === 0) return replicaStatus(state, node);
+  const merged = keyStateOf(view, name, (each) => each === node, own).siblings;
+  return statusOf(
+    state,
+    merged.map(({ id }) => id),
+  );
+}
+
+function statusOf({ siblings }: KeyState, holds: readonly string[]): ReplicaStatus {
+  if (siblings.length === 0 || (holds.length === 0 && siblings.every(({ purge }) => purge !== undefined)))
+    return { status: 'empty', holds, lacks: [] };
+  const held = new Set(holds);
+  const lacks = siblings.flatMap(({ id }) => (held.has(id) ? [] : id));
+  if (lacks.length === siblings.length) return { status: 'stale', holds, lacks };
+  return { status: siblings.length > 1 ? 'sibling' : 'current', holds, lacks };
+}
+
+/** Whether `one` wins a merge with `other`. Undefined if the mode keeps siblings, or the trace lacks a timestamp. */
+export function outranks(one: VersionNode, other: VersionNode, settings: Settings | undefined): boolean | undefined {
+  if (settings?.consistency === 'cp') return one.id !== other.id && compareCpVersions(one.dot, other.dot) > 0;
+  const hasTimestamps = one.writtenMs !== undefined && other.writtenMs !== undefined;
+  return settings?.conflicts === 'last-write-wins' && hasTimestamps ? isWrittenLater(one, other) : undefined;
+}
+
+/** Returns the one version that replicas converge on, in the modes that keep no siblings. */
+function winningVersion(
+  held: readonly VersionNode[],
+  concurrent: readonly VersionNode[],
+  settings: Settings | undefined,
+) {
+  if (settings?.consistency === 'cp') return concurrent.toSorted((a, b) => compareCpVersions(a.dot, b.dot)).at(-1);
+  if (settings?.conflicts !== 'last-write-wins') return undefined;
+  return lastWriteWinsWinner(held) ?? lastWriteWinsWinner(concurrent);
+}
+
+/** Orders versions as `cp` does: by counter, then by actor name (rule 18). */
+export const compareCpVersions = (a: Dot, b: Dot): number => a.counter - b.counter || (a.actor < b.actor ? -1 : 1);
+
+/** Returns the last-write-wins winner, or undefined if the trace lacks a timestamp needed to decide. */
+function lastWriteWinsWinner(versions: readonly VersionNode[]): VersionNode | undefined {
+  if (versions.length > 1 && versions.some(({ writtenMs }) => writtenMs === undefined)) return undefined;
+  return versions.reduce<VersionNode | undefined>(
+    (latest, one) => (latest === undefined || isWrittenLater(one, latest) ? one : latest),
+    undefined,
+  );
+}
+
+/** Compares as the nodes do: by timestamp, then actor name, then counter. */
+export function isWrittenLater(one: VersionNode, other: VersionNode): boolean {
+  const [a, b] = [one.writtenMs ?? 0, other.writtenMs ?? 0];
+  if (a !== b) return a > b;
+  return one.dot.actor === other.dot.actor ? one.dot.counter > other.dot.counter : one.dot.actor > other.dot.actor;
+}
+
+/** Returns the versions that are not superseded: those whose dot is not covered by any version's causal context. */
+function withoutAncestors(versions: readonly VersionNode[]): readonly VersionNode[] {
+  const seen = new Map<string, number>();
+  for (const { context } of versions)
+    for (const { actor, counter } of context) seen.set(actor, Math.max(counter, seen.get(actor) ?? 0));
+  return versions.filter(({ dot }) => dot.counter > (seen.get(dot.actor) ?? 0));
+}

@@ -1,0 +1,263 @@
+// What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
+// view's time and can change: a restart can bring back a version that was lost with a removed node.
+import { getOrInsert } from '../../base/collections';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import { covers, versionId } from '../events/causality';
+import type { LabEvent } from '../events/event';
+import type { HintView, KeyView, Removal, VersionNode } from '../views/views';
+import type { FactView } from './fact-tracker';
+import { isGone, isResponsive } from './faults';
+import { type KeyState, keyStateOf, outranks } from './replicas';
+
+/** Identifies a trace event. */
+export type Proof = Pick<LabEvent, 'kind' | 'at' | 'node'>;
+
+/** How the last copy of a version went. `removed`: it is only on nodes that are down and no longer in the ring. */
+export interface Loss {
+  readonly how: 'wiped' | 'corrupt' | 'not-recovered' | 'left' | 'not-kept' | 'removed';
+  readonly nodes: readonly NodeId[];
+  readonly at: LabTime;
+}
+
+type Outcome =
+  /** `undoes` is the delete that had removed this value, if the value has come back. */
+  | { readonly kind: 'current'; readonly undoes: VersionNode | undefined }
+  /** With `isLosing`, the mode keeps no siblings and `others[0]` will replace this version when they meet. */
+  | {
+      readonly kind: 'sibling';
+      readonly others: readonly VersionNode[];
+      readonly isLosing: boolean;
+      readonly undoes: VersionNode | undefined;
+    }
+  /** `by` had not seen the version only if it is a retry of the same request, or an overlapping write in `cp`. */
+  | { readonly kind: 'replaced'; readonly by: VersionNode; readonly hadSeen: boolean }
+  /** `skewed` is the one of the two versions whose coordinator's clock reversed their order, if any did. */
+  | { readonly kind: 'discarded'; readonly by: VersionNode | undefined; readonly skewed: VersionNode | undefined }
+  /** Every node that holds it is down or paused. A client can reach any other node, even in a partition. */
+  | { readonly kind: 'unreachable' }
+  | { readonly kind: 'lost'; readonly loss: Loss | undefined }
+  /** A delete whose tombstone has been purged. */
+  | { readonly kind: 'purged' };
+
+export type WriteFate = Outcome & {
+  readonly key: string;
+  readonly version: VersionNode;
+  /** The nodes that store the version, as a replica or a hint. */
+  readonly holders: readonly NodeId[];
+  readonly proof: readonly Proof[];
+};
+
+export const isLoss = (fate: WriteFate | undefined): fate is WriteFate & { kind: 'lost' | 'discarded' } =>
+  fate?.kind === 'lost' || fate?.kind === 'discarded';
+
+/** Returns the fate of a put or delete. Undefined if it created no version, or the view has evicted that version. */
+export function fateOfWrite(view: FactView, key: string, request: RequestId): WriteFate | undefined {
+  const fates = new KeyFates(view, key);
+  // A retry can give one request two versions. The write survives if either does.
+  const all = fates.versions.flatMap((version) => (version.request === request && fates.of(version)) || []);
+  const isKept = (fate: WriteFate) => !isLoss(fate) && !(fate.kind === 'replaced' && fate.by.request === request);
+  return all.find(isKept) ?? all.find(isLoss) ?? all[0];
+}
+
+/** Returns the fate of the version with this id, such as `n1:2`. Writes made after `asOf` are disregarded. */
+export function fateOfVersion(view: FactView, key: string, id: string, asOf?: LabTime): WriteFate | undefined {
+  const version = view.versions.get(key)?.versions.get(id);
+  return version && new KeyFates(view, key, undefined, asOf).of(version);
+}
+
+/** Lists the acknowledged writes that are lost or discarded, oldest first. It scans `keys`, so cache the result. */
+export function lostWrites(view: FactView, keys: Iterable<string> = view.versions.keys()): readonly WriteFate[] {
+  const hints = new Map<string, HintView[]>();
+  for (const hint of view.hints.held.values()) getOrInsert(hints, hint.key, () => []).push(hint);
+  const lost: WriteFate[] = [];
+  for (const key of keys) {
+    const fates = new KeyFates(view, key, hints.get(key) ?? []);
+    for (const version of fates.versions) {
+      const fate = version.acknowledged && fates.of(version);
+      if (isLoss(fate) && !fates.hasSurvivingDuplicate(version)) lost.push(fate);
+    }
+  }
+  return lost.sort((a, b) => a.version.mintedAt - b.version.mintedAt);
+}
+
+const LOSSES: Readonly<Record<Removal['kind'], Loss['how']>> = {
+  DiskWiped: 'wiped',
+  NodeStarted: 'wiped',
+  RecordUnreadable: 'corrupt',
+  HintLost: 'corrupt',
+  HintsRecovered: 'not-recovered',
+  NodeLeft: 'left',
+  KeyHandedOff: 'not-kept',
+  HintDeleted: 'not-kept',
+  HintExpired: 'not-kept',
+  TombstoneReaped: 'not-kept',
+};
+
+const creationOf = ({ request, mintedAt, coordinator }: VersionNode): Proof[] =>
+  request === undefined ? [] : [{ kind: 'VersionMinted', at: mintedAt, node: coordinator }];
+
+type Finding = Outcome & { readonly proof: readonly Proof[] };
+
+/** The fates of one key's versions. Valid until the view changes. */
+export class KeyFates {
+  readonly versions: readonly VersionNode[];
+  readonly state: KeyState;
+  private readonly key: KeyView | undefined;
+  /** The key's hints, including those on nodes that are gone. */
+  private readonly hints: readonly HintView[];
+  private readonly known = new Map<string, WriteFate | undefined>();
+
+  constructor(
+    private readonly view: FactView,
+    private readonly name: string,
+    hints?: readonly HintView[],
+    asOf = Number.POSITIVE_INFINITY,
+  ) {
+    this.key = view.versions.get(name);
+    this.hints = hints ?? [...view.hints.held.values()].filter(({ key }) => key === name);
+    this.state = keyStateOf(view, name, undefined, this.hints);
+    this.versions = [...(this.key?.versions.values() ?? [])].filter(({ mintedAt }) => mintedAt <= asOf);
+  }
+
+  /** Undefined if the trace does not show it, as between the creation of a version and its first VersionStored. */
+  of(version: VersionNode): WriteFate | undefined {
+    if (this.known.has(version.id)) return this.known.get(version.id);
+    this.known.set(version.id, undefined); // the assumed contexts of untraced versions can form a cycle
+    const copies = this.copiesOf(version);
+    const present = copies.filter(({ node }) => !isGone(this.view, node));
+    const holders = [...new Set(present.map(({ node }) => node))];
+    const gone = [...new Set(copies.map(({ node }) => node))].filter((node) => !holders.includes(node));
+    const finding =
+      this.asCurrent(version, holders) ??
+      this.asSuperseded(version, holders.length > 0) ??
+      (holders.length > 0 ? this.asLosing(version) : this.asMissing(version, gone));
+    const fate = finding && {
+      ...finding,
+      key: this.name,
+      version,
+      holders,
+      proof: [...creationOf(version), ...present, ...finding.proof],
+    };
+    this.known.set(version.id, fate);
+    return fate;
+  }
+
+  hasSurvivingDuplicate({ id, request }: VersionNode): boolean {
+    return this.versions.some((other) => {
+      const fate = other.request === request && other.id !== id ? this.of(other) : undefined;
+      return fate !== undefined && !isLoss(fate) && !(fate.kind === 'replaced' && fate.by.id === id);
+    });
+  }
+
+  private copiesOf({ id }: VersionNode): (Proof & { readonly node: NodeId })[] {
+    const copies: (Proof & { readonly node: NodeId })[] = [];
+    for (const [node, { holds, since }] of this.key?.holders ?? [])
+      if (holds.includes(id)) copies.push({ kind: 'VersionStored', at: since, node });
+    for (const { holder, holds, storedAt } of this.hints)
+      if (holds.includes(id)) copies.push({ kind: 'HintStored', at: storedAt, node: holder });
+    return copies;
+  }
+
+  private outranks(one: VersionNode, other: VersionNode): boolean | undefined {
+    return outranks(one, other, this.view.cluster.settings);
+  }
+
+  /** Whether `one` was written with knowledge of `other`, and wins against it. */
+  private succeeds(one: VersionNode, other: VersionNode): boolean {
+    return one !== other && covers(one.context, other.dot) && this.outranks(one, other) !== false;
+  }
+
+  private asCurrent(version: VersionNode, holders: readonly NodeId[]): Finding | undefined {
+    const { siblings } = this.state;
+    if (!siblings.includes(version)) return undefined;
+    if (!holders.some((node) => isResponsive(this.view, node))) return { kind: 'unreachable', proof: [] };
+    const undoes = version.value === undefined ? undefined : this.deleteUndoneBy(version);
+    const proof = undoes === undefined ? [] : [...creationOf(undoes), ...[undoes.purge ?? undoes.removal ?? []].flat()];
+    const others = siblings.filter((other) => other !== version);
+    return others.length === 0
+      ? { kind: 'current', undoes, proof }
+      : { kind: 'sibling', others, isLosing: false, undoes, proof };
+  }
+
+  private deleteUndoneBy(version: VersionNode): VersionNode | undefined {
+    return this.versions.findLast(
+      (other) =>
+        other.value === undefined &&
+        (other.acknowledged ?? other.purge) !== undefined &&
+        (this.succeeds(other, version) || (other.mintedAt > version.mintedAt && this.outranks(other, version))),
+    );
+  }
+
+  private asSuperseded(version: VersionNode, isHeld: boolean): Finding | undefined {
+    const { purge, overruled } = version;
+    if (purge !== undefined && !isHeld) return { kind: 'purged', proof: [purge] };
+    // A context also covers the writes that its versions had discarded, although its client never saw those. And a
+    // successor that was lost before it was acknowledged does not account for the version.
+    const by = this.versions.find(
+      (other) =>
+        this.succeeds(other, version) &&
+        (overruled === undefined || other.mintedAt <= overruled.at) &&
+        (other.acknowledged !== undefined || this.of(other)?.kind !== 'lost'),
+    );
+    if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
+    if (overruled === undefined) return undefined;
+    return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);
+  }
+
+  private asOutranked(version: VersionNode, by: VersionNode | undefined, events: readonly Proof[] = []): Finding {
+    if (by === undefined) return { kind: 'discarded', by, skewed: undefined, proof: events };
+    const proof = [...creationOf(by), ...events];
+    const isCp = this.view.cluster.settings?.consistency === 'cp';
+    const endedBefore = (by.acknowledged?.at ?? Number.POSITIVE_INFINITY) < (version.acknowledged?.startedAt ?? 0);
+    if (isCp ? !endedBefore : by.request === version.request) return { kind: 'replaced', by, hadSeen: false, proof };
+    const trueTimeOf = ({ writtenMs = 0, skewMs = 0 }: VersionNode) => writtenMs - skewMs;
+    const isReversed = !isCp && by.writtenMs !== undefined && trueTimeOf(by) < trueTimeOf(version);
+    const culprit = (by.skewMs ?? 0) >= -(version.skewMs ?? 0) ? by : version;
+    return { kind: 'discarded', by, skewed: isReversed ? culprit : undefined, proof };
+  }
+
+  /** A stored version that is not current, although no write has replaced it and no replica has discarded it. */
+  private asLosing(version: VersionNode): Finding | undefined {
+    const others = this.state.siblings;
+    const purged = this.versions.find((other) => other.purge !== undefined && this.outranks(other, version));
+    if (purged !== undefined && !others.some((other) => this.outranks(other, version)))
+      return this.asOutranked(version, purged);
+    const proof = others.flatMap(creationOf);
+    return others.length === 0 ? undefined : { kind: 'sibling', others, isLosing: true, undoes: undefined, proof };
+  }
+
+  private asMissing(version: VersionNode, gone: readonly NodeId[]): Finding | undefined {
+    const own = this.lossOf(version, gone);
+    if (own !== undefined && own.loss.how !== 'not-kept') return { kind: 'lost', ...own };
+    const rivals = this.versions.filter((other) => this.outranks(other, version));
+    const rival = rivals.find((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
+    if (rival !== undefined) return this.asOutranked(version, rival, own?.proof);
+    // The version may have been overwritten by an unacknowledged write that was then lost.
+    for (const other of [...rivals, ...this.versions.filter((each) => this.succeeds(each, version))]) {
+      const fate = this.of(other);
+      if (fate?.kind === 'lost') return { kind: 'lost', loss: fate.loss, proof: fate.proof };
+    }
+    if (own !== undefined) return { kind: 'lost', ...own };
+    const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
+    const isFullyTraced = this.versions.every(({ request }) => request !== undefined);
+    return isSeenByAReplica && isFullyTraced ? { kind: 'lost', loss: undefined, proof: [] } : undefined;
+  }
+
+  private lossOf({ removal }: VersionNode, gone: readonly NodeId[]): { loss: Loss; proof: Proof[] } | undefined {
+    if (gone.length > 0) {
+      const { ring, nodes } = this.view;
+      const proof = gone
+        .flatMap((node) => ring.removed.get(node) ?? [])
+        .map((stamp): Proof => ({ kind: 'RingAdopted', ...stamp }));
+      const times = [
+        ...proof.map(({ at }) => at),
+        ...gone.map((node) => nodes.get(node)?.since ?? 0),
+        removal?.at ?? 0,
+      ];
+      return { loss: { how: 'removed', nodes: gone, at: Math.max(...times) as LabTime }, proof };
+    }
+    if (removal === undefined) return undefined;
+    const node = 'subject' in removal ? removal.subject : (removal.node as NodeId);
+    return { loss: { how: LOSSES[removal.kind], nodes: [node], at: removal.at }, proof: [removal] };
+  }
+}

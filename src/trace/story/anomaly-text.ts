@@ -1,0 +1,82 @@
+// Words the anomalies of successful requests: stale reads, lost writes, new siblings and ineffective deletes.
+import { assertUnreachable } from '../../base/assert';
+import { versionId } from '../events/causality';
+import type { FactView } from '../facts/fact-tracker';
+import { diagnoseRead, type ReadDiagnosis, respondersOf } from '../facts/read-diagnosis';
+import { fateOfWrite, isLoss } from '../facts/write-fate';
+import type { RequestView } from '../views/views';
+import { byLabel, fateText, lossText } from './fate-text';
+
+export interface Anomaly {
+  readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
+  /** Short label shown in place of the outcome, e.g. `stale`. */
+  readonly label: string;
+  readonly explanation: string;
+}
+
+/** Returns undefined if the request did not succeed or has no anomaly. */
+export function anomalyOf(request: RequestView, view: FactView): Anomaly | undefined {
+  if (request.outcome !== 'ok') return undefined;
+  const diagnosis = diagnoseRead(view, request);
+  if (diagnosis !== undefined) {
+    const explanation = explainMiss(request, diagnosis);
+    return diagnosis.cause?.kind === 'lost'
+      ? { kind: 'lost', label: 'misses a lost write', explanation }
+      : { kind: 'stale', label: 'stale', explanation };
+  }
+  const fate = request.op === 'get' ? undefined : fateOfWrite(view, request.key, request.request);
+  if (isLoss(fate)) {
+    const isLww = fate.kind === 'discarded' && view.cluster.settings?.conflicts === 'last-write-wins';
+    const explanation = fateText(fate, byLabel).slice(0, -1);
+    return { kind: 'lost', label: isLww ? 'ok, but lost to last-write-wins' : 'ok, but lost', explanation };
+  }
+  const values = request.siblings?.filter(({ value }) => value !== undefined).length ?? 0;
+  if (request.op === 'delete' && values > 0) {
+    const explanation =
+      request.given === undefined
+        ? 'The delete was sent without a context, so it removed nothing. Get the key, then delete it'
+        : CONCURRENT_WRITE;
+    return { kind: 'undeleted', label: values === 1 ? 'not deleted' : `${values} not deleted`, explanation };
+  }
+  if (request.op !== 'put' || values < 2 || request.merged !== undefined) return undefined;
+  const isDuplicate = request.siblings?.every(
+    ({ dot }) => view.versions.get(request.key)?.versions.get(versionId(dot))?.request === request.request,
+  );
+  const explanation = isDuplicate
+    ? 'A retry stored this put twice'
+    : request.given === undefined
+      ? 'The put was sent without a context, so it did not replace the existing versions'
+      : CONCURRENT_WRITE;
+  return { kind: 'siblings', label: `now ${values} siblings`, explanation };
+}
+
+const CONCURRENT_WRITE = 'This write was concurrent with another';
+
+function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis): string {
+  const version = missed?.label ?? 'a write';
+  const acknowledged = `${version}, acknowledged at ${(Math.floor((read.missed?.at ?? 0) / 1000) / 1000).toFixed(3)} s`;
+  const names = respondersOf(read).map(({ node }) => node);
+  const notReceived = `${names.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
+  switch (cause?.kind) {
+    case undefined:
+      return `The response lacks ${acknowledged}`;
+    case 'lost':
+      return `${acknowledged}, is lost: ${lossText(cause.fate.loss)}`;
+    case 'forgotten':
+      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but no longer had it`;
+    case 'silent':
+      return `${notReceived}, and ${cause.nodes.join(' and ')} could not be reached`;
+    case 'ring-changed':
+      return `${notReceived}: the key's home replicas have changed since`;
+    case 'small-quorums':
+      return cause.isPerRequest
+        ? `With per-request quorums, the read waited for ${read.needed} and the write for ${cause.w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}`
+        : `R + W ≤ N: ${notReceived}`;
+    case 'read-fallback':
+      return `${notReceived}: ${cause.fallbacks[0]?.node} responded as a fallback for ${cause.fallbacks[0]?.standsInFor ?? 'a home replica'}, so the read quorum of ${read.needed} need not overlap the write quorum`;
+    case 'write-fallback':
+      return `${notReceived}: that write was stored on fallbacks`;
+    default:
+      return assertUnreachable(cause);
+  }
+}
