@@ -1,11 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { summarise, valueFrom } from '../../protocol/value';
+import { hexOf, utf8 } from '../../base/bytes';
+import { sha256Of } from '../../base/sha256';
+import type { ValueSummary } from '../events/event';
 import { type ShortText, shortKey, shortValue } from './short-value';
+
+/** Summarises a value as the protocol does, which this layer may not import. */
+function summarise(value: unknown): ValueSummary {
+  const type = value instanceof Uint8Array ? 'bytes' : typeof value === 'string' ? 'string' : 'json';
+  const text = value instanceof Uint8Array ? hexOf(value) : typeof value === 'string' ? value : JSON.stringify(value);
+  const preview = text.length > 240 ? `${text.slice(0, 239)}…` : text;
+  return { type, preview, sizeBytes: text.length, digest: hexOf(sha256Of(utf8(type + text))).slice(0, 16) };
+}
 
 const marked = ({ parts }: ShortText) => parts.map(({ text, isMarked }) => (isMarked ? `«${text}»` : text)).join('');
 function shorten(values: readonly unknown[], characters: number): ShortText[] {
-  const all = values.map((value) => summarise(valueFrom(value)));
+  const all = values.map((value) => summarise(value));
   return all.map((value) => shortValue(value, all, characters));
 }
 /** What a browser shows of a text. */
@@ -88,7 +98,7 @@ describe('a value shortened against the other versions of its key', () => {
     fc.assert(
       fc.property(family, fc.integer({ min: 8, max: 40 }), (values, characters) => {
         const texts = shorten(values, characters);
-        const digests = values.map((value) => summarise(valueFrom(value)).digest);
+        const digests = values.map((value) => summarise(value).digest);
         const looks = texts.map(visible);
         expect(looks.map((look) => looks.indexOf(look))).toEqual(digests.map((digest) => digests.indexOf(digest)));
         for (const { text, parts } of texts) {

@@ -89,18 +89,27 @@ function describeTables({ view, nodes }: GossipState): string {
 }
 
 function Links({ state: { view, nodes }, layout }: { readonly state: GossipState; readonly layout: NetworkLayout }) {
+  // Links cross, so a label is left out where an earlier one already is.
+  const labels: { readonly x: number; readonly y: number; readonly reach: number }[] = [];
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).map((b) => {
       const path = linkPath(layout, a, b);
       const [forth, back] = [view.links.cut.has(`${a}>${b}`), view.links.cut.has(`${b}>${a}`)];
       const isCut = forth || back;
       const mark = path?.at(forth === back ? 0.5 : forth ? 0.25 : 0.75);
+      const text = forth === back ? 'cut' : forth ? `${a}→${b} cut` : `${b}→${a} cut`;
+      const reach = 4 * text.length;
+      const hasLabel =
+        isCut &&
+        mark !== undefined &&
+        !labels.some((other) => Math.abs(other.x - mark.x) < other.reach + reach && Math.abs(other.y - mark.y) < 16);
+      if (hasLabel) labels.push({ ...mark, reach });
       return (
         <g key={`${a} ${b}`} data-cut={isCut ? `${a}-${b}` : undefined} stroke={isCut ? 'var(--bad)' : 'var(--line)'}>
           <path d={path?.d} fill="none" strokeDasharray={isCut ? '3 5' : undefined} />
-          {isCut && mark !== undefined && (
+          {hasLabel && (
             <text {...mark} dy="0.35em" textAnchor="middle" fill="var(--bad)" {...HALO} fontSize="12">
-              {forth === back ? 'cut' : forth ? `${a}→${b} cut` : `${b}→${a} cut`}
+              {text}
             </text>
           )}
         </g>

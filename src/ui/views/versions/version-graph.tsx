@@ -180,7 +180,7 @@ export function VersionGraph(props: VersionGraphProps) {
         )}
         {shown.versions.length > 1 && !box.splitsDot && (
           <span data-optional="" data-controls="">
-            Select a version to see what became of it, or two to compare them.
+            Select a version for details, or two to compare.
           </span>
         )}
         {hides.includes('ancestry') && grid.height * zoom > height + 1 && <span>Scroll up for earlier versions.</span>}
