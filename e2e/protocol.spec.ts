@@ -225,7 +225,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await showVersions(page);
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('late clock');
-  await expect(lost).toHaveAttribute('aria-label', /discarded: written 1\.\d+ s; D\d was written 3\.\d+ s/);
+  await expect(lost).toHaveAttribute('aria-label', /was discarded: D\d has a later timestamp/);
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(
     /D\d \(written 1\.\d+ s\) in favour of the concurrent write D\d/,
   );

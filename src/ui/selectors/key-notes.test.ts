@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { foldOf } from '../../trace/testing/plain-view';
 import { clock, dot, ms, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
-import { describeKeyNote, falseSiblingsIn, findMergeNote, lostWritesIn, purgedVersionIds } from './key-notes';
+import { describeKeyNote, falseSiblingsIn, findMergeNote } from './key-notes';
 
 const emitMinted = (trace: TraceBuilder, dotText: string, context: string, text?: string) =>
   trace.by(dotText.split(':')[0] ?? '', {
@@ -73,9 +73,6 @@ describe('key event descriptions', () => {
     expect(messages(trace)).toEqual([
       'Last-write-wins permanently discarded D2 (written 12.480 s) in favour of the concurrent write D3 (12.730 s)',
     ]);
-    expect(lostWritesIn(keyOf(trace))).toEqual(
-      new Map([['n2:1', 'discarded: written 12.480 s; D3 was written 12.730 s']]),
-    );
   });
 
   it('use microseconds for writes within the same millisecond', () => {
@@ -85,7 +82,7 @@ describe('key event descriptions', () => {
       winner: { dot: dot('n3:1'), writtenMs: 12_480.251 },
       losers: [{ dot: dot('n2:1'), writtenMs: 12_480.25 }],
     });
-    expect(lostWritesIn(keyOf(trace)).get('n2:1')).toBe('discarded: written 12.480250 s; D3 was written 12.480251 s');
+    expect(messages(trace)).toEqual([expect.stringMatching(/D2 \(written 12\.480250 s\).* D3 \(12\.480251 s\)$/)]);
   });
 
   it('name the false siblings caused by clock truncation (rule 14)', () => {
@@ -109,7 +106,6 @@ describe('key event descriptions', () => {
       'n4 purged the tombstone D3: its grace period had expired and every replica is known to have it',
       'D1 was resurrected on n4, after its tombstone was purged at 0.020 s',
     ]);
-    expect([...purgedVersionIds(keyOf(trace))]).toEqual(['n3:1']);
     expect([...keyOf(trace).holders.keys()]).toEqual([]);
   });
 });

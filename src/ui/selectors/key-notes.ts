@@ -68,24 +68,6 @@ export const findMergeNote = (key: KeyView, siblings: readonly VersionNode[]) =>
       siblings.every(({ id }) => note.siblings.includes(id)),
   );
 
-/** Maps each version discarded by last-write-wins to text that compares its timestamp with the winner's. */
-export function lostWritesIn(key: KeyView): ReadonlyMap<string, string> {
-  const overruled = new Map<string, string>();
-  for (const note of key.notes) {
-    if (note.kind !== 'overruled') continue;
-    for (const loser of note.losers)
-      overruled.set(
-        loser.id,
-        `discarded: written ${timestampText(loser, note)}; ${versionName(key, note.winner.id)} was written ${timestampText(note.winner, note)}`,
-      );
-  }
-  return overruled;
-}
-
 /** Returns the versions that vector clock truncation made look concurrent with their own descendant (rule 14). */
 export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
-
-/** Returns the ids of tombstones that at least one node has purged. */
-export const purgedVersionIds = (key: KeyView): ReadonlySet<string> =>
-  new Set(key.notes.flatMap((note) => (note.kind === 'reaped' ? note.ids : [])));

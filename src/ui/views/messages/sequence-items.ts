@@ -2,14 +2,15 @@
 
 import { labTime, type MessageId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
+import type { FactView } from '../../../trace/facts/fact-tracker';
+import { diagnoseRead } from '../../../trace/facts/read-diagnosis';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
 import type { RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { countReturnedValues, quorumName, verdictOf } from '../../selectors/request-summary';
-import { ReplicaValues } from './replica-values';
 import { type Arrow, clientLane, type Item, type Moment, type Note, type Span, type Tone } from './sequence';
-import type { StoryEvent } from './story-events';
-import { type KnownValues, ValueLabels } from './value-labels';
+import type { Held, StoryEvent } from './story-events';
+import { ValueLabels } from './value-labels';
 
 /** The messages and trace indexes that the story's beats refer to. Other background work is left out. */
 export interface Cited {
@@ -42,8 +43,8 @@ const BULK_CAUSES: Partial<Readonly<Record<MessageKind, StoreCause>>> = {
 };
 const MAX_NAMED_LINKS = 3;
 
-export function itemsOf(events: readonly StoryEvent[], view: KnownValues, cited: Cited): readonly Item[] {
-  const builder = new ItemBuilder(view.requests.recent, new ValueLabels(view), cited);
+export function itemsOf(events: readonly StoryEvent[], view: FactView, cited: Cited): readonly Item[] {
+  const builder = new ItemBuilder(view, new ValueLabels(view), cited);
   for (const each of events) builder.apply(each);
   return builder.finish();
 }
@@ -52,7 +53,8 @@ class ItemBuilder {
   private readonly items: Item[] = [];
   /** Items that are shown only if a later event proves them relevant. */
   private readonly hidden = new Set<Item>();
-  private readonly values = new ReplicaValues();
+  /** What each node last responded to a read, by `node request`. */
+  private readonly responses = new Map<string, Held>();
   private readonly inFlight = new Map<MessageId, Arrow>();
   /** Unfinished spans, by `kind lane`; disk accesses and waits add the request, and waits also the awaited node. */
   private readonly open = new Map<string, Span>();
@@ -74,14 +76,14 @@ class ItemBuilder {
   private now: Moment = { at: labTime(0), index: 0, gossip: 0 };
 
   constructor(
-    private readonly requests: ReadonlyMap<RequestId, RequestView>,
+    private readonly facts: FactView,
     private readonly labels: ValueLabels,
     private readonly cited: Cited,
   ) {}
 
-  apply({ event, index, gossip }: StoryEvent): void {
+  apply({ event, index, gossip, held }: StoryEvent): void {
     this.now = { at: event.at, index, gossip };
-    this.values.apply(event);
+    if (held !== undefined && 'request' in event) this.responses.set(`${event.node} ${event.request}`, held);
     if (event.kind === 'MessageSent') this.onSent(event, event.node);
     else if (event.kind === 'MessageCopied') this.onSent(event, event.from);
     else if (event.kind === 'MessageDelivered' || event.kind === 'MessageLost') this.onArrival(event);
@@ -89,9 +91,9 @@ class ItemBuilder {
       const arrow = this.inFlight.get(event.id);
       if (arrow !== undefined) arrow.end = { ...arrow.end, at: event.due };
     } else if ('request' in event) {
-      const request = this.requests.get(event.request);
+      const request = this.facts.requests.recent.get(event.request);
       if (request !== undefined) this.onRequestEvent(event, request);
-    } else if ('key' in event) this.onKeyEvent(event);
+    } else if ('key' in event) this.onKeyEvent(event, held);
     else this.onClusterEvent(event);
   }
 
@@ -101,7 +103,7 @@ class ItemBuilder {
 
   private onSent(event: EventOf<'MessageSent' | 'MessageCopied'>, from: string): void {
     const { id, to, type, due } = event;
-    const request = event.request && this.requests.get(event.request);
+    const request = event.request && this.facts.requests.recent.get(event.request);
     if (event.request !== undefined && request === undefined) return;
     const label = this.labelOf(event, from, request);
     const arrow: Arrow = {
@@ -139,18 +141,30 @@ class ItemBuilder {
       if (request.op === 'get') return { text: 'write back', tone: 'request' };
       return { ...this.labels.quote(request.key, [request], 'store '), tone: 'request' };
     }
-    if (type === 'ReturnReplica' && request !== undefined) return this.readLabel(from, request.key);
+    if (type === 'ReturnReplica' && request !== undefined) return this.readLabel(from, request);
     return { text: MESSAGE_NAMES[type], tone: type.startsWith('Acknowledge') ? 'ok' : 'plain' };
   }
 
-  private readLabel(node: string, key: string, found?: boolean): Label {
-    if (found === false) return { text: 'not found', tone: this.values.isStale(key) ? 'warn' : 'plain' };
-    const held = this.values.heldBy(node, key);
-    if (held === undefined) return { text: 'response', tone: 'plain' };
-    return {
-      ...this.labels.quote(key, held.siblings, held.isStale ? 'stale ' : ''),
-      tone: held.isStale ? 'warn' : 'ok',
-    };
+  private readLabel(node: string, { key, request }: RequestView, found?: boolean): Label {
+    const held = this.responses.get(`${node} ${request}`);
+    if (found === false) return { text: 'not found', tone: held?.status === 'stale' ? 'warn' : 'plain' };
+    if (held === undefined || held.versions.length === 0) return { text: 'response', tone: 'plain' };
+    return this.heldLabel(key, held.versions, held.status);
+  }
+
+  private heldLabel(
+    key: string,
+    values: Parameters<ValueLabels['quote']>[1],
+    status?: Held['status'],
+    how = '',
+  ): Label {
+    const label = this.labels.quote(
+      key,
+      values,
+      `${how}${status === 'stale' ? 'stale ' : ''}`,
+      status === 'losing' ? ', which will lose' : '',
+    );
+    return { ...label, tone: status === 'stale' || status === 'losing' ? 'warn' : 'ok' };
   }
 
   private onArrival(event: EventOf<'MessageDelivered' | 'MessageLost'>): void {
@@ -237,7 +251,12 @@ class ItemBuilder {
         // Only the entry node's response reaches the client. If that node died, the lab responds in its place.
         if ((node !== LAB && node !== view.via) || this.answered.has(request)) break;
         this.answered.add(request);
-        this.addClientMessage(view, responseLabel(view, event.at, this.labels), node, clientLane(view.client));
+        this.addClientMessage(
+          view,
+          responseLabel(view, event.at, this.facts, this.labels),
+          node,
+          clientLane(view.client),
+        );
         break;
       case 'RequestClosed':
         this.closeAll(({ lane, request: own }) => lane === node && own === request);
@@ -247,10 +266,10 @@ class ItemBuilder {
   }
 
   private onReplicaAnswered({ node, replica, answered, needed, found }: EventOf<'ReplicaAnswered'>, view: RequestView) {
-    const { request, key } = view;
+    const { request } = view;
     this.close(replica === node ? `disk ${node} ${request}` : `wait ${node} ${request} ${replica}`);
     const isLate = this.quorate.has(request);
-    const read = found === undefined ? undefined : this.readLabel(replica, key, found);
+    const read = found === undefined ? undefined : this.readLabel(replica, view, found);
     let response: Arrow | Note | undefined = this.received.get(node);
     if (replica === node) {
       const stored = this.lastNotes.get(node);
@@ -271,19 +290,18 @@ class ItemBuilder {
       this.add({ kind: 'arrow', id: undefined, from, to, ...label, request, start: now, end: now, state: 'delivered' });
   }
 
-  private onKeyEvent(event: LabEvent): void {
+  private onKeyEvent(event: LabEvent, held: Held | undefined): void {
     const { node } = event;
     switch (event.kind) {
       case 'VersionStored': {
         const transfer = this.transfers.get(`${node} ${event.cause}`);
         if (transfer !== undefined) this.hidden.delete(transfer);
-        const isStale = this.values.isStale(event.key, event);
         const request = this.storing.get(`${node} ${event.cause}`);
         const isLocalRepair =
-          event.cause === 'read-repair' && request && this.requests.get(request)?.coordinator === node;
+          event.cause === 'read-repair' && request && this.facts.requests.recent.get(request)?.coordinator === node;
         const how = event.cause === 'recovered' ? 'recovers ' : isLocalRepair ? 'read repair: ' : '';
-        const text = this.labels.quote(event.key, event.siblings, `${how}${isStale ? 'stale ' : ''}`);
-        this.note(node, text, isStale ? 'warn' : 'ok', request);
+        const label = this.heldLabel(event.key, event.siblings, held?.status, how);
+        this.note(node, label, label.tone, request);
         break;
       }
       case 'HintStored':
@@ -413,14 +431,15 @@ class ItemBuilder {
   }
 }
 
-function responseLabel(request: RequestView, at: number, labels: ValueLabels): Label {
+function responseLabel(request: RequestView, at: number, facts: FactView, labels: ValueLabels): Label {
   const { op, key, outcome, siblings = [], merged, missed, startedAt } = request;
   const took = durationText((at - startedAt) / 1000);
   if (outcome === 'failed') return { text: `${verdictOf(request).text} · ${took}`, tone: 'bad' };
   if (outcome !== 'ok') return { text: `outcome unknown · ${took}`, tone: 'warn' };
   if (op !== 'get') return { text: `ok · ${took}`, tone: 'ok' };
   const values = merged === undefined ? siblings : [merged];
-  const prefix = missed !== undefined ? 'stale: ' : values.length === 2 ? 'siblings ' : '';
+  const miss = diagnoseRead(facts, request)?.cause?.kind === 'lost' ? 'misses a lost write: ' : 'stale: ';
+  const prefix = missed !== undefined ? miss : values.length === 2 ? 'siblings ' : '';
   const tone = missed !== undefined || values.length > 1 ? 'warn' : 'ok';
   if (countReturnedValues(request) === 0) return { text: `${prefix}not found · ${took}`, tone };
   return { ...labels.quote(key, values, prefix, ` · ${took}`), tone };

@@ -1,11 +1,11 @@
 // Chooses what a sequence diagram shows, either the recent story or one request, and the lanes that this needs.
+
 import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
-import type { ClusterView, RequestView } from '../../../trace/views/views';
+import type { FactView } from '../../../trace/facts/fact-tracker';
+import type { RequestView } from '../../../trace/views/views';
 import { type Item, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
 import { type Cited, itemsOf } from './sequence-items';
 import type { StoryEvent } from './story-events';
-
-type Cluster = Pick<ClusterView, 'nodes' | 'cluster' | 'requests' | 'versions'>;
 
 /** The story starts at most this many requests back, and has at most this many items. */
 export const MAX_REQUESTS = 6;
@@ -15,7 +15,7 @@ const MAX_IDLE_LANES = 8;
 
 const NOTHING_CITED: Cited = { messages: new Set(), events: new Set() };
 
-export function storySequence(events: readonly StoryEvent[], view: Cluster, cited = NOTHING_CITED): Sequence {
+export function storySequence(events: readonly StoryEvent[], view: FactView, cited = NOTHING_CITED): Sequence {
   const all = itemsOf(events, view, cited);
   const starts = events.filter(({ event }) => event.kind === 'RequestReceived');
   const from = Math.max(
@@ -29,7 +29,7 @@ export function storySequence(events: readonly StoryEvent[], view: Cluster, cite
 /** With `omitsLate`, messages sent after the response are left out, as is whatever they cause. */
 export function requestSequence(
   events: readonly StoryEvent[],
-  view: Cluster,
+  view: FactView,
   request: RequestView,
   omitsLate = false,
 ): Sequence {
@@ -53,7 +53,7 @@ const isOutageAt = (item: Item, index: number): boolean =>
   (item.kind === 'down' || item.kind === 'paused') && (item.end?.index ?? index) >= index;
 
 /** The first client is on the left and later ones are on the right, near the nodes that they involved. */
-function withLanes(items: readonly Item[], from: number, view: Cluster, only: RequestView | undefined): Sequence {
+function withLanes(items: readonly Item[], from: number, view: FactView, only: RequestView | undefined): Sequence {
   const requestOf = (id: RequestId | undefined) => id && view.requests.recent.get(id);
   const ids = new Set<string>();
   let latest: RequestView | undefined;
@@ -82,7 +82,7 @@ function withLanes(items: readonly Item[], from: number, view: Cluster, only: Re
 }
 
 /** Roles that differ from request to request are named only in the diagram of one request. */
-function roleOf(node: NodeId, request: RequestView, { cluster }: Cluster, isOnlyRequest: boolean): string {
+function roleOf(node: NodeId, request: RequestView, { cluster }: FactView, isOnlyRequest: boolean): string {
   const { coordinator, via, replicas, preference } = request;
   const isReplica = preference.includes(node);
   if (isReplica && cluster.settings?.replication === 'primary-secondary')

@@ -176,7 +176,7 @@ describe('the events of a story', () => {
       reads++;
       return stored;
     };
-    const events = new StoryEvents({ length: 1e6, firstIndex: 0, beginsAt: 0, eventAt }, [KEY]);
+    const events = new StoryEvents({ firstIndex: 0, eventAt, atIndex: () => lab.trace.latest() }, [KEY]);
     expect(events.before(900_000).length).toBeLessThanOrEqual(MAX_STORY_EVENTS);
     expect(events.before(900_010).at(-1)?.index).toBe(900_009);
     expect(reads).toBe(MAX_EVENTS_READ + 10);
@@ -262,6 +262,47 @@ describe('the sequence diagram of one request', () => {
         'n3: read repair: “ink”',
       ]),
     );
+    await lab.close();
+  });
+});
+
+describe('what a sequence diagram says about a replica', () => {
+  const tonesOf = ({ items }: Sequence, text: RegExp) =>
+    items.flatMap((item) => (text.test(item.text) ? item.tone : []));
+
+  it.each(['siblings', 'last-write-wins'] as const)(
+    'never calls a concurrent version stale (%s)',
+    async (conflicts) => {
+      const lab = await create({ nodes: 3, r: 1, w: 1, conflicts, hintedHandoff: false, antiEntropy: false });
+      await lab.partition([['n3']]);
+      await lab.put(KEY, 'pen', VIA_N1);
+      await lab.runFor(10);
+      await lab.put(KEY, 'ink', { via: 'n3' });
+      await lab.get(KEY, VIA_N1);
+      await lab.whenIdle();
+      const lines = linesOf(storyOf(lab));
+      expect(lines).toContain(`n1: “pen”${conflicts === 'siblings' ? '' : ', which will lose'} · 1 of 1`);
+      expect(lines.join('\n')).not.toContain('stale “');
+      await lab.close();
+    },
+  );
+
+  it('does not warn of a “not found” after the tombstone is purged', async () => {
+    const lab = await create({ nodes: 3, tombstoneGraceMs: 1000, antiEntropyIntervalMs: 500 });
+    await lab.client('phone').put(KEY, 'pen');
+    await lab.client('phone').delete(KEY);
+    while (lab.events({ kind: 'TombstoneReaped' }).length < 3) await lab.runFor(500);
+    const tones = tonesOf(diagramOf(lab, await lab.get(KEY, { r: 3 })), /^not found/);
+    expect(tones).toEqual(['plain', 'plain', 'plain', 'ok']);
+    await lab.close();
+  });
+
+  it('tells a lost write from a stale read', async () => {
+    const lab = await create({ nodes: 3 });
+    await lab.put(KEY, 'pen', { w: 3 });
+    for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
+    const diagram = diagramOf(lab, await lab.get(KEY, VIA_N1));
+    expect(linesOf(diagram)).toContain('n1 → client: misses a lost write: not found');
     await lab.close();
   });
 });

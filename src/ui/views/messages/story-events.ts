@@ -1,14 +1,27 @@
 // Selects the trace events that a sequence diagram of some keys can show. Moving forward reads only the new events.
+
 import { countWhile } from '../../../base/collections';
-import type { MessageId, RequestId } from '../../../base/ids';
+import type { MessageId, NodeId, RequestId } from '../../../base/ids';
 import type { LabEvent, MessageKind } from '../../../trace/events/event';
-import type { GrowingTrace } from '../../../trace/log/timeline-tracks';
+import { FactTracker } from '../../../trace/facts/fact-tracker';
+import { keyStateOf, type ReplicaStatus, replicaStatus, responseStatus } from '../../../trace/facts/replicas';
+import type { TraceLog } from '../../../trace/log/trace-log';
+import type { VersionNode } from '../../../trace/views/views';
+
+/** What a node stored or responded, compared with the key's current versions at that moment. */
+export interface Held {
+  readonly versions: readonly VersionNode[];
+  /** `losing`: a version that is concurrent with the current one, in a mode that keeps no siblings. */
+  readonly status: ReplicaStatus['status'] | 'losing';
+}
 
 export interface StoryEvent {
   readonly event: LabEvent;
   readonly index: number;
   /** A running count of gossip messages. Only differences are meaningful. */
   readonly gossip: number;
+  /** Set if a node stores a version or responds to a read. */
+  readonly held: Held | undefined;
 }
 
 /** A jump in the trace reads at most this many events before the new position. */
@@ -36,6 +49,7 @@ export class StoryEvents {
   private selected: StoryEvent[] = [];
   private readonly requests = new Set<RequestId>();
   private readonly inFlight = new Set<MessageId>();
+  private facts = new FactTracker();
   private gossip = 0;
   /** The next index to read. */
   private next = Number.POSITIVE_INFINITY;
@@ -44,7 +58,7 @@ export class StoryEvents {
   private result: readonly StoryEvent[] = [];
 
   constructor(
-    private readonly trace: GrowingTrace,
+    private readonly trace: Pick<TraceLog, 'firstIndex' | 'eventAt' | 'atIndex'>,
     private readonly keys: readonly string[],
   ) {}
 
@@ -53,8 +67,13 @@ export class StoryEvents {
     if (index < this.validFrom || index - this.next > MAX_EVENTS_READ) this.restartBefore(index);
     for (; this.next < index; this.next++) {
       const event = this.trace.eventAt(this.next);
-      if (event === undefined || !this.selects(event)) continue;
-      this.selected.push({ event, index: this.next, gossip: this.gossip });
+      if (event === undefined) continue;
+      const isSelected = this.selects(event);
+      // After a restart, the number of recovered keys shows whether a key that was not reported is missing.
+      const isRecovery = event.kind === 'VersionStored' && event.cause === 'recovered';
+      if (isRecovery || this.concernsKeys(event) !== false) this.facts.apply(event);
+      if (!isSelected) continue;
+      this.selected.push({ event, index: this.next, gossip: this.gossip, held: this.heldAt(event) });
       if (this.selected.length <= MAX_STORY_EVENTS) continue;
       this.selected = this.selected.slice(-MAX_STORY_EVENTS / 2);
       this.validFrom = this.next;
@@ -70,7 +89,26 @@ export class StoryEvents {
     this.requests.clear();
     this.inFlight.clear();
     this.next = Math.max(this.trace.firstIndex, index - MAX_EVENTS_READ);
+    this.facts = new FactTracker(this.trace.atIndex(this.next));
     this.validFrom = this.next === this.trace.firstIndex ? this.next : index - MAX_EVENTS_READ / 2;
+  }
+
+  private heldAt(event: LabEvent): Held | undefined {
+    const { view } = this.facts;
+    const node = event.node as NodeId;
+    const isResponse =
+      (event.kind === 'MessageSent' && event.type === 'ReturnReplica') ||
+      (event.kind === 'ReplicaAnswered' && event.replica === node && event.found !== undefined);
+    const read = isResponse && event.request !== undefined ? view.requests.recent.get(event.request) : undefined;
+    const key = event.kind === 'VersionStored' ? event.key : read?.key;
+    if (key === undefined) return undefined;
+    const state = keyStateOf(view, key);
+    const { status, holds } = isResponse ? responseStatus(view, key, node) : replicaStatus(state, node);
+    const versions = holds.flatMap((id) => state.key?.versions.get(id) ?? []);
+    return {
+      versions,
+      status: status === 'stale' && state.losing.some((one) => versions.includes(one)) ? 'losing' : status,
+    };
   }
 
   private selects(event: LabEvent): boolean {

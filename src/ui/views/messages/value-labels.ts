@@ -1,11 +1,9 @@
 // Quotes values in the labels of a sequence diagram, each shortened against its key's other values.
 import { getOrInsert } from '../../../base/collections';
 import type { SiblingSummary } from '../../../trace/events/event';
+import type { FactView } from '../../../trace/facts/fact-tracker';
 import { type OtherValues, shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
-import type { ClusterView } from '../../../trace/views/views';
 import type { QuotedValue } from './sequence';
-
-export type KnownValues = Pick<ClusterView, 'versions' | 'requests'>;
 
 const MAX_KEY_CHARACTERS = 14;
 const MAX_QUOTED = 2;
@@ -16,7 +14,7 @@ export class ValueLabels {
   private readonly quoted = new Map<string, QuotedValue>();
   private readonly keys = new Map<string, string>();
 
-  constructor(private readonly view: KnownValues) {}
+  constructor(private readonly view: FactView) {}
 
   keyText(key: string): string {
     return getOrInsert(this.keys, key, () => shortKey(key, this.view.versions.keys(), MAX_KEY_CHARACTERS).text);

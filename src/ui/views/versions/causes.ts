@@ -1,7 +1,9 @@
 // Finds the few events that led to two siblings, an overwritten write or a stale read.
+
 import type { LabTime, NodeId, RequestId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { covers } from '../../../trace/events/causality';
+import { covers, versionId } from '../../../trace/events/causality';
+import { byLabel, fateText } from '../../../trace/story/fate-text';
 import type { VersionNode } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
@@ -50,7 +52,7 @@ export function explainPair([a, b]: Pair, { kind, loser }: Relation, model: KeyM
     ...(kind === 'timestamps' ? [a, b].map((version) => findClockSkew(version, model)) : []),
     separation,
     ...writes,
-    findDiscardEvent(loser, winner, model),
+    findDiscardEvent(loser, winner),
   ]);
 }
 
@@ -65,9 +67,14 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
       ? `${missed.request.client ?? 'A client'} read ${label}.`
       : `The write of ${label} was acknowledged${missed.request === undefined ? '' : ` with W=${missed.request.needed}`}.`;
   const quorum = `${request.client ?? 'A client'} read with R=${request.needed} from ${nodesText(responders)}`;
-  return buildExplanation('Why the read was stale', [
+  const { lost } = missed;
+  const reasons =
+    lost === undefined
+      ? responders.slice(0, 3).map((node) => version && findWhyReplicaLackedVersion(version, node, read, model))
+      : [lost.loss && { at: lost.loss.at, text: fateText(lost, byLabel) }];
+  return buildExplanation(lost === undefined ? 'Why the read was stale' : `Why the read missed ${label}`, [
     version && describeWriteAsCause(version, model, undefined),
-    ...responders.slice(0, 3).map((node) => version && findWhyReplicaLackedVersion(version, node, read, model)),
+    ...reasons,
     { at: missed.at, text: visible, request: missed.request?.request },
     { at: read.at, text: `${quorum} and got ${shortLabels(key, read.returned)}.`, request: request.request },
   ]);
@@ -137,19 +144,17 @@ function findClockTruncation({ dot }: VersionNode, { key }: KeyModel): Cause | u
   return { at: note.at, text: `${note.node} truncated the clock and dropped ${vectorClockText(note.dropped)}.` };
 }
 
-function findClockSkew({ coordinator, mintedAt }: VersionNode, model: KeyModel): Cause | undefined {
+function findClockSkew({ coordinator, mintedAt, skewMs }: VersionNode, model: KeyModel): Cause | undefined {
+  if (skewMs === undefined) return undefined;
   const skew = cluesBefore(mintedAt, model).findLast((clue) => clue.kind === 'skew' && clue.node === coordinator);
   if (skew?.kind !== 'skew') return undefined;
   const offset = `${durationText(Math.abs(skew.offsetMs))} ${skew.offsetMs < 0 ? 'behind' : 'ahead'}`;
   return { at: skew.at, text: `${coordinator}’s clock was ${skew.offsetMs === 0 ? 'adjusted' : `set ${offset}`}.` };
 }
 
-function findDiscardEvent(loser: VersionNode, winner: VersionNode, { key }: KeyModel): Cause | undefined {
-  const note = key.notes.find(
-    (each) =>
-      each.kind === 'overruled' && each.winner.id === winner.id && each.losers.some(({ id }) => id === loser.id),
-  );
-  return note && { at: note.at, text: `${note.node} kept ${winner.label} and discarded ${loser.label}.` };
+function findDiscardEvent({ label, overruled }: VersionNode, winner: VersionNode): Cause | undefined {
+  if (overruled === undefined || versionId(overruled.winner.dot) !== winner.id) return undefined;
+  return { at: overruled.at, text: `${overruled.node} kept ${winner.label} and discarded ${label}.` };
 }
 
 /** Finds the reason why `node` did not have `version` when it answered the read. */

@@ -6,7 +6,7 @@ import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 import { latestWriteLostTo } from './relation';
-import { labelsWithValue, originText, shortLabels } from './version-text';
+import { describeFate, labelsWithValue, originText, shortLabels } from './version-text';
 
 /** A placeholder for the key's name in a headline. The view replaces it with the key chooser. */
 export const KEY = '{key}';
@@ -17,15 +17,27 @@ export interface Headline {
 }
 
 export function keyHeadline(model: KeyModel): Headline {
-  const { key, summary, staleRead, home } = model;
+  const { key, summary, fates, staleRead, home } = model;
 
   const [current] = summary.siblings;
   if (staleRead?.missed !== undefined) {
     const [returned, missed] = [labelsWithValue(key, staleRead.returned), labelsWithValue(key, [staleRead.missed.id])];
-    const headline = `A stale read of ${KEY} returned ${returned} and missed ${missed}`;
+    const headline = `A ${staleRead.missed.lost === undefined ? 'stale ' : ''}read of ${KEY} returned ${returned} and missed ${missed}`;
     return { headline, detail: `${staleRead.missed.explanation}.` };
   }
-  if (current === undefined) return { headline: `No node holds a version of ${KEY} any more`, detail: '' };
+  const newest = [...key.versions.values()].findLast(
+    (one) => one.acknowledged !== undefined || summary.siblings.includes(one),
+  );
+  if (newest !== undefined && fates.get(newest.id)?.kind === 'lost')
+    return { headline: `An acknowledged write of ${KEY} is lost`, detail: describeFate(newest, model) };
+  if (current === undefined)
+    return {
+      headline: `No node holds a version of ${KEY} any more`,
+      detail: newest ? describeFate(newest, model) : '',
+    };
+  const fate = fates.get(current.id);
+  if (fate?.kind === 'current' && fate.undoes !== undefined)
+    return { headline: `A deleted value of ${KEY} is back`, detail: describeFate(current, model) };
   const statuses = home.map((node) => ({ node, ...replicaStatus(summary, node) }));
   const behind = statuses.filter(({ lacks }) => lacks.length > 0);
   const detail = behind.length === 0 ? '' : staleReplicasText(behind, model);
@@ -52,7 +64,7 @@ export function keyHeadline(model: KeyModel): Headline {
     const by = model.settings.consistency === 'cp' ? 'The higher counter' : 'Last-write-wins';
     return {
       headline: `${by} ${isPending ? 'will discard' : 'discarded'} ${lost.label} of ${KEY}`,
-      detail: detail || `Every replica holds ${current.label}.`,
+      detail: `${describeFate(lost, model)} ${detail}`.trim(),
     };
   }
   const version = current.value === undefined ? `the tombstone ${current.label}` : current.label;

@@ -11,7 +11,7 @@ import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 import { laneId } from './key-trace';
 import { layoutLanes } from './lane-layout';
 import { compareVersions, pickPairToCompare } from './relation';
-import { hasMisleadingClockOrder, shownClock } from './version-text';
+import { describeFate, hasMisleadingClockOrder, shownClock } from './version-text';
 
 const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: false } as const;
 
@@ -96,6 +96,27 @@ describe('the explanation of a key’s versions', () => {
       headline: 'Last-write-wins discarded D2 of {key}',
       relation: { kind: 'timestamps', explanation: expect.stringContaining('D2 descends from D1, but') },
       causes: expect.arrayContaining(['n2’s clock was set 2 s behind.', 'n2 kept D1 and discarded D2.']),
+    });
+    await lab.close();
+  });
+
+  it('says what became of each write, and that a read missed a lost one', async () => {
+    const { lab, model } = await open(QUIET);
+    for (const value of ['pen', 'ink']) await lab.client('phone').put('k', value, { via: 'n1', w: 3 });
+    expect(story(model()).detail).toBe('Written by phone via n1 with the clock [n1:2], replacing D1 [n1:1].');
+    for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
+    const lost = 'D2 is lost: its last copy was on n3, whose disk was wiped.';
+    expect(
+      [...model().key.versions.values()].map((one) => [model().statusOf(one), describeFate(one, model())]),
+    ).toEqual([
+      ['superseded', 'D1 was replaced by D2, whose writer had seen it.'],
+      ['lost', lost],
+    ]);
+    expect(story(model())).toMatchObject({ headline: 'An acknowledged write of {key} is lost', detail: lost });
+    await lab.get('k');
+    expect(story(model())).toMatchObject({
+      headline: 'A read of {key} returned nothing and missed D2 (ink)',
+      causes: expect.arrayContaining([lost]),
     });
     await lab.close();
   });

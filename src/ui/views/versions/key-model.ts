@@ -1,5 +1,6 @@
 // Everything that the Versions view shows for one key at the playhead. The model is immutable, and is rebuilt only when
 // something that concerns the key has changed.
+
 import type { LabTime, NodeId, RequestId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { NodeRecords } from '../../../lab/inspection/queries';
@@ -7,11 +8,14 @@ import { withStoredRecords } from '../../../lab/inspection/stored-versions';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { RingChange, Settings } from '../../../trace/events/event';
+import { diagnoseRead, respondersOf } from '../../../trace/facts/read-diagnosis';
+import { KeyFates, type WriteFate } from '../../../trace/facts/write-fate';
 import { anomalyOf } from '../../../trace/story/anomaly-text';
-import type { ClusterView, KeyView, RequestView } from '../../../trace/views/views';
+import type { ClusterView, KeyView, RequestView, VersionNode } from '../../../trace/views/views';
+import { falseSiblingsIn } from '../../selectors/key-notes';
 import { type KeySummary, summarizeKey } from '../../selectors/key-summary';
 import { type Frame, type Holding, type KeyPast, KeyTrace, laneId, sameIds } from './key-trace';
-import { createVersionClassifier, type VersionClassifier } from './version-status';
+import { statusOfFate, type VersionStatus } from './version-status';
 
 export interface Read {
   readonly request: RequestView;
@@ -29,6 +33,8 @@ interface MissedVersion {
   readonly request: RequestView | undefined;
   readonly at: LabTime;
   readonly explanation: string;
+  /** Set if no node had the version any more. The read is then not stale: no quorum could have returned it. */
+  readonly lost?: (WriteFate & { readonly kind: 'lost' }) | undefined;
 }
 
 /** One column of the replica lanes diagram: the key's state after a write, a repair, a fault or a read. */
@@ -40,7 +46,9 @@ export interface KeyModel {
   readonly name: string;
   readonly key: KeyView;
   readonly summary: KeySummary;
-  readonly statusOf: VersionClassifier;
+  /** What became of each version, by id. A version is absent while the trace does not show that. */
+  readonly fates: ReadonlyMap<string, WriteFate>;
+  readonly statusOf: (version: VersionNode) => VersionStatus;
   readonly settings: Settings;
   readonly ringChanges: readonly RingChange[];
   /** The preference list. */
@@ -108,8 +116,14 @@ function buildModel(
   const isRelevant =
     read?.request.request === selected || summary.siblings.every((one) => one.mintedAt <= (read?.at ?? 0));
   const staleRead = read?.missed !== undefined && isRelevant ? read : undefined;
-  const statusOf = createVersionClassifier(key, summary);
-  return { name, key, summary, statusOf, settings, ringChanges, home, past, steps, staleRead };
+  const keyFates = new KeyFates(view, name);
+  const fates = new Map(
+    keyFates.versions.flatMap((one) => keyFates.of(one) ?? []).map((fate) => [fate.version.id, fate]),
+  );
+  const falseSiblings = falseSiblingsIn(key);
+  const statusOf = ({ id }: VersionNode) =>
+    falseSiblings.has(id) ? 'false-sibling' : statusOfFate(fates.get(id), summary.siblings.length);
+  return { name, key, summary, fates, statusOf, settings, ringChanges, home, past, steps, staleRead };
 }
 
 /** Returns the selected request if it is a stale read of this key, however long ago. */
@@ -160,12 +174,11 @@ const isRepeatedRead = (a: Read | undefined, b: Read | undefined): boolean =>
   a !== undefined && b !== undefined && a.missed?.id === b.missed?.id && sameIds(a.returned, b.returned);
 
 function buildRead(request: RequestView, at: LabTime, earlier: readonly Read[], view: ClusterView, key: KeyView): Read {
-  const tookMs = (at - request.startedAt) / 1000;
   return {
     request,
     at,
     returned: request.siblings?.map(({ dot }) => versionId(dot)) ?? [],
-    responders: request.replicas.flatMap(({ node, ms }) => (ms !== undefined && ms <= tookMs ? node : [])),
+    responders: respondersOf(request).map(({ node }) => node),
     missed: findMissedAcknowledgedWrite(request, view) ?? findMissedPreviouslyReadVersion(request, earlier, key),
   };
 }
@@ -174,7 +187,15 @@ function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): M
   const { missed } = request;
   if (missed === undefined) return undefined;
   const explanation = anomalyOf(request, view)?.explanation ?? '';
-  return { id: versionId(missed.dot), request: view.requests.recent.get(missed.request), at: missed.at, explanation };
+  const cause = diagnoseRead(view, request)?.cause;
+  const lost = cause?.kind === 'lost' ? cause.fate : undefined;
+  return {
+    lost,
+    id: versionId(missed.dot),
+    request: view.requests.recent.get(missed.request),
+    at: missed.at,
+    explanation,
+  };
 }
 
 /** Finds a version that an earlier read returned but this read missed, which an unacknowledged write can cause. */

@@ -1,13 +1,13 @@
 // Indexes the trace for one key: what each node held after every change, with the faults and reads in between. Each
 // event is scanned once, so an update costs only the new events.
-import { countWhile, getOrInsert } from '../../../base/collections';
+
+import { countWhile } from '../../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../../base/ids';
-import { MAX_TRACED_KEYS_AT_START } from '../../../base/trace-limits';
 import { versionId } from '../../../trace/events/causality';
 import type { EventOf, LabEvent, SiblingSummary, StoreCause } from '../../../trace/events/event';
+import { FactTracker } from '../../../trace/facts/fact-tracker';
 import type { TraceLog } from '../../../trace/log/trace-log';
-import { initialState } from '../../../trace/projections/cluster-fold';
-import { hintsProjection } from '../../../trace/projections/hints';
+import { hintKey } from '../../../trace/projections/hints';
 import type { ClusterView } from '../../../trace/views/views';
 
 /** How a replica or hint (one lane of the diagram) came to hold its versions, or how it lost them. */
@@ -65,8 +65,14 @@ export const sameIds = (a: readonly string[], b: readonly string[]): boolean =>
 /** Changes that are further apart in time than this go in separate diagram columns. */
 const STEP_US = 500_000;
 const NOTHING: Pick<Frame, 'lanes' | 'cut' | 'stopped'> = { lanes: new Map(), cut: new Map(), stopped: new Map() };
-/** A placeholder for the cluster view that `hintsProjection.apply` takes but never reads. */
-const NO_VIEW = initialState();
+/** How a replica lost its versions, by the kind of event that removed them. */
+const REMOVALS: Partial<Readonly<Record<LabEvent['kind'], Arrival>>> = {
+  TombstoneReaped: 'purged',
+  KeyHandedOff: 'moved',
+  NodeLeft: 'moved',
+  DiskWiped: 'wiped',
+  NodeStarted: 'wiped',
+};
 const idsOf = (siblings: readonly SiblingSummary[]) => siblings.map(({ dot }) => versionId(dot));
 
 export class KeyTrace {
@@ -77,14 +83,12 @@ export class KeyTrace {
   private next = 0;
   private state = NOTHING;
   private openedAt = 0;
-  private hints = hintsProjection.initial();
+  private facts = new FactTracker();
   private step = { number: 0, topic: '', at: 0, lanes: new Set<string>() };
   /** Maps each session number to the trace index of the session's first event. */
   private readonly sessions = new Map<number, number>();
   private readonly requests = new Map<RequestId, EventOf<'RequestReceived'>>();
   private readonly writesInFlight = new Map<MessageId, RequestId>();
-  /** Per node: how many keys it has reported since start-up, and whether they include this key. */
-  private readonly recovered = new Map<string, { keys: number; hasKey: boolean }>();
 
   constructor(
     private readonly trace: TraceLog,
@@ -116,30 +120,21 @@ export class KeyTrace {
     for (; this.next < length; this.next++) {
       const event = this.trace.eventAt(this.next) as LabEvent;
       if (!('key' in event)) this.applyClusterEvent(event);
-      else if (event.key === this.key) this.applyKeyEvent(event, event.node as NodeId);
-      else if (event.kind === 'VersionStored' && event.cause === 'recovered')
-        this.recoveryProgressOf(event.node).keys++;
+      else if (event.key === this.key) this.applyKeyEvent(event);
+      // After a restart, the number of recovered keys shows whether a key that was not reported is missing.
+      else if (event.kind === 'VersionStored' && event.cause === 'recovered') this.facts.apply(event);
     }
   }
 
   private reset(): void {
     this.state = NOTHING;
-    this.hints = hintsProjection.initial();
-    for (const map of [this.requests, this.writesInFlight, this.recovered]) map.clear();
+    this.facts = new FactTracker();
+    for (const map of [this.requests, this.writesInFlight]) map.clear();
   }
 
-  private applyKeyEvent(event: LabEvent, node: NodeId): void {
-    const { at } = event;
-    const clearReplica = (how: Arrival) => this.recordLaneVersions({ node, owner: undefined, holds: [], how, at });
-    if (event.kind === 'VersionStored') {
-      if (event.cause === 'recovered') this.recoveryProgressOf(node).hasKey = true;
-      this.recordLaneVersions({ node, owner: undefined, holds: idsOf(event.siblings), how: event.cause, at });
-    } else if (event.kind === 'TombstoneReaped') clearReplica('purged');
-    else if (event.kind === 'KeyHandedOff' && event.hintFor === undefined) clearReplica('moved');
-    else if (event.kind === 'RecordUnreadable' && event.what === 'copy') clearReplica('lost');
-    else if (event.kind === 'KeyHandedOff' || event.kind.startsWith('Hint')) this.applyToHints(event);
-    else if (event.kind === 'RequestReceived' && !this.requests.has(event.request))
-      this.requests.set(event.request, event);
+  private applyKeyEvent(event: LabEvent): void {
+    this.recordHoldings(event);
+    if (event.kind === 'RequestReceived' && !this.requests.has(event.request)) this.requests.set(event.request, event);
     else if (event.kind === 'RequestAnswered') this.recordResponse(event);
     else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut' && event.request !== undefined)
       this.writesInFlight.set(event.id, event.request);
@@ -155,7 +150,7 @@ export class KeyTrace {
       case 'LabOpened':
         this.sessions.set(event.session, this.next);
         this.openedAt = at;
-        for (const map of [this.requests, this.writesInFlight, this.recovered]) map.clear();
+        for (const map of [this.requests, this.writesInFlight]) map.clear();
         return;
       case 'LinkCut':
       case 'LinkHealed':
@@ -170,18 +165,17 @@ export class KeyTrace {
         this.recordNodeState(event.subject, undefined, at);
         return;
       case 'NodeStarted':
-        this.recovered.delete(event.subject);
         // A reload starts a paused node and pauses it again.
         if (at !== this.openedAt || this.state.stopped.get(event.subject)?.how !== 'paused')
           this.recordNodeState(event.subject, undefined, at);
-        if (event.freshDisk) this.clearNodeLanes(event);
+        this.recordHoldings(event);
         return;
       case 'DiskWiped':
       case 'NodeLeft':
-        this.clearNodeLanes(event);
+        this.recordHoldings(event);
         return;
       case 'HintsRecovered':
-        this.finishRecovery(event, event.node as NodeId);
+        this.recordHoldings({ ...event, hints: event.hints.filter(({ key }) => key === this.key) });
         return;
       case 'NodeClockSet':
         this.clues.push({ kind: 'skew', index: this.next, at, node: event.subject, offsetMs: event.offsetMs });
@@ -190,31 +184,20 @@ export class KeyTrace {
     }
   }
 
-  private recoveryProgressOf(node: string) {
-    return getOrInsert(this.recovered, node, () => ({ keys: 0, hasKey: false }));
-  }
-
-  private finishRecovery(event: EventOf<'HintsRecovered'>, node: NodeId): void {
-    const { keys, hasKey } = this.recoveryProgressOf(node);
-    if (!hasKey && keys < MAX_TRACED_KEYS_AT_START)
-      this.recordLaneVersions({ node, owner: undefined, holds: [], how: 'lost', at: event.at });
-    this.applyToHints({ ...event, hints: event.hints.filter(({ key }) => key === this.key) });
-  }
-
-  private clearNodeLanes(event: EventOf<'DiskWiped' | 'NodeLeft' | 'NodeStarted'>): void {
-    const how = event.kind === 'NodeLeft' ? 'moved' : 'wiped';
-    this.recordLaneVersions({ node: event.subject, owner: undefined, holds: [], how, at: event.at });
-    this.applyToHints(event);
-  }
-
-  private applyToHints(event: LabEvent): void {
-    const before = [...this.hints.held];
-    hintsProjection.apply(this.hints, event, NO_VIEW);
-    const { at } = event;
-    for (const [id, { holder, owner }] of before)
-      if (!this.hints.held.has(id))
-        this.recordLaneVersions({ node: holder, owner, holds: [], how: 'hint-delivery', at });
-    for (const { holder, owner, holds } of this.hints.held.values())
+  /** Applies an event to the tracker, and records each replica and hint that it has changed. */
+  private recordHoldings(event: LabEvent): void {
+    const { at, kind } = event;
+    const { view } = this.facts;
+    this.facts.apply(event);
+    const holders = view.versions.get(this.key)?.holders;
+    for (const { node, owner } of this.state.lanes.values()) {
+      if (owner === undefined ? holders?.has(node) : view.hints.held.has(hintKey(node, owner, this.key))) continue;
+      const how = owner === undefined ? (REMOVALS[kind] ?? 'lost') : 'hint-delivery';
+      this.recordLaneVersions({ node, owner, holds: [], how, at });
+    }
+    for (const [node, { holds, cause }] of holders ?? [])
+      this.recordLaneVersions({ node, owner: undefined, holds, how: cause, at });
+    for (const { holder, owner, holds } of view.hints.held.values())
       this.recordLaneVersions({ node: holder, owner, holds, how: 'hint', at });
   }
 

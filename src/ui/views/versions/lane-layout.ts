@@ -63,7 +63,7 @@ const widthOf = (text: string): number => text.length * 6.6 + 16;
 const READ_MARK = 14;
 
 export const readMarkerText = ({ key }: KeyModel, { returned, missed }: Read): string =>
-  `${missed === undefined ? 'get' : 'stale get'}: ${labelsWithValue(key, returned)}`;
+  `${missed === undefined || missed.lost !== undefined ? 'get' : 'stale get'}: ${labelsWithValue(key, returned)}`;
 
 /** Shows as many of the latest steps as fit in `width`, and at least one. */
 export function layoutLanes(model: KeyModel, width: number): LaneLayout {

@@ -126,12 +126,11 @@ export function pickVersionToCompare(version: VersionNode, model: KeyModel): Ver
 }
 
 /** Returns the latest concurrent write that was discarded, or will be, in favour of `winner`. */
-export function latestWriteLostTo(winner: VersionNode, { key, summary }: KeyModel): VersionNode | undefined {
-  const discarded = key.notes.flatMap((note) =>
-    note.kind === 'overruled' && note.winner.id === winner.id ? note.losers : [],
+export function latestWriteLostTo(winner: VersionNode, { fates, summary }: KeyModel): VersionNode | undefined {
+  const discarded = [...fates.values()].flatMap((fate) =>
+    fate.kind === 'discarded' && fate.by === winner ? fate.version : [],
   );
-  const losers = [...summary.losing, ...discarded.flatMap(({ id }) => key.versions.get(id) ?? [])];
-  return newestOf(losers.filter((one) => one !== winner));
+  return newestOf([...summary.losing, ...discarded].filter((one) => one !== winner));
 }
 
 const newestOf = (versions: readonly VersionNode[]): VersionNode | undefined =>

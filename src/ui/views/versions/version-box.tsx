@@ -7,13 +7,12 @@ import { MarkedText } from '../../components/marked-text';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
-import { lostWritesIn } from '../../selectors/key-notes';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { HiddenParts } from '../common/view-frame';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
-import { describeVersion, type ShownClock } from './version-text';
+import { describeFate, describeVersion, type ShownClock } from './version-text';
 
 export interface VersionBoxProps {
   readonly version: VersionNode;
@@ -35,10 +34,15 @@ const LOOKS: Readonly<Record<VersionStatus, string>> = {
   'false-sibling': `border-dashed ${CURRENT_LOOKS.sibling}`,
   superseded: 'border-line bg-panel',
   overruled: 'border-dashed border-bad bg-panel',
+  lost: 'border-bad bg-bad-soft',
   reaped: 'border-dotted border-line-strong bg-panel',
   unheld: 'border-dotted border-line-strong bg-panel',
 };
-const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = { 'false-sibling': 'false sibling', overruled: 'lost' };
+const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
+  'false-sibling': 'false sibling',
+  overruled: 'lost',
+  lost: 'lost',
+};
 
 export function VersionBox({
   version,
@@ -61,7 +65,7 @@ export function VersionBox({
     isPlain
       ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
       : describeVersion(version, status, model.key),
-    lostWriteText(version, model),
+    (status === 'overruled' || status === 'lost') && describeFate(version, model),
   ]
     .filter(Boolean)
     .join(' ');
@@ -104,11 +108,6 @@ export function VersionBox({
       </span>
     </button>
   );
-}
-
-function lostWriteText(version: VersionNode, { key, summary }: KeyModel): string | undefined {
-  if (summary.losing.includes(version)) return `Loses to ${summary.siblings[0]?.label} once the replicas sync.`;
-  return lostWritesIn(key).get(version.id);
 }
 
 /** Shows a tombstone's remaining grace period. Only this part of the graph re-renders as lab time passes. */

@@ -5,7 +5,7 @@ import { truncateEnd } from '../../format/truncate';
 import { VersionLink } from './clock-comparison';
 import type { FollowedKey } from './use-key-model';
 import { describeValueChanges } from './value-change';
-import { fateText, originText } from './version-text';
+import { describeFate, originText } from './version-text';
 
 const MAX_CHANGE_CHARACTERS = 160;
 
@@ -26,7 +26,8 @@ export function VersionCard({ version, model, wholeValueOf }: VersionCardProps) 
       className="space-y-1 rounded-lg border border-accent bg-panel px-3 py-2 text-xs wrap-anywhere"
     >
       <p className="font-semibold">
-        <VersionLink version={version} /> {fateText(version, model)}
+        <VersionLink version={version} />
+        {describeFate(version, model).slice(version.label.length)}
       </p>
       <WholeValue name={model.name} value={version.value} />
       <p className="text-ink-2">

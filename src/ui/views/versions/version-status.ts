@@ -1,10 +1,16 @@
-// Classifies each version of a key (current, sibling, superseded and so on), which determines its style in the graph.
-import { heldVersionIds } from '../../../trace/projections/version-graph';
-import type { KeyView, VersionNode } from '../../../trace/views/views';
-import { falseSiblingsIn, lostWritesIn, purgedVersionIds } from '../../selectors/key-notes';
-import type { KeySummary } from '../../selectors/key-summary';
+// The style of a version in the graph (current, sibling, superseded and so on), which follows from its fate.
+import { assertUnreachable } from '../../../base/assert';
+import type { WriteFate } from '../../../trace/facts/write-fate';
 
-export type VersionStatus = 'current' | 'sibling' | 'false-sibling' | 'superseded' | 'overruled' | 'reaped' | 'unheld';
+export type VersionStatus =
+  | 'current'
+  | 'sibling'
+  | 'false-sibling'
+  | 'superseded'
+  | 'overruled'
+  | 'lost'
+  | 'reaped'
+  | 'unheld';
 
 /** CSS classes for a graph box or lane segment that holds a current version. */
 export const CURRENT_LOOKS = {
@@ -12,20 +18,25 @@ export const CURRENT_LOOKS = {
   sibling: 'border-warn bg-warn-soft',
 } as const;
 
-export type VersionClassifier = (version: VersionNode) => VersionStatus;
-
-export function createVersionClassifier(key: KeyView, { siblings, losing, hints }: KeySummary): VersionClassifier {
-  const current = new Set(siblings.map(({ id }) => id));
-  const held = new Set([...heldVersionIds(key.holders), ...hints.flatMap((hint) => hint.holds)]);
-  const isParent = (id: string) => [...key.versions.values()].some(({ parents }) => parents.includes(id));
-  const overruled = lostWritesIn(key);
-  const purged = purgedVersionIds(key);
-  const falseSiblings = falseSiblingsIn(key);
-  return ({ id }) => {
-    if (falseSiblings.has(id)) return 'false-sibling';
-    if (current.has(id)) return siblings.length > 1 ? 'sibling' : 'current';
-    if (losing.some((one) => one.id === id) || (!held.has(id) && overruled.has(id))) return 'overruled';
-    if (!held.has(id) && purged.has(id)) return 'reaped';
-    return held.has(id) || isParent(id) ? 'superseded' : 'unheld';
-  };
+/** `siblings` is the number of the key's current versions. */
+export function statusOfFate(fate: WriteFate | undefined, siblings: number): VersionStatus {
+  switch (fate?.kind) {
+    case undefined:
+      return 'unheld';
+    case 'current':
+    case 'unreachable':
+      return siblings > 1 ? 'sibling' : 'current';
+    case 'sibling':
+      return fate.isLosing ? 'overruled' : 'sibling';
+    case 'replaced':
+      return 'superseded';
+    case 'discarded':
+      return 'overruled';
+    case 'lost':
+      return 'lost';
+    case 'purged':
+      return 'reaped';
+    default:
+      return assertUnreachable(fate);
+  }
 }

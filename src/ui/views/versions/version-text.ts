@@ -1,6 +1,7 @@
 // Text for a version's vector clock, value and origin.
 
 import { covers } from '../../../trace/events/causality';
+import { byLabel, fateText } from '../../../trace/story/fate-text';
 import { shortValueText } from '../../../trace/text/short-value';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
@@ -85,7 +86,8 @@ const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
   sibling: 'one of several concurrent versions',
   'false-sibling': 'a false sibling (superseded, but vector clock truncation lost that ordering)',
   superseded: 'superseded',
-  overruled: 'overwritten by a write that had not seen it',
+  overruled: 'discarded in favour of another write',
+  lost: 'lost',
   reaped: 'purged',
   unheld: 'held by no node',
 };
@@ -109,6 +111,9 @@ export function originText({ request, client, coordinator, clock, parents }: Ver
   return `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator} with the clock [${vectorClockText(clock)}]${replacing}.`;
 }
 
-/** Says what became of a version, as the rest of a sentence that starts with its label. */
-export const fateText = (version: VersionNode, model: KeyModel): string =>
-  `is ${STATUS_LABELS[model.statusOf(version)]}.`;
+/** Says what became of a version, in a sentence that starts with its label. */
+export function describeFate(version: VersionNode, { fates, statusOf }: KeyModel): string {
+  const [fate, status] = [fates.get(version.id), statusOf(version)];
+  if (fate === undefined || status === 'false-sibling') return `${version.label} is ${STATUS_LABELS[status]}.`;
+  return fateText(fate, byLabel);
+}
