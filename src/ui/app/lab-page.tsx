@@ -6,7 +6,7 @@ import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
-import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
+import { AccessibleNodeList } from '../views/ring/accessible-node-list';
 import { PlainPlayer } from '../features/playback/player';
 import { useIsExercise } from '../state/exercise-state';
 import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';

@@ -18,7 +18,7 @@ import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { SideBySide } from '../features/branching/side-by-side';
 import { chapterOf } from '../features/lessons/chapter-progress';
-import { AccessibleNodeList } from '../features/node-list/accessible-node-list';
+import { AccessibleNodeList } from '../views/ring/accessible-node-list';
 import { LabClock } from '../features/playback/lab-clock';
 import { PlaybackControls } from '../features/playback/playback-controls';
 import { SpeedControl } from '../features/playback/speed-control';

@@ -8,7 +8,6 @@ import { LessonCaption } from '../../features/lessons/lesson-caption';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
 import { TaskControls } from '../../features/lessons/task-controls';
-import { NodeList } from '../../features/node-list/node-list';
 import { EventsTab } from '../../features/side-column/events-tab';
 import { SelectionCards } from '../../features/side-column/side-column';
 import { SelectedRequest } from '../../features/story/request-line';
@@ -44,7 +43,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
-    !isCompared && (scene.tab !== undefined || scene.panels.some((panel) => !/timeline|transfers|clocks/.test(panel)));
+    !isCompared && (scene.tab !== undefined || needsNodeCards(scene) || scene.panels.some((panel) => !/timeline|transfers|clocks|nodes/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
@@ -102,7 +101,11 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   );
 }
 
-function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
+/** The `nodes` panel gives the ring's cards their buttons. Beside another view, it brings a ring of its own. */
+const needsNodeCards = ({ panels, stage }: Scene): boolean => panels.includes('nodes') && stage !== 'ring';
+
+function LessonPanels({ scene, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
+  const { panels, tab } = scene;
   const view = parseStage(tab);
   return (
     <>
@@ -111,9 +114,9 @@ function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Sce
           <RequestHistory limit={panels.length === 1 ? 3 : 1} />
         </div>
       )}
-      {panels.includes('ring') && hasRing && (
+      {panels.includes('ring') && hasRing && !needsNodeCards(scene) && (
         <section aria-label="Ring" className="max-h-74 min-h-44 flex-1 border-t border-line [container-type:size]">
-          <RingDiagram />
+          <RingDiagram compact />
         </section>
       )}
       {panels.includes('client') && (
@@ -124,7 +127,11 @@ function LessonPanels({ scene: { panels, tab }, hasRing }: { readonly scene: Sce
           <StoryList requestsOnly />
         </>
       )}
-      {panels.includes('nodes') && <NodeList />}
+      {needsNodeCards(scene) && (
+        <div className="h-100 shrink-0 border-t border-line bg-stage">
+          <RingDiagram />
+        </div>
+      )}
       {tab !== undefined && (
         <div
           className="flex min-h-64 flex-1 basis-0 flex-col overflow-auto border-t border-line"

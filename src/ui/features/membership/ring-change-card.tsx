@@ -1,4 +1,4 @@
-// Describes ring changes: blocked or queued ones in a card above the ring, and the last completed one below the node list.
+// Describes a blocked or queued ring change in a card above the ring.
 
 import { usFromMs } from '../../../base/ids';
 import { useLab, useView } from '../../context/lab-context';
@@ -26,9 +26,4 @@ export function RingChangeCard() {
       )}
     </aside>
   );
-}
-
-export function LastRingChange() {
-  const last = useView().view.ring.changes.at(-1);
-  return last && <p className="pb-1 text-xs break-words text-ink-2">Last change: {describeRingChange(last, true)}.</p>;
 }

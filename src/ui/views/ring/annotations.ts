@@ -1,10 +1,10 @@
-// The content of the labels on the ring: a summary of each partition side, each client's last request and stored hints.
+// What the ring says in words: a summary of each partition side, each client's last request and stored hints.
 import type { NodeId } from '../../../base/ids';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import type { Settings } from '../../../trace/events/event';
+import { type OtherValues, type ShortText, shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { countText } from '../../format/numbers';
-import { shortValueText } from '../../format/values';
 import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
 import { siblingValuesText } from './replica-labels';
@@ -16,8 +16,10 @@ export interface ClientAnnotation {
   /** The node that received the request. */
   readonly node: NodeId;
   readonly request: string;
-  /** For a put, the written value to show after `request`, such as ` = 12`. Empty for other requests. */
-  readonly written: string;
+  /** The value of a put. */
+  readonly written: ShortText | undefined;
+  /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
+  readonly isCurrent: boolean;
   readonly response: string;
   readonly tone: Tone | 'outdated';
   /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
@@ -30,8 +32,6 @@ export interface HintAnnotation {
   readonly count: number;
   /** Whether all of these hints have outlived the hint window but are still stored. */
   readonly areKept: boolean;
-  /** The value of the only hint, if it is for the selected key. */
-  readonly value?: string | undefined;
 }
 
 export interface Annotations {
@@ -47,8 +47,12 @@ interface AnnotationOptions {
   readonly since?: number | undefined;
   /** The parts that the lesson step hides. */
   readonly hidden?: readonly string[];
-  /** The request that the caption describes. It replaces its client's last request if that is for another key. */
+  /** The request that the caption describes. It takes precedence over later ones. */
   readonly narrated?: RequestView | undefined;
+  /** The number of clients that have a card. */
+  readonly clientCount?: number;
+  /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
+  readonly isStill?: boolean;
 }
 
 const MAX_CLIENTS = 4;
@@ -63,11 +67,11 @@ export function annotationsOf(
   settings: Settings,
   { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
   selectedKey: string | undefined,
-  { hidesAvailability = false, since = 0, hidden = [], narrated }: AnnotationOptions = {},
+  { hidesAvailability = false, since = 0, hidden = [], narrated, clientCount = MAX_CLIENTS, isStill }: AnnotationOptions = {},
 ): Annotations {
-  const requests = lastRequestPerClient(view).map((last) =>
-    narrated !== undefined && narrated.client === last.client && narrated.key !== last.key ? narrated : last,
-  );
+  const latest = lastRequestPerClient(view);
+  const isNarrated = narrated !== undefined && !isLoadRequest(narrated.request);
+  const requests = isNarrated ? [...latest.filter(({ client }) => client !== narrated.client), narrated] : latest;
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
   let partitionedAt = 0;
@@ -84,9 +88,13 @@ export function annotationsOf(
           })),
     clients: requests
       .filter(({ startedAt }) => startedAt >= since && !hidden.includes('request'))
-      .flatMap((request) => clientAnnotationOf(request, entryNodeOf(request, view), partitionedAt, hidden) ?? [])
+      .flatMap((request) => {
+        const isCurrent = isStill === true || request === narrated || request.outcome === 'running';
+        return clientAnnotationOf(request, view, isCurrent, partitionedAt, hidden) ?? [];
+      })
+      .slice(-clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
-    hints: hidden.includes('hint') ? [] : hintsByHolder(view, selectedKey),
+    hints: hidden.includes('hint') ? [] : hintsByHolder(view),
   };
 }
 
@@ -94,7 +102,7 @@ export function annotationsOf(
 export const withoutUserText = ({ summaries, hints }: Annotations): Annotations => ({
   summaries: summaries.map((summary) => ({ ...summary, values: summary.values?.map(() => '(hidden)') })),
   clients: [],
-  hints: hints.map((hint) => ({ ...hint, value: undefined })),
+  hints,
 });
 
 const clientName = ({ client }: RequestView): string => client ?? 'client';
@@ -122,32 +130,36 @@ function entryNodeOf({ via }: RequestView, { nodes }: ClusterView): NodeId | und
 
 function clientAnnotationOf(
   request: RequestView,
-  node: NodeId | undefined,
+  view: ClusterView,
+  isCurrent: boolean,
   partitionedAt: number,
   hidden: readonly string[],
 ): ClientAnnotation | undefined {
   const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
+  const node = entryNodeOf(request, view);
   if (node === undefined) return undefined;
+  const others = valuesOfKey(view, key);
   const isPlain = hidden.includes('quorum');
   // A request that is rejected at once asks no replica, so it has no slots to fill.
   const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
   const client = {
     name: clientName(request),
     node,
-    request: `${op} ${key}`,
-    written: op === 'put' ? ` = ${shortValueText(request.value)}` : '',
+    request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,
+    written: op === 'put' ? shortValue(request.value, others, 22) : undefined,
+    isCurrent,
     quorum: hasSlots ? { name: quorumName(request), needed, nodes: counted.slice(0, needed) } : undefined,
   };
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
-  const response = responseText(request, isPlain);
+  const response = responseText(request, others, isPlain);
   const isStale = outcome === 'ok' && request.missed !== undefined && !hidden.includes('status');
   if (isStale) return { ...client, response: `stale: ${response}`, tone: 'warn' };
   return { ...client, response, tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone };
 }
 
-function responseText(request: RequestView, isPlain: boolean): string {
+function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
   const { op, outcome, siblings = [], merged, needed, answered } = request;
   if (outcome === 'running') return 'waiting…';
   if (outcome !== 'ok' && isPlain) return 'failed';
@@ -155,22 +167,19 @@ function responseText(request: RequestView, isPlain: boolean): string {
   if (outcome === 'failed') return verdictOf(request).text;
   if (op !== 'get') return 'ok';
   if (countReturnedValues(request) === 0) return 'not found';
-  const values = siblingValuesText(merged === undefined ? siblings : [merged]);
+  const values = siblingValuesText(merged === undefined ? siblings : [merged], others);
   return merged === undefined && siblings.length === 2 && !isPlain ? `2 siblings: ${values}` : `returns ${values}`;
 }
 
-function hintsByHolder({ hints, versions }: ClusterView, selectedKey: string | undefined): readonly HintAnnotation[] {
+function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
   const holders = new Map<NodeId, HintAnnotation>();
-  for (const { holder, owner, kept, key, holds } of hints.held.values()) {
+  for (const { holder, owner, kept } of hints.held.values()) {
     const { owners = [], count = 0, areKept = true } = holders.get(holder) ?? {};
-    const held =
-      count === 0 && key === selectedKey ? holds.flatMap((id) => versions.get(key)?.versions.get(id) ?? []) : [];
     holders.set(holder, {
       node: holder,
       owners: owners.includes(owner) ? owners : [...owners, owner],
       count: count + 1,
       areKept: areKept && kept !== undefined,
-      value: held.length === 0 ? undefined : siblingValuesText(held),
     });
   }
   return [...holders.values()];

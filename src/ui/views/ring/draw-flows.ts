@@ -2,7 +2,7 @@
 import { drawLostMarks } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
 import type { Flow } from './flows';
-import { type Box, boxAround, centreOf, distanceToBox } from './label-placement';
+import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from './label-placement';
 import { pointOnPath } from './message-paths';
 import { interpolatePoint, type Point, pointAtAngle, TURN } from './ring-geometry';
 import type { RingFrame } from './use-ring-scene';
@@ -12,7 +12,6 @@ type Context = CanvasRenderingContext2D;
 const FONT_PX = 12;
 const LINE_PX = 14;
 const DIAL_PX = 22;
-const MAX_SIDE_PX = 10_000;
 /** Sideways offsets to try, in order. Those away from the ring's centre come first, so a moving label keeps its side. */
 const OFFSETS = [1, -1].flatMap((side) => Array.from({ length: 12 }, (_, i) => side * 3 * i));
 const steps = (count: number): number[] => Array.from({ length: count }, (_, i) => 6 * i);
@@ -22,54 +21,53 @@ const DETOURS = steps(17)
   .sort((a, b) => Math.hypot(a.along, a.across) - Math.hypot(b.along, b.across));
 const SPOTS = [...OFFSETS.map((across) => ({ along: 0, across })), ...DETOURS];
 
-/** The labels that do not move, and must stay readable. */
-export interface FixedLabels {
-  /** Values, hints, names and client cards. Arrows do not cross these either. */
-  readonly texts: readonly Box[];
-  /** Buttons, badges and other marks. */
-  readonly marks: readonly Box[];
-}
-
-/** `marked` is the id of the selected or hovered message. */
+/**
+ * `marked` is the id of the selected or hovered message. A label stays in `bounds` and off the `fixed` labels. Without
+ * room, it loses its second line and then is left out.
+ */
 export function drawFlows(
   context: Context,
   flows: readonly Flow[],
-  { paths, points, layout: { centre, nodeRadius } }: RingFrame,
+  { paths, points, layout: { centre, nodeRadius, size } }: RingFrame,
   theme: ResolvedTheme,
   marked: string | undefined,
-  { texts, marks }: FixedLabels,
+  fixed: readonly Box[],
+  bounds: Box,
 ): void {
   if (flows.length === 0) return;
   const { scale } = theme;
   const placed: { readonly flow: Flow; readonly box: Box }[] = [];
-  const names = [...points.values()].map((point) => boxAround(point, 1.9 * nodeRadius, 1.2 * nodeRadius));
+  // At the 'dot' size, the nodes' names stand outside their circles.
+  const reach = size === 'dot' ? nodeRadius + 30 * scale : Math.max(nodeRadius, 13);
+  const names = [...points.values()].map((point) => boxAround(point, 2 * reach, 1.6 * reach));
   context.globalAlpha = 1;
   context.font = `600 ${FONT_PX * scale}px ${theme.sans}`;
-  // Keep the arrows off the texts. A rectangle that winds the other way is a hole in the clip.
-  context.save();
-  context.beginPath();
-  context.rect(0, 0, MAX_SIDE_PX, MAX_SIDE_PX);
-  for (const { x, y, width, height } of texts) context.rect(x + width, y, -width, height);
-  context.clip();
   for (const flow of flows) {
     const [a, b] = [0, 1].map((along) => pointOnPath(paths, flow.from, flow.to, along));
     if (a === undefined || b === undefined) continue;
     const at = interpolatePoint(a, b, flow.along);
     const angle = Math.atan2(b.y - a.y, b.x - a.x);
     drawArrow(context, flow, [a, at, b], angle, theme);
-    // Digits are measured as zeros, so that a countdown does not change its label's width.
-    const textWidth = Math.max(...flow.lines.map((line) => context.measureText(line.replace(/\d/g, '0')).width));
-    const width = textWidth + (flow.remaining ? 14 + DIAL_PX : 16) * scale;
-    const height = (flow.lines.length * LINE_PX + 6) * scale;
     const side = (a.y - centre.y) * Math.cos(angle) >= (a.x - centre.x) * Math.sin(angle) ? 1 : -1;
-    const boxAt = ({ along, across }: (typeof SPOTS)[number]) =>
-      boxAround(
-        pointAtAngle(pointAtAngle(at, along * scale, angle + TURN / 4), -side * across * scale, angle),
-        width,
-        height,
-      );
-    const box = leastCovering(boxAt, [...placed.map(({ box }) => box), ...texts, ...marks, ...names]);
-    placed.push({ flow, box });
+    const obstacles = [...placed.map(({ box }) => box), ...fixed, ...names];
+    const freeBox = (lines: readonly string[]): Box | undefined => {
+      // Digits are measured as zeros, so that a countdown does not change its label's width.
+      const textWidth = Math.max(...lines.map((line) => context.measureText(line.replace(/\d/g, '0')).width));
+      const width = textWidth + (flow.remaining ? 14 + DIAL_PX : 16) * scale;
+      const height = (lines.length * LINE_PX + 6) * scale;
+      for (const { along, across } of SPOTS) {
+        const spot = pointAtAngle(pointAtAngle(at, along * scale, angle + TURN / 4), -side * across * scale, angle);
+        const box = boxAround(spot, width, height);
+        if (isBoxInside(box, bounds) && !obstacles.some((other) => boxesOverlap(box, other))) return box;
+      }
+      return undefined;
+    };
+    if (flow.lines.length === 0) continue;
+    const whole = freeBox(flow.lines);
+    const lines = whole === undefined ? flow.lines.slice(0, 1) : flow.lines;
+    const box = whole ?? freeBox(lines);
+    if (box === undefined) continue;
+    placed.push({ flow: { ...flow, lines }, box });
     if (distanceToBox(box, at) === 0) continue;
     // A line joins a displaced label to its place on the link.
     context.lineWidth = scale;
@@ -77,26 +75,9 @@ export function drawFlows(
     for (const { x, y } of [at, centreOf(box)]) context.lineTo(x, y);
     context.stroke();
   }
-  context.restore();
   for (const { flow, box } of placed)
     drawLabel(context, flow, box, theme, marked !== undefined && flow.message?.id === marked);
 }
-
-/** Returns the box at the first spot that covers the smallest area of the obstacles. */
-function leastCovering(boxAt: (spot: (typeof SPOTS)[number]) => Box, obstacles: readonly Box[]): Box {
-  let best = { box: boxAt({ along: 0, across: 0 }), covered: Number.POSITIVE_INFINITY };
-  for (const spot of SPOTS) {
-    const box = boxAt(spot);
-    const covered = obstacles.reduce((sum, other) => sum + overlapArea(box, other), 0);
-    if (covered < best.covered) best = { box, covered };
-    if (covered === 0) break;
-  }
-  return best.box;
-}
-
-const overlapArea = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
 /** A message's line is thick as far as it has come. A timer's line is dashed, and ends where its message was lost. */
 function drawArrow(
@@ -112,7 +93,7 @@ function drawArrow(
     for (const { x, y } of points) context.lineTo(x, y);
     context.stroke();
   };
-  context.strokeStyle = theme[flow.tone];
+  context.strokeStyle = flow.remaining === 0 ? theme.lineStrong : theme[flow.tone];
   context.lineCap = 'round';
   context.lineJoin = 'round';
   const lost = flow.lostAt === undefined ? undefined : interpolatePoint(a, b, flow.lostAt);
@@ -150,7 +131,7 @@ function drawLabel(context: Context, flow: Flow, box: Box, theme: ResolvedTheme,
   const textX = centre.x + (remaining ? (DIAL_PX / 2) * scale : 0);
   for (const [i, line] of lines.entries())
     context.fillText(line, textX, centre.y + 0.5 + (i - (lines.length - 1) / 2) * LINE_PX * scale);
-  if (!remaining) return; // an expired timer has no dial
+  if (!remaining) return;
   const dial = box.x + 15 * scale;
   context.lineWidth = 2 * scale;
   context.beginPath();

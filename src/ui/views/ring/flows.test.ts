@@ -71,12 +71,12 @@ describe('the ring during a request', () => {
     expect(waiting.client?.quorum).toEqual({ name: 'W', needed: 3, nodes: ['n1', 'n4'] });
 
     const hinted = shownAt(lab, timeOf(lab, 'ReplicatePut', 0, 'n2'));
-    expect(texts(hinted.timers)).toEqual(['n1>n3 timed out']);
+    expect(hinted.timers).toMatchObject([{ to: 'n3', lines: [], remaining: 0 }]);
     expect(hinted.messages).toEqual(['n1>n2 hint for n3: pen, cup']);
 
     const delivery = shownAt(lab, timeOf(lab, 'DeliverHint'));
     expect(delivery.client).toMatchObject({ response: 'ok', quorum: { nodes: ['n1', 'n4', 'n2'] } });
-    expect(delivery.hints).toMatchObject([{ node: 'n2', owners: ['n3'], value: 'pen, cup' }]);
+    expect(delivery.hints).toMatchObject([{ node: 'n2', owners: ['n3'] }]);
     expect(delivery.messages).toEqual(['n2>n3 hint to n3: pen, cup']);
 
     const ids = shownAt(lab, sentAt).sprites.flatMap(({ flight }) => (flight.key === KEY ? flight.id : []));

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../base/ids';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import type { MessageKind } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
+import { shortKey } from '../../../trace/text/short-value';
 import type { ClusterView, MessageView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import { lossPosition } from '../common/loss-position';
 import { messageTone } from '../common/message-styles';
 import { messageLabel } from './message-labels';
@@ -18,6 +18,7 @@ export interface Flow {
   readonly to: NodeId;
   /** The label's position, from 0 at `from` to 1 at `to`. */
   readonly along: number;
+  /** Empty if the flow has no label. */
   readonly lines: readonly string[];
   readonly tone: 'accent' | 'ok' | 'warn' | 'bad' | 'ink2';
   readonly message?: MessageView;
@@ -47,7 +48,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   const inStory = ({ id }: MessageView) => id === followed.selected || followed.beat?.messages.includes(id) === true;
   const isOfKey = ({ key, request }: MessageView) => {
     if (request === undefined) return key !== undefined && key === followed.key;
-    if (isLoadRequest(request)) return false;
+    if (isLoadRequest(request) || request !== (followed.beat?.request ?? request)) return false;
     return followed.key === undefined || followed.key === (key ?? view.requests.recent.get(request)?.key);
   };
   const byLink = new Map<string, MessageSprite>();
@@ -75,8 +76,12 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
 /** A healthy replica responds well within this fraction of the timeout, and needs no timer. */
 const USUAL_WAIT = 0.4;
 
-/** Returns a timer for each wait whose message is lost or overdue. `isStill` draws no countdown, for reduced motion. */
+/**
+ * Returns a line for each wait whose message is lost or overdue, and a timer on the first that has not expired.
+ * `isStill` draws no countdown, for reduced motion.
+ */
 export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs: number, isStill: boolean): Flow[] {
+  let hasTimer = false;
   return waits.slice(0, MAX_LABELS).flatMap(({ message, hasTimedOut }): Flow | readonly [] => {
     const { from, to, sentAt, due, end } = message;
     const elapsed = (at - sentAt) / 1000 / timeoutMs;
@@ -87,12 +92,14 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
     const left = isStill
       ? `up to ${durationText(timeoutMs)}`
       : `${durationText(Math.ceil(Math.max(0, 1 - elapsed) * timeoutMs))} left`;
+    const isLabelled = !isOver && !hasTimer;
+    hasTimer ||= isLabelled;
     return {
       from,
       to,
       // The timer keeps clear of the cross, and of the other messages that leave the same sender.
       along: isLost && reach < 0.9 ? 0.75 : 0.5,
-      lines: isOver ? ['timed out'] : ['waiting', left],
+      lines: isLabelled ? ['waiting', left] : [],
       tone: 'warn',
       remaining: isOver ? 0 : isStill ? 1 : Math.max(0, 1 - elapsed),
       lostAt: isLost ? (reach < 0.9 ? 0.5 : 0.94) : undefined,
@@ -114,7 +121,7 @@ export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSp
       ({ flight, phase }) =>
         flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
     );
-    const name = truncateMiddle(key, 14);
+    const name = shortKey(key, view.versions.keys(), 14).text;
     const along = 0.25 + 0.35 * (isStored ? 1 : (batch?.along ?? 0));
     return { from, to, along, lines: [isStored ? `✓ ${name}` : name], tone: isStored ? 'ok' : 'accent' };
   });

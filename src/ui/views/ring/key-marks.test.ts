@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { truncateMiddle } from '../../format/truncate';
-import { BADGE_RADIUS } from './key-label';
-import { layoutKeyMarks } from './key-marks';
+import { BADGE_RADIUS, layoutKeyMarks } from './key-marks';
 import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
-import { boxAround, boxesOverlap, distanceToBox } from './label-placement';
+import { boxAround, boxesNearBand, distanceToBox, firstFreeBox } from './label-placement';
 import { layoutRing, TURN } from './ring-geometry';
 
 const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
@@ -60,9 +59,7 @@ describe('spreading replica rank badges around the ring', () => {
 });
 
 describe("the selected key's label", () => {
-  const long = 'tenant:7f3a/region:eu-west-1/user:1234567890/cart';
-
-  it('avoids the ring, the badges and the container’s edges for any key position and name length', () => {
+  it('avoids the ring, the badges and the container’s edges for any key position', () => {
     for (const [width, height] of [
       [735, 640],
       [390, 640],
@@ -77,15 +74,13 @@ describe("the selected key's label", () => {
           rank: rank + 1,
           angle: start + ahead,
         }));
-        const { label, badges } = layoutKeyMarks(layout, { start, stops }, long, 1);
-        expect(label, `a place at ${width}×${height}, ${i}/48`).toBeDefined();
-        if (label === undefined) continue;
-        const { box } = label;
+        const { badges, angle } = layoutKeyMarks(layout, { start, stops });
+        const boxes = badges.map(({ at }) => boxAround(at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS));
+        const candidates = boxesNearBand(layout, angle, { width: 120, height: 15 });
+        const box = firstFreeBox(candidates, { boxes, discs: [], band: layout }, layout);
+        if (box === undefined) throw new Error(`no place at ${width}×${height}, ${i}/48`);
         expect(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
-        expect(distanceToBox(box, layout.centre)).toBeGreaterThan(layout.outer);
-        for (const badge of badges) {
-          expect(boxesOverlap(box, boxAround(badge.at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS))).toBe(false);
-        }
+        for (const badge of badges) expect(distanceToBox(box, badge.at)).toBeGreaterThanOrEqual(BADGE_RADIUS);
       }
     }
   });

@@ -1,10 +1,12 @@
-// Positions the selected key's dot and label, and the arc and numbered badges that show its preference list.
+// Positions the selected key's dot, and the arc and numbered badges that show its preference list.
 import type { NodeId } from '../../../base/ids';
 import { arcPath } from './band-path';
-import { BADGE_RADIUS, GAPS, type KeyLabel, placeKeyLabel } from './key-label';
 import { type KeyWalk, spreadAnglesAfter } from './key-walk';
-import type { Box } from './label-placement';
 import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
+
+export const BADGE_RADIUS = 10;
+/** Distances from the ring's outer edge, in px. */
+const GAPS = { walk: 6, badge: 13, dot: 10 } as const;
 
 export interface KeyBadge {
   readonly node: NodeId;
@@ -15,21 +17,15 @@ export interface KeyBadge {
 }
 
 export interface KeyMarks {
+  readonly angle: number;
   readonly dot: Point;
   readonly foot: Point;
   /** SVG path of the clockwise arc from the key to its replicas, relative to the ring's centre. */
   readonly walk: string;
   readonly badges: readonly KeyBadge[];
-  readonly label: KeyLabel | undefined;
 }
 
-export function layoutKeyMarks(
-  layout: RingLayout,
-  walk: KeyWalk,
-  name: string,
-  scale: number,
-  occupied: readonly Box[] = [],
-): KeyMarks {
+export function layoutKeyMarks(layout: RingLayout, walk: KeyWalk): KeyMarks {
   const { centre, outer } = layout;
   const badgeGap = (2 * BADGE_RADIUS + 2) / (outer + GAPS.badge);
   const angles = spreadAnglesAfter(
@@ -46,17 +42,10 @@ export function layoutKeyMarks(
   }));
   const end = Math.min(walk.start + TURN, walk.stops.at(-1)?.angle ?? walk.start);
   return {
+    angle: walk.start,
     dot,
     foot: pointAtAngle(centre, outer, walk.start),
     walk: arcPath(outer + GAPS.walk, { start: walk.start, end }),
     badges,
-    label: placeKeyLabel(
-      layout,
-      { dot, walkStart: walk.start },
-      badges.map((badge) => badge.at),
-      name,
-      scale,
-      occupied,
-    ),
   };
 }

@@ -1,5 +1,6 @@
 // Positions labels and menus within given bounds while avoiding obstacles.
-import type { Point, RingLayout } from './ring-geometry';
+import type { Size } from '../../browser/use-size';
+import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
 export interface Box {
   readonly x: number;
@@ -110,4 +111,31 @@ export function candidateBoxesAround(
     ];
     return around.map(([x, y]) => ({ box: boxAround({ x: point.x + x, y: point.y + y }, width, height) }));
   });
+}
+
+/** Returns the first box that is inside the diagram and covers no obstacle. */
+export const firstFreeBox = (boxes: readonly Box[], obstacles: Obstacles, layout: RingLayout): Box | undefined =>
+  boxes.find((box) => isBoxInside(box, diagramBounds(layout)) && countCollisions(box, obstacles) === 0);
+
+/** Returns boxes within `reach` of a point, nearest first. */
+export const boxesNear = (at: Point, { width, height }: Size, reach: number): readonly Box[] =>
+  Array.from({ length: Math.ceil(reach / 8) * 24 }, (_, i) =>
+    boxAround(pointAtAngle(at, 8 * Math.floor(i / 24), (i * TURN) / 24), width, height),
+  );
+
+/** Returns boxes beside the token band near `angle`: first outside the ring, then inside it, then further along. */
+export function boxesNearBand({ centre, inner, outer }: RingLayout, angle: number, { width, height }: Size): Box[] {
+  const boxesAt = (turns: readonly number[], gaps: readonly number[]) =>
+    gaps.flatMap((gap) =>
+      turns.map((turn) => {
+        const half = (Math.abs(Math.sin(angle + turn)) * width + Math.abs(Math.cos(angle + turn)) * height) / 2;
+        const radius = gap > 0 ? outer + gap + half : inner + gap - half;
+        return boxAround(pointAtAngle(centre, radius, angle + turn), width, height);
+      }),
+    );
+  return [
+    ...boxesAt([0, -0.07, 0.07, -0.14, 0.14, -0.21], [8, 17, 27]),
+    ...boxesAt([0, -0.1, 0.1], [-12, -22]),
+    ...boxesAt([-0.3, 0.3, -0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [8, 27]),
+  ];
 }

@@ -6,8 +6,9 @@ import { useLab, useStatus } from '../../context/lab-context';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../common/message-styles';
 import type { ResolvedTheme } from '../common/use-theme';
-import { drawFlows, type FixedLabels } from './draw-flows';
+import { drawFlows } from './draw-flows';
 import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
+import type { Box } from './label-placement';
 import { pointOnPath } from './message-paths';
 import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
@@ -94,7 +95,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
           if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
         }
       }
-      if (beneath !== undefined) drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath);
+      if (beneath !== undefined) drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath, { ...area, x: area.left, y: area.top });
     });
   };
 
@@ -110,21 +111,22 @@ export function MessageCanvas(props: MessageCanvasProps) {
 }
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
-function labelsBeneath({ parentElement }: HTMLCanvasElement): FixedLabels {
+function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
   const json = parentElement?.querySelector('[data-keep-clear]')?.getAttribute('data-keep-clear');
-  return json ? JSON.parse(json) : { texts: [], marks: [] };
+  return json ? JSON.parse(json) : [];
 }
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
 function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {
   const [marginX, marginY] = hasLabels ? [72 * scale, 54 * scale] : [48 * scale, 24 * scale];
   const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
-  const [left, top] = [Math.floor(Math.min(width, ...xs) - marginX), Math.floor(Math.min(height, ...ys) - marginY)];
+  const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));
+  const top = Math.max(0, Math.floor(Math.min(height, ...ys) - marginY));
   return {
     left,
     top,
-    width: Math.ceil(Math.max(left, ...xs) + marginX) - left,
-    height: Math.ceil(Math.max(top, ...ys) + marginY) - top,
+    width: Math.min(width, Math.ceil(Math.max(left, ...xs) + marginX)) - left,
+    height: Math.min(height, Math.ceil(Math.max(top, ...ys) + marginY)) - top,
   };
 }
 
@@ -142,7 +144,7 @@ function drawSprite(
   const type = isMuted ? 'Gossip' : flight.type;
   const messageStyle = MESSAGE_STYLES[type];
   const colour = messageColour(type, theme);
-  const radius = (layout.size === 'full' ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
+  const radius = (layout.nodeRadius >= 24 ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
   const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
   const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
   context.globalAlpha = (messageStyle.muted ? 0.4 : 0.55) * strength;

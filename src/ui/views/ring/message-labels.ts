@@ -1,9 +1,9 @@
 // The label of a followed message: what it is, and the value that it carries.
 import type { NodeId } from '../../../base/ids';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
+import { shortValueText, valuesOfKey } from '../../../trace/text/short-value';
 import type { ClusterView, MessageView, VersionNode } from '../../../trace/views/views';
 import { truncateMiddle } from '../../format/truncate';
-import { shortValueText } from '../../format/values';
 import { summarizeKey } from '../../selectors/key-summary';
 import { siblingValuesText } from './replica-labels';
 
@@ -18,7 +18,7 @@ const shortName = (node: NodeId): string => truncateMiddle(node, 10);
 export function messageLabel(message: MessageView, view: ClusterView): MessageLabel {
   const { type, from, to } = message;
   const request = message.request === undefined ? undefined : view.requests.recent.get(message.request);
-  const written = request?.op === 'put' ? shortValueText(request.value) : undefined;
+  const written = request?.op === 'put' ? shortValueText(request.value, 16, valuesOfKey(view, request.key)) : undefined;
   const write = request?.op === 'delete' ? 'delete' : 'write';
   switch (type) {
     case 'CoordinateWrite':
@@ -63,13 +63,14 @@ function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, 
     return since <= sentAt || (type === 'RepairReplica' && cause === 'read-repair');
   };
   if (!nodes.every(isUnchanged) || held.hints.some(({ storedAt }) => storedAt > sentAt)) return undefined;
-  if (held.siblings.length > 0) return siblingValuesText(held.siblings);
+  if (held.siblings.length > 0) return siblingValuesText(held.siblings, valuesOfKey(view, key));
   return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : 'no value';
 }
 
-function hintValue({ from, to, key = '', sentAt }: MessageView, { hints, versions }: ClusterView) {
+function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterView) {
+  const { hints, versions } = view;
   const held = (hints.held.get(`${from} ${to} ${key}`)?.holds ?? []).flatMap(
     (id): VersionNode | readonly [] => versions.get(key)?.versions.get(id) ?? [],
   );
-  return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt) ? siblingValuesText(held) : undefined;
+  return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt) ? siblingValuesText(held, valuesOfKey(view, key)) : undefined;
 }

@@ -14,15 +14,13 @@ export const NodeRegions = memo(function NodeRegions({ frame }: { readonly frame
   if (sides.length === 0) return <DatacenterOutlines frame={frame} />;
   const regions = regionsOf(layout, angles, sides, isAtTokens);
   const borders = regions.map(({ border }) => pathThrough(border)).join('');
-  const gap = Math.min(14, layout.nodeRadius * 0.55);
   return (
     <g fill="none" pointerEvents="none">
       {regions.map(({ group, outline, colour }) => {
         const d = `${pathThrough(outline)}Z`;
-        return <path key={d} data-region={group.name} d={d} fill={colour} fillOpacity="0.18" />;
+        return <path key={d} data-region={group.name} d={d} fill={colour} fillOpacity="0.12" />;
       })}
-      <path d={borders} stroke="var(--stage)" strokeWidth={gap} strokeLinecap="round" />
-      <path d={borders} stroke="var(--bad)" strokeWidth="3" strokeDasharray="10 6" strokeDashoffset="5" />
+      <path d={borders} stroke="var(--bad)" strokeWidth="2.4" strokeDasharray="7 5" strokeDashoffset="3.5" />
     </g>
   );
 });

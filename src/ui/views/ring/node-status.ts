@@ -12,7 +12,6 @@ import {
   type RingRole,
   rebuildingText,
   ringRole,
-  shortClockOrDiskLabel,
 } from '../../selectors/node-conditions';
 import { inDifferentGroups, type NodeGroup } from './node-groups';
 
@@ -25,12 +24,10 @@ export interface NodeStatus {
   readonly needed: number;
   readonly paused: boolean;
   readonly role: RingRole;
-  /** Short label below the node's name. */
+  /** The state in a word or two. */
   readonly label: string;
   /** Whether the label shows only the key count. */
   readonly isPlain: boolean;
-  /** Secondary label for clock skew or a slow disk. */
-  readonly condition: string | undefined;
   /** Full description, for the tooltip and screen readers. */
   readonly description: string;
 }
@@ -75,7 +72,6 @@ export function nodeStatus(
     role,
     label,
     isPlain: shown !== undefined && label === keyCountText(shown),
-    condition: shown === undefined ? undefined : shortClockOrDiskLabel(shown),
     description: parts.join('; '),
   };
 }

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
-import { assignCardSlots, layoutWithCards } from './card-layout';
-import { boxesOverlap, distanceToBox, isBoxInside } from './label-placement';
 import { distanceToSegment, nodesInside } from './link-hits';
 import { orderByGroup } from './node-groups';
 import { regionsOf } from './region-geometry';
-import { evenAngles, nodePoints } from './ring-geometry';
+import { evenAngles, layoutRing, nodePoints } from './ring-geometry';
 
 /** Splits nodes into partition sides. Each letter of `pattern` gives one node's side, as in 'ABBA'. */
 function split(pattern: string) {
@@ -31,23 +29,16 @@ it('a partition reorders the nodes on the ring only if one side’s nodes are no
 });
 
 it.each(['AB', 'ABABB', 'ABCAC', 'ABCDE', 'AAAAAAAAAAAB', 'ABABBCABCCAB'])(
-  'each partition region encloses only its own nodes, and its summary card does not overlap the ring: %s',
+  'each partition region encloses only its own nodes: %s',
   (pattern) => {
     const { nodes, groups, order } = split(pattern);
     for (const size of SIZES) {
-      const { layout, slots } = layoutWithCards(size, nodes.length, groups.length, 1);
+      const layout = layoutRing(size.width, size.height, nodes.length);
       const points = nodePoints(layout, nodes, evenAngles(order));
       for (const { group, outline, border } of regionsOf(layout, evenAngles(order), groups)) {
         expect(nodesInside(outline, points)).toEqual(group.nodes);
         for (const at of points.values())
           expect(distanceToSegment(at, ...border).distance).toBeGreaterThan(layout.nodeRadius);
-      }
-      const cards = [...assignCardSlots(groups, points, slots).values()];
-      expect(cards).toHaveLength(Math.min(4, groups.length));
-      for (const card of cards) {
-        expect(isBoxInside(card, { x: 0, y: 0, ...size })).toBe(true);
-        expect(distanceToBox(card, layout.centre)).toBeGreaterThan(layout.outer);
-        expect(cards.filter((other) => boxesOverlap(card, other))).toEqual([card]);
       }
     }
   },

@@ -11,14 +11,12 @@ import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { truncateEnd, truncateMiddle } from '../../format/truncate';
 import { selectKeyAndFillForm } from '../../state/clients';
-import { useGuidedLesson, useShownLesson } from '../../state/lesson-player';
-import { useStoryStore } from '../../state/story-store';
+import { useGuidedLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
 import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './message-sprites';
 import { nodeStatus } from './node-status';
-import { ringHeadline } from './replica-labels';
 import { RingDrawing } from './ring-drawing';
 import { interpretStroke, type Stroke } from './ring-stroke';
 import type { Target } from './ring-targets';
@@ -27,42 +25,21 @@ import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRi
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./message-canvas')).MessageCanvas);
 const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
-const NodeButtons = prefetchedComponent(async () => (await import('./node-buttons')).NodeButtons);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-/** A diagram shorter than this has no headline. In px at the default font size. */
-const MIN_HEIGHT_FOR_HEADLINE = 330;
-
-/** `compact` draws the small ring beside another view, without value labels. */
+/** `compact` draws the small ring beside another view, without cards or labels. */
 export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
-  const [whole, wholeSize] = useSize<HTMLDivElement>();
   const [container, size] = useSize<HTMLDivElement>();
   const { view, live } = useView();
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
-  const isLesson = useShownLesson() !== undefined; // a lesson's own text replaces the headline
   const { scale } = useTheme();
-  const frame = useRingFrame(size, view, scale);
-  const scene = useRingScene(frame, view, hoveredNode ?? selectedNode, scale);
-  const hasCaption = useStoryStore(({ captions }) => captions > 0); // the ring then needs the headline's space
-  const hasHeadline =
-    !compact && !isLesson && (wholeSize === undefined || wholeSize.height >= MIN_HEIGHT_FOR_HEADLINE * scale);
+  const frame = useRingFrame(size, view, scale, compact);
+  const scene = useRingScene(frame, view, hoveredNode ?? selectedNode);
   return (
-    <div ref={whole} data-diagram="ring" className="@container flex h-full min-h-0 w-full flex-col">
-      {hasHeadline && (
-        <p
-          data-headline=""
-          className={
-            hasCaption
-              ? 'sr-only'
-              : 'box-content min-h-[2lh] px-3.5 pt-2 text-sm font-semibold wrap-anywhere @xl:min-h-[1lh] @4xl:px-6 @4xl:text-lg'
-          }
-        >
-          {frame !== undefined && ringHeadline(view, frame, scene?.selectedKey?.replicas)}
-        </p>
-      )}
-      <div ref={container} data-ring="" className="relative min-h-0 flex-1 overflow-hidden select-none">
+    <div data-diagram="ring" className="flex h-full min-h-0 w-full flex-col">
+      <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
         {frame !== undefined && scene !== undefined && (
           <RingLayers frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />
         )}
@@ -88,7 +65,6 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const lesson = useGuidedLesson();
   const hidden = useLessonStepScene()?.hide ?? [];
   const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
-  const hasNodeButtons = scene.hasNodeButtons && live;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
 
@@ -141,7 +117,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
           },
         }}
       />
-      {scene.heat === undefined && <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />}
+      <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />
       <MessageCanvas
         view={view}
         frame={frame}
@@ -152,7 +128,6 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
-      {hasNodeButtons && <NodeButtons frame={frame} view={view} scale={theme.scale} />}
       {tooltip !== undefined && tooltipAt !== undefined && (
         <RingTooltip text={tooltip} at={tooltipAt} layout={layout} points={points} scale={theme.scale} />
       )}

@@ -4,7 +4,6 @@ import { type MouseEventHandler, useId } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useLab } from '../../context/lab-context';
 import { nodeColour } from '../../format/node-colours';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
@@ -137,34 +136,24 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const { scale } = useTheme();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
-  const { config } = useLab();
   const hidden = useLessonStepScene()?.hide ?? [];
   const { active, request } = scene;
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
-  const roleOf = (node: NodeId): string | undefined => {
-    if (hidden.includes('role')) return undefined;
-    if (config.replication === 'primary-secondary' && home.includes(node))
-      return home[0] === node ? 'primary' : 'secondary';
-    if (request?.coordinator === node) return 'coordinator';
-    if (home.includes(node)) return 'replica';
-    const standsIn = request !== undefined && scene.parts.get(node)?.standsInFor !== undefined;
-    return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
-  };
+  const involved = new Set([...home, ...fallbacks, ...(request === undefined ? [] : [request.coordinator, ...scene.parts.keys()])]);
   return nodes.map((node) => {
     const at = points.get(node) ?? layout.centre;
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
-    const role = roleOf(node);
     // Any node may send keys in a ring change, although the beat names only the first.
     const isBystander =
       scene.beat !== undefined &&
       scene.transfers !== 'keys' &&
       active.size > 0 &&
       status.isPlain &&
-      !home.includes(node) &&
-      !role;
+      !involved.has(node);
     return (
       <RingNode
-        key={node}
+        // A resized ring starts afresh, so that its nodes do not glide.
+        key={`${node} ${layout.width} ${layout.height}`}
         node={node}
         index={frame.hasBand && !hidden.includes('owners') ? frame.indexOf(node) : undefined}
         patterns={patterns}
@@ -173,12 +162,9 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
         radius={layout.nodeRadius}
         size={layout.size}
         scale={scale}
-        capacity={view.nodes.get(node)?.capacity ?? 1}
+        hasHintMark={!scene.slots.has(node) && !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0}
         {...status}
-        label={node === frame.departed ? 'removed' : status.isPlain ? (role ?? status.label) : status.label}
         isNamed={named?.has(node) ?? true}
-        condition={status.condition ?? (!status.isPlain && role === 'primary' ? role : undefined)}
-        rack={config.nodes.find(({ id }) => id === node)?.rack}
         selected={selectedNode === node}
         hovered={hoveredNode === node}
         emphasis={active.has(node) ? 'active' : isBystander ? 'faded' : undefined}

@@ -20,10 +20,9 @@ export interface RingLayout {
 }
 
 /**
- * Level of detail. `full`: name and status inside the node. `name`: name only. `dot`: name outside. `heat`: a heat map
- * replaces individual nodes.
+ * Level of detail. `name`: name inside the node. `dot`: name outside. `heat`: a heat map replaces individual nodes.
  */
-export type NodeSize = 'full' | 'name' | 'dot' | 'heat';
+export type NodeSize = 'name' | 'dot' | 'heat';
 
 export interface RangeArc {
   readonly node: NodeId;
@@ -43,7 +42,7 @@ export const MAX_NODES_WITH_LINKS = 12;
 export const MAX_SINGLE_NODES = 64;
 
 /** The ring's minimum width and height, in px. A smaller container clips it. */
-export const MIN_SIDE = 200;
+const MIN_SIDE = 140;
 const HALF_TOKENS = 1n << 63n;
 const ALL_TOKENS = 2 ** 64;
 
@@ -56,19 +55,21 @@ export interface RingStyle {
   readonly hasBand?: boolean;
   /** A factor for the nodes' maximum radius, so that they can grow with their labels. */
   readonly nodeScale?: number;
+  /** A compact ring has no marks outside the band, and so needs no margin. */
+  readonly isCompact?: boolean;
 }
 
 export function layoutRing(width: number, height: number, nodeCount: number, style: RingStyle = {}): RingLayout {
-  const { hasBand = true, nodeScale = 1 } = style;
+  const { hasBand = true, nodeScale = 1, isCompact = false } = style;
   const side = Math.max(MIN_SIDE, Math.min(width, height));
-  const outer = side / 2 - (hasBand ? clamp(side * 0.07, side < 300 ? 25 : 30, 50) : 4);
-  const inner = outer - (hasBand ? clamp(outer * 0.055, 8, 16) : 0);
-  const gap = hasBand ? clamp(inner * 0.085, 9, 24) : clamp(inner * 0.13, 9, 34);
+  const outer = side / 2 - (hasBand && !isCompact ? clamp(side * 0.06, 25, 44) : 4);
+  const inner = outer - (hasBand ? clamp(outer * 0.05, 7, 14) : 0);
+  const gap = hasBand ? clamp(inner * 0.08, 7, 24) : clamp(inner * 0.13, 9, 34);
   const orbitFor = (radius: number): number => inner - gap - radius;
   // Leave almost one node radius between neighbours.
   const share = nodeCount > 1 ? Math.sin(Math.PI / nodeCount) / 1.45 : 1;
   const fitting = Math.max(3, (share * (inner - gap)) / (1 + share));
-  const nodeRadius = Math.min(clamp(inner * 0.2, 14, 42 * nodeScale), fitting);
+  const nodeRadius = Math.min(clamp(inner * (hasBand ? 0.15 : 0.2), 14, 42 * nodeScale), fitting);
   const size = levelOfDetail(nodeRadius, nodeCount);
   return {
     width,
@@ -84,7 +85,6 @@ export function layoutRing(width: number, height: number, nodeCount: number, sty
 
 function levelOfDetail(nodeRadius: number, nodeCount: number): NodeSize {
   if (nodeCount > MAX_SINGLE_NODES) return 'heat';
-  if (nodeRadius >= 24) return 'full';
   return nodeRadius >= 11 ? 'name' : 'dot';
 }
 

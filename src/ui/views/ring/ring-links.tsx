@@ -17,7 +17,7 @@ interface RingLinksProps {
 /** With more cut links than this, the cut markers are hidden and the lines are faded. */
 const MAX_MARKERS = 18;
 const MAX_DASHED = 60;
-const ACROSS_PARTITION_OPACITY = 0.21;
+const ACROSS_PARTITION_OPACITY = 0.07;
 /** On a link shorter than this, a marker would hide the line itself. */
 const MIN_MARKED_LENGTH = 24;
 const MIN_ARROW_LENGTH = 56;
@@ -71,6 +71,7 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
       <path d={whole} stroke="transparent" strokeWidth="16" />
       <path
         d={whole}
+        className="ease-in-out motion-safe:transition-[d] motion-safe:duration-700"
         stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : isChanged ? 'var(--warn)' : 'inherit'}
         strokeWidth={hovered || threatened || isChanged ? 2 : 1.2}
         strokeDasharray={bad && (strength > 0.2 || hovered || threatened) ? '4 4' : undefined}

@@ -1,15 +1,14 @@
-// One node on the ring, with its name and its status or role.
+// One node on the ring, with its name and marks for its state. Its card has the words.
 
 import { memo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { nodeColour, nodePattern } from '../../format/node-colours';
-import { truncateEnd } from '../../format/truncate';
 import { type Box, boxAround, centreOf } from './label-placement';
 import type { NodeStatus } from './node-status';
 import type { NodeSize } from './ring-geometry';
 import { LABEL_FONT_PX, textWidth, truncateToWidth } from './text-fit';
 
-interface RingNodeProps extends NodeStatus {
+interface RingNodeProps extends Omit<NodeStatus, 'label' | 'isPlain'> {
   readonly node: NodeId;
   /** The node's colour index. Undefined if the ring shows no ranges for the colour to identify. */
   readonly index: number | undefined;
@@ -20,10 +19,10 @@ interface RingNodeProps extends NodeStatus {
   readonly radius: number;
   readonly size: NodeSize;
   readonly scale: number;
-  readonly capacity: number;
+  /** Marks a node that holds hints and has no card to say so. */
+  readonly hasHintMark: boolean;
   /** False if a name outside the node would overlap a neighbour's. */
   readonly isNamed: boolean;
-  readonly rack: string | undefined;
   readonly selected: boolean;
   readonly hovered: boolean;
   /** An active node takes part in what is happening now, and a faded one has nothing to do with it. */
@@ -46,7 +45,9 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
       data-state={state}
       data-emphasis={emphasis}
       opacity={emphasis === 'faded' && !hovered && !selected ? 0.55 : undefined}
-      style={{ cursor: 'pointer' }}
+      // A partition may regroup the nodes. They glide, so that the eye can follow them.
+      className="cursor-pointer ease-in-out motion-safe:transition-transform motion-safe:duration-700"
+      style={{ transform: `translate(${x}px, ${y}px)` }}
     >
       <title>{props.description}</title>
       {emphasis === 'active' && (
@@ -87,6 +88,9 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
         <ConfirmationDots radius={radius} confirmed={props.confirmed} needed={props.needed} />
       )}
       {live && props.paused && <PauseMark radius={radius} />}
+      {props.hasHintMark && (
+        <path d={`M${0.75 * radius} ${0.75 * radius - 6}l6 6l-6 6l-6 -6Z`} fill="var(--warn)" stroke="var(--stage)" />
+      )}
       {props.isNamed && <NodeText {...props} />}
     </g>
   );
@@ -138,7 +142,7 @@ function ConfirmationDots({ radius, confirmed, needed }: Pick<RingNodeProps, 'ra
 }
 
 function NodeText(props: RingNodeProps) {
-  const { node, size, radius, scale, capacity, state, label, condition, rack } = props;
+  const { node, size, radius, scale, state } = props;
   const ink = state === 'live' ? 'var(--ink)' : 'var(--bad)';
   if (size === 'dot') {
     return (
@@ -155,47 +159,12 @@ function NodeText(props: RingNodeProps) {
       </text>
     );
   }
-  const name = fitName(node, radius, Math.min(17 * scale, radius * 0.48 + (size === 'name' ? 4 : 0)));
+  const name = fitName(node, radius, Math.min(19 * scale, radius * 0.48 + 4));
   const nameStyle = { fontSize: name.size, fontWeight: 650, fill: ink, ...(name.overflows && OUTLINED) };
-  if (size === 'name') {
-    return (
-      <text textAnchor="middle" dominantBaseline="central" {...nameStyle}>
-        {name.shown}
-      </text>
-    );
-  }
-  const { shown, size: wordSize } = fitLabel(label, radius, scale);
   return (
-    <g textAnchor="middle" transform={rack === undefined ? undefined : `translate(0 ${radius * 0.16})`}>
-      {rack !== undefined && (
-        <text y={-radius * 0.07 - name.size} fontSize={wordSize} fontWeight="600" fill="var(--ink-2)" {...OUTLINED}>
-          rack {truncateEnd(rack, 6)}
-        </text>
-      )}
-      <text y={-radius * 0.07} {...nameStyle}>
-        {name.shown}
-        {capacity > 1 && <tspan fontSize={wordSize} fontWeight="400" fill="var(--ink-2)">{` ×${capacity}`}</tspan>}
-      </text>
-      <text
-        y={Math.max(11, radius * 0.36)}
-        fontSize={wordSize}
-        fill={labelColour(state, label)}
-        {...(state === 'live' && OUTLINED)}
-      >
-        {shown}
-      </text>
-      {condition !== undefined && (
-        <text
-          y={Math.max(11, radius * 0.36) + wordSize}
-          fontSize={wordSize}
-          fill="var(--warn)"
-          fontWeight="600"
-          {...OUTLINED}
-        >
-          {condition}
-        </text>
-      )}
-    </g>
+    <text textAnchor="middle" dominantBaseline="central" {...nameStyle}>
+      {name.shown}
+    </text>
   );
 }
 
@@ -230,18 +199,3 @@ function fitName(name: string, radius: number, preferredSize: number) {
     overflows,
   };
 }
-
-/** Sizes a label to fit the node, and drops the word "keys" if necessary. The tooltip has the full text. */
-function fitLabel(label: string, radius: number, scale: number): { readonly shown: string; readonly size: number } {
-  const defaultSize = Math.min(MIN_FONT_SIZE * scale, Math.max(MIN_FONT_SIZE, radius * 0.345));
-  const fontSizeFor = (text: string) => Math.min(defaultSize, (radius * 1.8) / (text.length * 0.52));
-  const shown = fontSizeFor(label) < MIN_FONT_SIZE ? label.replace(/ keys$/, '') : label;
-  return { shown, size: Math.max(MIN_FONT_SIZE, fontSizeFor(shown)) };
-}
-
-const labelColour = (state: NodeStatus['state'], label: string): string =>
-  state !== 'live'
-    ? 'var(--bad)'
-    : /^(suspect|marked down|restarted|cut off|isolated|paused|disk full|rebuilding)/.test(label)
-      ? 'var(--warn)'
-      : 'var(--ink-2)';

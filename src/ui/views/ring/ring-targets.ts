@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { MessageView } from '../../../trace/views/views';
 import { type HeatSlice, sliceAt } from './heat';
-import { BADGE_RADIUS } from './key-label';
+import { BADGE_RADIUS } from './key-marks';
 import { nearestItem, nearestLink } from './link-hits';
 import { type LinkIntent, linkClickAction } from './link-intent';
 import type { ShownLink } from './link-lines';

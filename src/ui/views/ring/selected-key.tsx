@@ -1,9 +1,7 @@
 // Draws the selected key's token and the clockwise arc to its numbered replicas. Fallback nodes are dashed.
 import type { NodeId } from '../../../base/ids';
 import { nodeColour } from '../../format/node-colours';
-import { truncateMiddle } from '../../format/truncate';
-import { BADGE_RADIUS, NAME_SIZE, TOKEN_SIZE } from './key-label';
-import type { KeyMarks } from './key-marks';
+import { BADGE_RADIUS, type KeyMarks } from './key-marks';
 import type { RingLayout } from './ring-geometry';
 
 interface SelectedKeyProps {
@@ -19,7 +17,7 @@ interface SelectedKeyProps {
 }
 
 export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf, isLive, scale }: SelectedKeyProps) {
-  const { dot, foot, label } = marks;
+  const { dot, foot } = marks;
   return (
     <g data-selected-key="" data-part="key">
       <path
@@ -30,7 +28,9 @@ export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf,
         strokeWidth={1.6 * scale}
       />
       <line x1={foot.x} y1={foot.y} x2={dot.x} y2={dot.y} stroke="var(--ink)" strokeWidth="1.6" />
-      <circle cx={dot.x} cy={dot.y} r={5 * scale} fill="var(--ink)" />
+      <circle cx={dot.x} cy={dot.y} r={5 * scale} fill="var(--ink)">
+        <title>{`${name} ${token}`}</title>
+      </circle>
       {marks.badges.map((badge) => {
         const fallback = badge.rank > replicaCount;
         const live = isLive(badge.node);
@@ -68,44 +68,6 @@ export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf,
           </g>
         );
       })}
-      {label !== undefined && (
-        <g textAnchor={label.anchor}>
-          {label.leader !== undefined && (
-            <line
-              x1={label.leader.from.x}
-              y1={label.leader.from.y}
-              x2={label.leader.to.x}
-              y2={label.leader.to.y}
-              stroke="var(--ink-2)"
-              strokeWidth="1"
-              strokeDasharray="2 3"
-            />
-          )}
-          <text
-            x={textX(label)}
-            y={label.box.y + NAME_SIZE * scale}
-            fontSize={NAME_SIZE * scale}
-            fontWeight="650"
-            fill="var(--ink)"
-          >
-            <title>{name}</title>
-            {truncateMiddle(name, label.characters)}
-          </text>
-          {label.hasToken && (
-            <text
-              x={textX(label)}
-              y={label.box.y + (NAME_SIZE * 1.25 + TOKEN_SIZE) * scale}
-              fontSize={TOKEN_SIZE * scale}
-              fill="var(--ink-2)"
-            >
-              {token}
-            </text>
-          )}
-        </g>
-      )}
     </g>
   );
 }
-
-const textX = ({ anchor, box }: NonNullable<KeyMarks['label']>): number =>
-  anchor === 'start' ? box.x : box.x + box.width;

@@ -2,8 +2,8 @@
 import { RequestModel } from '../../../analysis/what-if/request-model';
 import type { NodeId } from '../../../base/ids';
 import type { LinkSettings, Settings } from '../../../trace/events/event';
+import { shortValueText, valuesOfKey } from '../../../trace/text/short-value';
 import type { ClusterView } from '../../../trace/views/views';
-import { shortValueText } from '../../format/values';
 import { summarizeKey } from '../../selectors/key-summary';
 import { isResponsive } from '../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-scene';
@@ -52,7 +52,7 @@ export function summarizeSide(
   };
   const stored = summarizeKey(view, key, (node) => side.includes(node));
   const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
-  const values = isUnknown ? undefined : stored.siblings.map(({ value }) => shortValueText(value, 24));
+  const values = isUnknown ? undefined : stored.siblings.map(({ value }) => shortValueText(value, 24, valuesOfKey(view, key)));
   return { key, read: availability('get'), write: availability('put'), values };
 }
 

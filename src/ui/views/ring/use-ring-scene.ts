@@ -1,6 +1,7 @@
 // Builds the data that the ring diagram draws, from the cluster view, ring geometry and selection.
 import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { isLoadRequest } from '../../../base/load-request-ids';
 import { ringOf } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
 import type { Beat } from '../../../trace/story/beat';
@@ -16,7 +17,7 @@ import { labOf, useRuns } from '../../state/runs';
 import { useStoryStore } from '../../state/story-store';
 import { useTeaching } from '../../state/teaching';
 import { useUiStore } from '../../state/ui-store';
-import { assignCardSlots, layoutWithCards } from './card-layout';
+import { type CardArea, layoutStage, nodesWithCards, placeCards } from './card-layout';
 import { computeHeatSlices, type HeatSlice } from './heat';
 import type { KeyDot } from './key-dots';
 import { type KeyMarks, layoutKeyMarks } from './key-marks';
@@ -29,11 +30,10 @@ import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving
 import { inDifferentGroups, type NodeGroup, orderByGroup } from './node-groups';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
 import { partitionSides } from './partition-sides';
-import { type KeyReplicas, summarizeKeyReplicas } from './replica-labels';
+import type { KeyReplicas } from './replica-labels';
 import {
   angleOf,
   evenAngles,
-  MAX_NODES_WITH_LINKS,
   MAX_SINGLE_NODES,
   nodePoints,
   type Point,
@@ -52,6 +52,8 @@ type Ring = ReturnType<typeof ringOf>;
 export interface RingFrame {
   readonly ring: Ring;
   readonly nodes: readonly NodeId[];
+  /** The nodes that can have a card. They include those removed while down, which can be started to hand off data. */
+  readonly hosts: readonly NodeId[];
   /** A node that has left the cluster but is still drawn, because a lesson step shows its range transfers. */
   readonly departed: NodeId | undefined;
   /** The nodes' angles, in clockwise order. */
@@ -60,7 +62,7 @@ export interface RingFrame {
   readonly isAtTokens: boolean;
   /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
   readonly hasBand: boolean;
-  /** Whether the ring is small, e.g. beside another view, and so shows only essential labels. */
+  /** Whether the ring is small, e.g. beside another view, and so has no cards. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
   readonly sides: readonly NodeGroup[];
@@ -68,8 +70,7 @@ export interface RingFrame {
   readonly datacenters: readonly NodeGroup[];
   /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
   readonly groups: readonly NodeGroup[];
-  /** The box reserved for each partition side's summary card. */
-  readonly cards: ReadonlyMap<NodeGroup, Box>;
+  readonly cards: CardArea | undefined;
   readonly indexOf: (node: NodeId) => number;
   readonly arcs: readonly RangeArc[];
   /** The token ranges that the current node join or removal moves to a new owner. */
@@ -83,8 +84,10 @@ export interface RingFrame {
 
 export interface SelectedKeyScene {
   readonly name: string;
+  /** False if a student may have typed the name and it must stay hidden. */
+  readonly isNamed: boolean;
   readonly token: string;
-  /** The positions of the key's dot, label and replica badges. Undefined if the token band is hidden. */
+  /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
   readonly marks: KeyMarks | undefined;
   readonly replicas: KeyReplicas;
 }
@@ -106,7 +109,10 @@ export interface RingScene {
   readonly joined: NodeId | undefined;
   /** True while a live class hides what students typed. */
   readonly hidesUserText: boolean;
-  readonly hasNodeButtons: boolean;
+  /** The buttons on the cards. A lesson step has none, and a first visit only the power buttons. */
+  readonly controls: 'none' | 'power' | 'all';
+  /** The slots of the nodes that have a card. */
+  readonly slots: ReadonlyMap<NodeId, Box>;
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   readonly selectedKey: SelectedKeyScene | undefined;
@@ -118,7 +124,9 @@ const MAX_KEY_DOTS = 400;
 /** Nodes drawn at their tokens are unevenly spaced, so they are sized for a cluster this many times larger. */
 const PLACES_PER_TOKEN = 1.5;
 const MAX_TRANSFER_ARROWS = 6;
-const COMPACT = { width: 400, height: 300 };
+const TOOLBAR_WIDTH = { plain: 300, withMenu: 410 };
+/** A cluster of more nodes may need the toolbar's menu of all nodes. */
+const MAX_NODES_WITHOUT_MENU = 7;
 
 /** What the current lesson step shows. Undefined outside a lesson's steps. */
 export function useLessonStepScene(): Scene | undefined {
@@ -126,7 +134,7 @@ export function useLessonStepScene(): Scene | undefined {
   return lesson && currentScene(lesson);
 }
 
-export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number): RingFrame | undefined {
+export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number, compact: boolean): RingFrame | undefined {
   const lab = useLab();
   const { config } = lab;
   const step = useLessonStepScene();
@@ -140,6 +148,8 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
         : [...members, departed].sort((a, b) => colourIndexOf(lab, a) - colourIndexOf(lab, b)),
     [members, departed, lab],
   );
+  const withRemoved = useNodes({ withRemoved: true });
+  const hosts = step === undefined ? withRemoved : nodes;
   const { changes, change } = view.ring;
   const facts = useMemo(() => {
     const ring = ringOf(config, changes);
@@ -161,32 +171,32 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
   const isPartHidden = (part: string) => step?.hide?.includes(part) === true;
   const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
-  const cardCount = isPartHidden('sides') ? 0 : sides.length;
+  // A lesson step ends on a still picture, which may compare what two clients received.
+  const clientCards = step !== undefined && hasSeveralClients(lab.trace.latest()) ? 2 : 1;
+  const hasMenu = datacenters.length > 0 || hosts.length > MAX_NODES_WITHOUT_MENU;
+  const toolbarWidth = hasControls(step) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
   return useMemo(() => {
     if (size === undefined) return undefined;
-    const isAtTokens = hasBand && nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
+    const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
-    const isCompact = size.width < COMPACT.width * scale && size.height < COMPACT.height * scale;
-    const { layout, slots } = layoutWithCards(size, places, isCompact ? 0 : cardCount, scale, {
-      hasBand,
-      nodeScale: scale,
-    });
+    const style = { hasBand, nodeScale: scale, isCompact: compact };
+    const { layout, cards } = layoutStage(size, { ...style, places, nodeCards: hosts.length, clientCards, toolbarWidth });
     const angles = isAtTokens
       ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
     const groups = sides.length > 0 ? sides : datacenters;
     const points = nodePoints(layout, nodes, angles);
-    const cards = assignCardSlots(sides, points, slots);
     const paths = createMessagePaths(points, layout.nodeRadius);
     const indexOf = (node: NodeId) => Math.max(0, colourIndexOf(lab, node));
     return {
       ...facts,
       nodes,
+      hosts,
       departed,
       angles,
       isAtTokens,
       hasBand,
-      isCompact,
+      isCompact: cards === undefined,
       sides,
       datacenters,
       groups,
@@ -196,15 +206,19 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       points,
       paths,
     };
-  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, cardCount]);
+  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, hosts, compact, clientCards, toolbarWidth]);
 }
+
+const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
+
+const hasSeveralClients = ({ requests }: ClusterView): boolean =>
+  new Set([...requests.recent.values()].flatMap(({ client }) => client ?? [])).size > 1;
 
 /** If there are too many links to draw, only those of the `focus` node are drawn. */
 export function useRingScene(
   frame: RingFrame | undefined,
   view: ClusterView,
   focus: NodeId | undefined,
-  scale: number,
 ): RingScene | undefined {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
@@ -212,7 +226,11 @@ export function useRingScene(
   const isLesson = useShownLesson() !== undefined;
   const hidesUserText = useTeaching(({ hidesStudentText }) => hidesStudentText) && !isLesson;
   const isFirstScreen = useIsFirstScreen();
-  const beat = useCurrentBeat();
+  const selectedNode = useUiStore((ui) => ui.selectedNode);
+  const lab = useLab();
+  // The story and the dialogs are about the displayed run, not one that is compared with it.
+  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const beat = useStoryStore(({ current }) => (isShown ? current : undefined));
   const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
   const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
@@ -221,11 +239,15 @@ export function useRingScene(
   // Ignore a request from an earlier lesson step, unless it is selected.
   const request =
     inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
-  const shownKey = followedKey ?? (hidesUserText ? undefined : request?.key);
+  const namedKey = followedKey ?? (hidesUserText ? undefined : request?.key);
+  // A partition is about what each side holds, so it shows a key even if none is selected.
+  const shownKey = namedKey ?? (frame.sides.length > 0 && lesson === undefined ? lastRequestedKey(view) : undefined);
   const step = lesson && currentScene(lesson);
   const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
   const parts = participantsOf(request);
   const hidesBeliefs = frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
+  const isNamed = !hidesUserText || namedKey !== undefined;
+  const key = shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
   return {
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),
@@ -242,21 +264,30 @@ export function useRingScene(
         ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
         : undefined,
     hidesUserText,
-    hasNodeButtons:
-      !isFirstScreen && !isLesson && frame.layout.size === 'full' && frame.nodes.length <= MAX_NODES_WITH_LINKS,
+    controls: !hasControls(step) ? 'none' : isFirstScreen || !isShown ? 'power' : 'all',
+    slots: cardSlots(frame, view, selectedNode, key?.replicas),
     quorums: step?.highlight.includes('quorum') ? latestQuorums(view, shownKey) : [],
-    selectedKey:
-      shownKey === undefined
-        ? undefined
-        : selectedKeyScene(frame, shownKey, request, view, scale, { lesson, hidesUserText }),
+    selectedKey: key,
   };
 }
 
-/** The story describes only the displayed run, not one that is compared with it. */
-function useCurrentBeat(): Beat | undefined {
-  const lab = useLab();
-  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
-  return useStoryStore(({ current }) => (isShown ? current : undefined));
+const lastRequestedKey = ({ requests }: ClusterView): string | undefined =>
+  [...requests.recent.values()].findLast(({ request }) => !isLoadRequest(request))?.key;
+
+/** If not all cards fit, the selected node, the key's replicas, hint holders and stopped nodes have them. */
+function cardSlots(frame: RingFrame, view: ClusterView, selected: NodeId | undefined, replicas?: KeyReplicas) {
+  const { cards, hosts, layout, points } = frame;
+  if (cards === undefined) return new Map<NodeId, Box>();
+  const wanted = [
+    selected,
+    ...(replicas?.home ?? []),
+    ...(replicas?.fallbacks ?? []),
+    ...hosts.filter((node) => view.nodes.get(node)?.state !== 'live' || view.nodes.get(node)?.paused),
+    ...hosts.filter((node) => view.nodes.get(node)?.hintsHeld),
+    // Rows have their room in any case.
+    ...(cards.kind === 'rows' ? hosts : []),
+  ];
+  return placeCards(cards, layout, nodesWithCards(hosts, wanted, cards.capacity), points);
 }
 
 function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
@@ -287,14 +318,14 @@ function selectedKeyScene(
   name: string,
   request: RequestView | undefined,
   view: ClusterView,
-  scale: number,
-  { lesson, hidesUserText }: { readonly lesson: ActiveLesson | undefined; readonly hidesUserText: boolean },
-): SelectedKeyScene {
+  lesson: ActiveLesson | undefined,
+): Omit<SelectedKeyScene, 'isNamed'> {
   const token = frame.ring.tokenOf(name);
   const order = frame.ring.walk(token);
+  const fallbacks = [...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder);
   const involvedNodes = new Set<NodeId>([
     ...(request?.key === name ? request.targets.map((target) => target.node) : []),
-    ...[...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder),
+    ...fallbacks,
   ]);
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
@@ -305,12 +336,11 @@ function selectedKeyScene(
       : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
   const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
   const hidden = (lesson && currentScene(lesson).hide) ?? [];
-  const naming = hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value';
   return {
     name,
     token: hidden.includes('hash') ? '' : tokenText(frame.ring, token),
-    replicas: summarizeKeyReplicas(view, name, order.slice(0, Math.min(stops, frame.copies)), naming),
-    marks: frame.hasBand ? layoutKeyMarks(frame.layout, walk, name, scale, [...frame.cards.values()]) : undefined,
+    replicas: { home: order.slice(0, Math.min(stops, frame.copies)), fallbacks },
+    marks: frame.hasBand && !frame.isCompact ? layoutKeyMarks(frame.layout, walk) : undefined,
   };
 }
 
@@ -318,7 +348,7 @@ function selectedKeyScene(
 const tokenText = ({ slotOf, tokens }: Ring, token: bigint): string =>
   slotOf === undefined ? shortToken(token) : `mod ${tokens.length} = ${slotOf(token)}`;
 
-/** The longest name that fits on the summary card of a partition side. */
+/** The longest name of a partition side. */
 const MAX_NAME_LENGTH = 12;
 
 function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeGroup[] {

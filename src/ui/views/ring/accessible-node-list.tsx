@@ -1,5 +1,5 @@
 // Screen-reader and keyboard alternative to the ring diagram. It is visually hidden until focused, and then overlays
-// the client panel so that the ring stays visible.
+// the side column so that the ring stays visible.
 
 import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
