@@ -1,9 +1,10 @@
 // Layout checks that run in the page.
 import type { Page } from '@playwright/test';
+import type { DrawnTexts } from './readable';
 
 /** Returns each pair of overlapping texts as `one | other`. Ignores hidden, clipped and screen-reader-only text. */
-export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
-  page.evaluate(() => {
+export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly string[]> =>
+  page.locator(within).evaluate((root) => {
     interface TextBox {
       readonly text: string;
       readonly element: Element;
@@ -35,7 +36,7 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
       element.closest('.sr-only, title, [aria-hidden=true] [aria-hidden=true], script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     const texts: TextBox[] = [];
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const element = node.parentElement;
@@ -47,6 +48,13 @@ export const overlappingTexts = (page: Page): Promise<readonly string[]> =>
         const part = clipToPanel(glyphBox(box, Number.parseFloat(fontSize), writingMode !== 'horizontal-tb'), element);
         if (part.right - part.left > TOLERANCE_PX && part.bottom - part.top > TOLERANCE_PX)
           texts.push({ text, element, ...part });
+      }
+    }
+    for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
+      const { x, y } = canvas.getBoundingClientRect();
+      for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {
+        const element = document.createElement('span'); // each drawn text counts as an element of its own
+        texts.push({ text, element, left: x + left, right: x + right, top: y + top, bottom: y + bottom });
       }
     }
     const overlap = (a: TextBox, b: TextBox): boolean =>

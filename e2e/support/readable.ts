@@ -1,9 +1,14 @@
 // Legibility and touch checks that run in the page: clipped text, small fonts and small touch targets.
 import type { Page } from '@playwright/test';
 
+/** What `watchCanvases` adds to a canvas. The boxes are in CSS px, relative to the canvas. */
+export interface DrawnTexts {
+  readonly textBoxes?: readonly (Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'> & { readonly text: string })[];
+}
+
 /** Returns texts that are cut off, unless the user can reveal them by scrolling or through a tooltip. */
-export const clippedTexts = (page: Page): Promise<readonly string[]> =>
-  page.evaluate(() => {
+export const clippedTexts = (page: Page, within = 'body'): Promise<readonly string[]> =>
+  page.locator(within).evaluate((root) => {
     const TOLERANCE_PX = 3;
     const isVisible = (element: Element): boolean =>
       element.closest('.sr-only, title, script, style') === null &&
@@ -28,7 +33,7 @@ export const clippedTexts = (page: Page): Promise<readonly string[]> =>
       return false;
     };
     const found = new Set<string>();
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const element = node.parentElement;
@@ -37,14 +42,21 @@ export const clippedTexts = (page: Page): Promise<readonly string[]> =>
       range.selectNodeContents(node);
       if ([...range.getClientRects()].some((box) => box.width > 0 && isCutOff(box, element))) found.add(text);
     }
+    for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
+      const { x, y } = canvas.getBoundingClientRect();
+      for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {
+        const isInside = left >= 0 && top >= 0 && right <= canvas.clientWidth && bottom <= canvas.clientHeight;
+        if (!isInside || isCutOff(new DOMRect(x + left, y + top, right - left, bottom - top), canvas)) found.add(text);
+      }
+    }
     return [...found];
   });
 
 /** Returns texts below the minimum font size, as `size: text`. Includes canvas text if `watchCanvases` was called. */
-export const smallTexts = (page: Page, minPx = 11): Promise<readonly string[]> =>
-  page.evaluate((least) => {
+export const smallTexts = (page: Page, minPx = 11, within = 'body'): Promise<readonly string[]> =>
+  page.locator(within).evaluate((root, least) => {
     const found = new Set<string>();
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const element = node.parentElement;
@@ -54,14 +66,14 @@ export const smallTexts = (page: Page, minPx = 11): Promise<readonly string[]> =
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * zoom;
       if (size < least - 0.05) found.add(`${size.toFixed(1)} px: ${text}`);
     }
-    for (const canvas of document.querySelectorAll('canvas')) {
+    for (const canvas of root.querySelectorAll('canvas')) {
       const written = (canvas as { written?: ReadonlyMap<string, number> }).written ?? [];
       for (const [text, size] of written) if (size < least - 0.05) found.add(`${size.toFixed(1)} px, drawn: ${text}`);
     }
     return [...found];
   }, minPx);
 
-/** Records the text and font sizes drawn on each canvas. Call before navigating. */
+/** Records the texts, font sizes and text boxes drawn on each canvas. Call before navigating. */
 export const watchCanvases = (page: Page): Promise<unknown> =>
   page.addInitScript(() => {
     const { prototype } = CanvasRenderingContext2D;
@@ -69,13 +81,25 @@ export const watchCanvases = (page: Page): Promise<unknown> =>
     const writtenOn = new WeakMap<HTMLCanvasElement, Map<string, number>>();
     prototype.clearRect = function (...box) {
       writtenOn.get(this.canvas)?.clear();
+      Object.assign(this.canvas, { textBoxes: [] });
       clearRect.apply(this, box);
     };
     prototype.fillText = function (text, ...where) {
       const written = writtenOn.get(this.canvas) ?? new Map<string, number>();
       writtenOn.set(this.canvas, written);
       Object.assign(this.canvas, { written });
-      written.set(text, Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 0));
+      const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 0);
+      written.set(text, size);
+      const ink = this.measureText(text);
+      const at = this.getTransform().transformPoint({ x: where[0], y: where[1] });
+      const [x, y] = [at.x / devicePixelRatio, at.y / devicePixelRatio];
+      (this.canvas as { textBoxes?: object[] }).textBoxes?.push({
+        text,
+        left: x - ink.actualBoundingBoxLeft,
+        right: x + ink.actualBoundingBoxRight,
+        top: y - ink.actualBoundingBoxAscent,
+        bottom: y + ink.actualBoundingBoxDescent,
+      });
       fillText.call(this, text, ...where);
     };
   });

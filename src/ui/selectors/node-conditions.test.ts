@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labTime, type NodeId, nodeId } from '../../base/ids';
 import type { ClusterView } from '../../trace/views/views';
-import { clockAndDiskLabels, diskFullText, diskLatencyText, ringRole, shortClockOrDiskLabel } from './node-conditions';
+import { clockAndDiskLabels, diskFullText, diskLatencyText, ringRole } from './node-conditions';
 
 const member = (id: string) => ({ id: nodeId(id), capacity: 1, rack: undefined });
 const ring = (over: Partial<ClusterView['ring']> = {}): Pick<ClusterView, 'ring'> => ({
@@ -14,8 +14,6 @@ describe('node condition text', () => {
     const disk = { minMs: 20, maxMs: 24 };
     expect(clockAndDiskLabels({ clock, disk })).toEqual(['clock −2 s, 50 ppm fast', 'disk 20–24 ms']);
     expect(clockAndDiskLabels({ clock: undefined, disk: undefined })).toEqual([]);
-    expect(shortClockOrDiskLabel({ clock: { ...clock, offsetMs: 250 }, disk })).toBe('+250 ms');
-    expect(shortClockOrDiskLabel({ clock: undefined, disk })).toBe('disk 24 ms');
     expect(diskLatencyText({ minMs: 1, maxMs: 1 })).toBe('1 ms');
   });
 

@@ -23,12 +23,6 @@ export const clockAndDiskLabels = ({ clock, disk }: Pick<NodeView, 'clock' | 'di
   ...(disk === undefined ? [] : [`disk ${diskLatencyText(disk)}`]),
 ];
 
-/** Returns the clock offset, or else the disk latency, abbreviated to fit in the node's circle. */
-export function shortClockOrDiskLabel({ clock, disk }: Pick<NodeView, 'clock' | 'disk'>): string | undefined {
-  if (clock !== undefined) return clockOffsetText({ offsetMs: clock.offsetMs, driftPpm: 0 });
-  return disk === undefined ? undefined : `disk ${durationText(disk.maxMs)}`;
-}
-
 /** Formats the key count, e.g. `12 keys`, or `2,000+ keys` if the trace omits some. */
 export const keyCountText = ({ keys, hasMoreKeys }: Pick<NodeView, 'keys' | 'hasMoreKeys'>): string =>
   countText(keys, 'key').replace(' ', hasMoreKeys ? '+ ' : ' ');

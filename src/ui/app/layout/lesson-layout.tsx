@@ -43,7 +43,10 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
-    !isCompared && (scene.tab !== undefined || needsNodeCards(scene) || scene.panels.some((panel) => !/timeline|transfers|clocks|nodes/.test(panel)));
+    !isCompared &&
+    (scene.tab !== undefined ||
+      needsNodeCards(scene) ||
+      scene.panels.some((panel) => !/timeline|transfers|clocks|nodes/.test(panel)));
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column

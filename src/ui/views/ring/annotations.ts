@@ -67,7 +67,14 @@ export function annotationsOf(
   settings: Settings,
   { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
   selectedKey: string | undefined,
-  { hidesAvailability = false, since = 0, hidden = [], narrated, clientCount = MAX_CLIENTS, isStill }: AnnotationOptions = {},
+  {
+    hidesAvailability = false,
+    since = 0,
+    hidden = [],
+    narrated,
+    clientCount = MAX_CLIENTS,
+    isStill,
+  }: AnnotationOptions = {},
 ): Annotations {
   const latest = lastRequestPerClient(view);
   const isNarrated = narrated !== undefined && !isLoadRequest(narrated.request);

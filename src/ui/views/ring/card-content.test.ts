@@ -28,7 +28,10 @@ it('a card says which value its replica holds and whether it is current, stale o
   await phone.put(KEY, 'pen', { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab)).toEqual(['n1 pen (current)', 'n3 pen (current)', 'n4 no value (stale)']);
-  expect(shown(lab, { naming: 'value only' }).slice(1)).toEqual(['n3 cart:alice = pen (stored)', 'n4 no value (stored)']);
+  expect(shown(lab, { naming: 'value only' }).slice(1)).toEqual([
+    'n3 cart:alice = pen (stored)',
+    'n4 no value (stored)',
+  ]);
   expect(shown(lab, { naming: 'version' })[0]).toBe('n1 D1 (current)');
 
   await lab.start('n4');

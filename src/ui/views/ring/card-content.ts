@@ -90,7 +90,8 @@ export function cardNotes(
   hidden: readonly string[],
 ): readonly CardNote[] {
   const shown = view.nodes.get(node);
-  if (node === departed || shown === undefined) return [{ text: node === departed ? 'removed' : 'starting', tone: 'plain' }];
+  if (node === departed || shown === undefined)
+    return [{ text: node === departed ? 'removed' : 'starting', tone: 'plain' }];
   const hidesBeliefs = hidden.includes('gossip');
   const { isPlain, label } = nodeStatus(node, view, sides, hidesBeliefs);
   const summary = isPlain ? undefined : summarizeNode(view, node);

@@ -13,7 +13,7 @@ export const cardTextWidth = (text: string, weight = 500): number => (textWidth(
 export const baseHeight = ({ kind, first, scale }: CardArea): number =>
   kind === 'rows' ? first.height : (CARD.heading + CARD.line + 4) * scale;
 
-interface CardFrameProps extends HTMLAttributes<HTMLLIElement> {
+interface CardFrameProps extends Omit<HTMLAttributes<HTMLLIElement>, 'slot'> {
   readonly area: CardArea;
   readonly slot: Box;
 }
@@ -24,7 +24,13 @@ export function CardFrame({ area, slot, className = '', ...rest }: CardFrameProp
     <li
       {...rest}
       className={`pointer-events-auto absolute flex border bg-panel pr-[0.3em] pl-[0.85em] leading-tight whitespace-nowrap ease-in-out motion-safe:transition-[top,left] motion-safe:duration-700 ${shape} ${className}`}
-      style={{ left: slot.x, top: slot.y, width: slot.width, minHeight: baseHeight(area), fontSize: FONT_PX * area.scale }}
+      style={{
+        left: slot.x,
+        top: slot.y,
+        width: slot.width,
+        minHeight: baseHeight(area),
+        fontSize: FONT_PX * area.scale,
+      }}
     />
   );
 }

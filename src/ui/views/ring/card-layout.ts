@@ -48,7 +48,10 @@ export function layoutStage(
 ): { readonly layout: RingLayout; readonly cards: CardArea | undefined } {
   const found = content.isCompact ? undefined : (layoutColumns(size, content) ?? layoutRows(size, content));
   if (found === undefined)
-    return { layout: layoutRing(size.width, size.height, content.places, { ...content, isCompact: true }), cards: found };
+    return {
+      layout: layoutRing(size.width, size.height, content.places, { ...content, isCompact: true }),
+      cards: found,
+    };
   const { side, centre, cards } = found;
   return { layout: { ...layoutRing(side, side, content.places, content), ...size, centre }, cards };
 }

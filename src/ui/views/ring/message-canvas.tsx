@@ -95,7 +95,8 @@ export function MessageCanvas(props: MessageCanvasProps) {
           if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
         }
       }
-      if (beneath !== undefined) drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath, { ...area, x: area.left, y: area.top });
+      if (beneath !== undefined)
+        drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath, { ...area, x: area.left, y: area.top });
     });
   };
 

@@ -72,5 +72,7 @@ function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterVie
   const held = (hints.held.get(`${from} ${to} ${key}`)?.holds ?? []).flatMap(
     (id): VersionNode | readonly [] => versions.get(key)?.versions.get(id) ?? [],
   );
-  return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt) ? siblingValuesText(held, valuesOfKey(view, key)) : undefined;
+  return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt)
+    ? siblingValuesText(held, valuesOfKey(view, key))
+    : undefined;
 }

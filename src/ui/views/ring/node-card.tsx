@@ -191,9 +191,13 @@ function Values({ content: { node, values, keyName }, isRow }: { content: NodeCa
 function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyName: string }) {
   const { stored, hinted } = versionsHeld(useView().view, keyName, node);
   if (stored.length + hinted.length === 0) return <p>{node} holds no version of this key.</p>;
-  return [...stored, ...hinted].map((version, i) => (
-    <div key={`${version.id} ${i < stored.length}`}>
-      <p className="text-xs text-ink-2">{i < stored.length ? version.label : `${version.label}, in a hint`}</p>
+  const titled = [
+    ...stored.map((version) => ({ version, title: version.label })),
+    ...hinted.map((version) => ({ version, title: `${version.label}, in a hint` })),
+  ];
+  return titled.map(({ version, title }) => (
+    <div key={title}>
+      <p className="text-xs text-ink-2">{title}</p>
       <p className="font-mono wrap-anywhere">{valuePreviewText(version.value)}</p>
     </div>
   ));

@@ -101,7 +101,11 @@ const CardLines = memo(function CardLines({ frame, area, cards, clients }: CardL
     <svg aria-hidden width={layout.width} height={layout.height} fill="none" className="absolute inset-0 -z-1">
       {(isRows ? [] : cards).map(({ node, slot, colour }) => {
         const [from, to] = [anchorOf(slot), points.get(node)];
-        return to && <path key={node} d={route(frame, from, to).path} stroke={colour} strokeOpacity="0.55" className={GLIDES} />;
+        return (
+          to && (
+            <path key={node} d={route(frame, from, to).path} stroke={colour} strokeOpacity="0.55" className={GLIDES} />
+          )
+        );
       })}
       {clients.map(({ name, node, isCurrent }, i) => {
         const to = points.get(node);
@@ -111,7 +115,11 @@ const CardLines = memo(function CardLines({ frame, area, cards, clients }: CardL
         return (
           <g key={name} data-request-arrow={name} data-part="request" stroke="var(--accent)" strokeWidth="1.8">
             <path d={path} />
-            <path d="M-2 0l-8 -4v8Z" fill="var(--accent)" transform={`translate(${end.x} ${end.y}) rotate(${degrees})`} />
+            <path
+              d="M-2 0l-8 -4v8Z"
+              fill="var(--accent)"
+              transform={`translate(${end.x} ${end.y}) rotate(${degrees})`}
+            />
           </g>
         );
       })}
@@ -125,10 +133,14 @@ const BENDS = [0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6];
 /** Returns a line from a card to the rim of its node, bent if it would otherwise pass through another node. */
 function route({ points, layout: { nodeRadius, size } }: RingFrame, from: Point, to: Point) {
   const middle = interpolatePoint(from, to, 0.5);
-  const controls = BENDS.map((bend) => ({ x: middle.x + bend * (to.y - from.y), y: middle.y - bend * (to.x - from.x) }));
+  const controls = BENDS.map((bend) => ({
+    x: middle.x + bend * (to.y - from.y),
+    y: middle.y - bend * (to.x - from.x),
+  }));
   const others = size === 'heat' ? [] : [...points.values()].filter((at) => at !== to);
   const isClear = (control: Point) => {
-    const along = (t: number) => interpolatePoint(interpolatePoint(from, control, t), interpolatePoint(control, to, t), t);
+    const along = (t: number) =>
+      interpolatePoint(interpolatePoint(from, control, t), interpolatePoint(control, to, t), t);
     const isCrossed = (at: Point) =>
       [0, 0.25, 0.5, 0.75].some((t) => distanceToSegment(at, along(t), along(t + 0.25)).distance < nodeRadius + 6);
     return !others.some(isCrossed);

@@ -139,7 +139,11 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const hidden = useLessonStepScene()?.hide ?? [];
   const { active, request } = scene;
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
-  const involved = new Set([...home, ...fallbacks, ...(request === undefined ? [] : [request.coordinator, ...scene.parts.keys()])]);
+  const involved = new Set([
+    ...home,
+    ...fallbacks,
+    ...(request === undefined ? [] : [request.coordinator, ...scene.parts.keys()]),
+  ]);
   return nodes.map((node) => {
     const at = points.get(node) ?? layout.centre;
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));

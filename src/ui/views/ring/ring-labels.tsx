@@ -106,10 +106,13 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
   const discs = [...points.values()].map((centre) => ({ centre, radius }));
   const obstacles = { boxes, discs, band: frame.hasBand ? layout : undefined };
   const place = ({ near, within, angle }: Label, size: Size, isFallback: boolean) => {
-    if (isFallback) return angle === undefined ? undefined : firstFreeBox(boxesNearBand(layout, angle, size), obstacles, layout);
+    if (isFallback)
+      return angle === undefined ? undefined : firstFreeBox(boxesNearBand(layout, angle, size), obstacles, layout);
     const isAllowed = ({ x, y, width, height }: Box) =>
       within === undefined ||
-      [x - 6, x + width + 6].every((left) => [y - 6, y + height + 6].every((top) => isInsidePolygon({ x: left, y: top }, within)));
+      [x - 6, x + width + 6].every((left) =>
+        [y - 6, y + height + 6].every((top) => isInsidePolygon({ x: left, y: top }, within)),
+      );
     return near && firstFreeBox(boxesNear(near, size, layout.inner).filter(isAllowed), obstacles, layout);
   };
   const draw = (label: Label) => {
@@ -122,7 +125,14 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
         return (
           <g key={`${box.x} ${box.y}`} data-part={label.part} data-side={label.side}>
             {lines.map(({ text, fill = 'var(--ink)', weight = 600 }, i) => (
-              <text key={text} x={centreOf(box).x} y={box.y + (i + 0.5) * LINE_PX * scale} fill={fill} fontWeight={weight} {...CENTRED}>
+              <text
+                key={text}
+                x={centreOf(box).x}
+                y={box.y + (i + 0.5) * LINE_PX * scale}
+                fill={fill}
+                fontWeight={weight}
+                {...CENTRED}
+              >
                 {text}
               </text>
             ))}
@@ -134,7 +144,9 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
   const drawn = labels.map(draw);
   return (
     <svg
-      {...(description === '' ? { 'aria-hidden': true } : { role: 'img', 'aria-label': description })}
+      role="img"
+      aria-label={description}
+      aria-hidden={description === ''}
       width={layout.width}
       height={layout.height}
       fontSize={LABEL_FONT_PX * scale}
@@ -148,7 +160,10 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
 });
 
 /** Names the selected key beside its dot or, if a lesson hides the band, in the top left corner. */
-function keyLabel({ frame, scene, hidden, isLesson, isAlone, scale }: RingLabelsProps, keys: Iterable<string>): Label[] {
+function keyLabel(
+  { frame, scene, hidden, isLesson, isAlone, scale }: RingLabelsProps,
+  keys: Iterable<string>,
+): Label[] {
   const { selectedKey } = scene;
   if (selectedKey === undefined || !selectedKey.isNamed) return [];
   const others = selectedKey.name.length > 10 ? [...keys] : [];
@@ -159,7 +174,8 @@ function keyLabel({ frame, scene, hidden, isLesson, isAlone, scale }: RingLabels
     const near = { x: 14 + (textWidth(texts[0] ?? '', 600) * scale) / 2, y: 18 * scale };
     return isAlone && !frame.hasBand ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }] : [];
   }
-  const hash = isLesson && selectedKey.token !== '' ? [{ text: selectedKey.token, fill: 'var(--ink-2)', weight: 400 }] : [];
+  const hash =
+    isLesson && selectedKey.token !== '' ? [{ text: selectedKey.token, fill: 'var(--ink-2)', weight: 400 }] : [];
   const forms = [...names.map((text) => [{ text }, ...hash]), ...names.map((text) => [{ text }])];
   return [{ part: 'key', forms, angle: selectedKey.marks.angle }];
 }

@@ -101,7 +101,9 @@ function DatacenterItems({ names, view }: { readonly names: readonly string[]; r
     );
     return (
       <Fragment key={dc}>
-        {isDatacenterIsolated(view, dc) ? item('Heal', actions.healDatacenter) : item('Isolate', actions.isolateDatacenter)}
+        {isDatacenterIsolated(view, dc)
+          ? item('Heal', actions.healDatacenter)
+          : item('Isolate', actions.isolateDatacenter)}
         {hasLiveNode(view, dc) ? item('Kill', actions.killDatacenter) : item('Start', actions.startDatacenter)}
         <hr className="my-1 border-line last:hidden" />
       </Fragment>

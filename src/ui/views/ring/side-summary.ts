@@ -52,7 +52,9 @@ export function summarizeSide(
   };
   const stored = summarizeKey(view, key, (node) => side.includes(node));
   const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
-  const values = isUnknown ? undefined : stored.siblings.map(({ value }) => shortValueText(value, 24, valuesOfKey(view, key)));
+  const values = isUnknown
+    ? undefined
+    : stored.siblings.map(({ value }) => shortValueText(value, 24, valuesOfKey(view, key)));
   return { key, read: availability('get'), write: availability('put'), values };
 }
 

@@ -134,7 +134,12 @@ export function useLessonStepScene(): Scene | undefined {
   return lesson && currentScene(lesson);
 }
 
-export function useRingFrame(size: Size | undefined, view: ClusterView, scale: number, compact: boolean): RingFrame | undefined {
+export function useRingFrame(
+  size: Size | undefined,
+  view: ClusterView,
+  scale: number,
+  compact: boolean,
+): RingFrame | undefined {
   const lab = useLab();
   const { config } = lab;
   const step = useLessonStepScene();
@@ -180,7 +185,13 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
     const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
     const style = { hasBand, nodeScale: scale, isCompact: compact };
-    const { layout, cards } = layoutStage(size, { ...style, places, nodeCards: hosts.length, clientCards, toolbarWidth });
+    const { layout, cards } = layoutStage(size, {
+      ...style,
+      places,
+      nodeCards: hosts.length,
+      clientCards,
+      toolbarWidth,
+    });
     const angles = isAtTokens
       ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
       : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
@@ -206,7 +217,21 @@ export function useRingFrame(size: Size | undefined, view: ClusterView, scale: n
       points,
       paths,
     };
-  }, [facts, size, nodes, departed, datacenters, sides, scale, lab, hasBand, hosts, compact, clientCards, toolbarWidth]);
+  }, [
+    facts,
+    size,
+    nodes,
+    departed,
+    datacenters,
+    sides,
+    scale,
+    lab,
+    hasBand,
+    hosts,
+    compact,
+    clientCards,
+    toolbarWidth,
+  ]);
 }
 
 const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
@@ -247,7 +272,8 @@ export function useRingScene(
   const parts = participantsOf(request);
   const hidesBeliefs = frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
   const isNamed = !hidesUserText || namedKey !== undefined;
-  const key = shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
+  const key =
+    shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
   return {
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),

@@ -1,0 +1,83 @@
+// Plays seeded random actions, and checks at every beat that all text on the stage can be read.
+import type { Page } from '@playwright/test';
+import type { Lab } from '../src/lab/api/lab-api';
+import { TWO_REGIONS } from '../src/lab/settings/region-presets';
+import { inPage, openQuiet } from './support/lab-page';
+import { overlappingTexts } from './support/layout';
+import { clippedTexts, smallTexts, watchCanvases } from './support/readable';
+import { expect, test } from './support/test';
+
+const STAGE = '[data-stage=ring]';
+const SIZES = [
+  [1280, 600],
+  [1366, 650],
+  [1920, 950],
+  [390, 700],
+] as const;
+const CLUSTERS = {
+  '3 nodes': { nodes: 3 },
+  '5 nodes': { nodes: 5 },
+  '8 nodes': { nodes: 8 },
+  '16 nodes': { nodes: 16 },
+  'two datacenters': TWO_REGIONS,
+};
+
+/** Runs in the page: a fault or repair, a put, and one more request. */
+async function actAtRandom(lab: Lab, seed: number): Promise<void> {
+  let state = seed * 7919;
+  const pick = <Item>(items: readonly Item[]): Item => {
+    state = (state * 48_271) % 2_147_483_647;
+    return items[state % items.length] as Item;
+  };
+  const nodes = [...lab.view('nodes').values()];
+  const live = nodes.filter((node) => node.state === 'live').map(({ node }) => node as string);
+  const [one, other] = [pick(live), pick(live)];
+  const split = () => lab.partition([[...new Set([one, other])]]);
+  const dead = nodes.find((node) => node.state !== 'live')?.node;
+  await pick([
+    split,
+    split,
+    () => (dead === undefined ? lab.kill(one) : lab.start(dead)),
+    () => (lab.view('links').cut.size > 0 ? lab.heal() : lab.cut(one, live.find((node) => node !== one) ?? one)),
+  ])();
+  const key = pick(['cart:alice', 'cart:alice', 'tenant:7f3a/region:eu-west-1/user:1234567890/cart']);
+  const values = [['pen', 'ink', 'cup', 'stapler'], { name: 'Alice', qty: seed, city: 'Oslo' }, 'W'.repeat(60), seed];
+  const put = () => lab.client(pick(['phone', 'laptop'])).put(key, pick(values), { via: pick(live) });
+  await put();
+  await pick([put, () => lab.client('laptop').get(key, { via: pick(live) })])();
+  await lab.runFor(300);
+}
+
+/** Identifies the beat on display, once the stage has drawn it. */
+const shownBeat = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    return document.querySelector('[data-caption]')?.textContent ?? '';
+  });
+
+for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
+  test(`with ${name}, no text on the stage overlaps, is clipped or is under 12 px at any beat`, async ({ page }) => {
+    await watchCanvases(page);
+    await openQuiet(page, config);
+    await expect(page.getByRole('region', { name: 'Nodes' })).toBeAttached();
+    let checked = 0;
+    for (const [j, [width, height]] of SIZES.entries()) {
+      await page.setViewportSize({ width, height });
+      const before = await shownBeat(page);
+      await inPage(page, actAtRandom, 1 + i * SIZES.length + j);
+      await expect(page.locator('[data-caption]')).not.toHaveText(before);
+      // Go back beat by beat, to the last one of the previous size.
+      for (let [beat, later] = [await shownBeat(page), '']; beat !== before && beat !== later; checked++) {
+        const problems = await Promise.all([
+          overlappingTexts(page, STAGE),
+          clippedTexts(page, STAGE),
+          smallTexts(page, 12, STAGE),
+        ]);
+        expect(problems.flat(), `${width}×${height}: ${beat}`).toEqual([]);
+        await page.keyboard.press('PageUp');
+        [beat, later] = [await shownBeat(page), beat];
+      }
+      await page.keyboard.press('Escape');
+    }
+    expect(checked).toBeGreaterThan(5 * SIZES.length);
+  });
