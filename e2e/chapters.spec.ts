@@ -136,17 +136,28 @@ async function slide(page: Page, position: number, count: number): Promise<void>
   else for (const key of ['Home', ...Array<string>(position).fill('ArrowRight')]) await slider.press(key);
 }
 
-test('on a phone, each customer’s card stays on their side of the partition', async ({ page }) => {
+test('on a phone, both customers’ cards show their ticket, each with an arrow to its node', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#chapter=6/4');
   await button(page, 'Show me').click();
   await expect(card(page)).toContainText('the ticket is sold twice', { timeout: 30_000 });
-  expect(await topOf(page, '[data-ring-client=Alice] rect')).toBeLessThan(
-    await topOf(page, '[data-node=n1] text >> nth=1'),
-  );
-  expect(await topOf(page, '[data-ring-client=Bob] rect')).toBeGreaterThan(
-    await topOf(page, '[data-node=n3] [data-disc]'),
-  );
+  await expect(page.locator('[data-ring-client]')).toHaveText([/^Alice.*ok/, /^Bob.*ok/]);
+  await expect(page.locator('[data-request-arrow]')).toHaveCount(2);
+});
+
+test('chapter 4 keeps its nodes in ring order when it hides the band', async ({ page }) => {
+  const clockwise = () =>
+    page.locator('[data-ring] [data-disc]').evaluateAll((discs) => {
+      const boxes = discs.map((disc) => ({ node: disc.parentElement?.dataset.node, box: disc.getBoundingClientRect() }));
+      const [x = 0, y = 0] = (['x', 'y'] as const).map((axis) => boxes.reduce((sum, { box }) => sum + box[axis] / 5, 0));
+      const angleOf = (box: DOMRect) => Math.atan2(x - box.x, box.y - y);
+      return boxes.sort((a, b) => angleOf(a.box) - angleOf(b.box)).map(({ node }) => node);
+    });
+  for (const [step, bands] of [[3, 5], [4, 0]] as const) {
+    await page.goto(`/#chapter=4/${step}`);
+    await expect(page.locator('[data-band]')).toHaveCount(bands);
+    await expect.poll(clockwise).toEqual(['rome', 'oslo', 'cairo', 'paris', 'tokyo']);
+  }
 });
 
 test('on a phone, a card keeps off its node’s links, and the deepest Merkle tree fits', async ({ page }) => {
@@ -156,7 +167,7 @@ test('on a phone, a card keeps off its node’s links, and the deepest Merkle tr
   await expect
     .poll(
       async () =>
-        (await topOf(page, '[data-ring-client=customer] rect')) - (await topOf(page, '[data-node=n2] [data-disc]')),
+        (await topOf(page, '[data-ring-client=customer]')) - (await topOf(page, '[data-node=n2] [data-disc]')),
     )
     .toBeGreaterThan(0);
   await page.goto('/#chapter=11/5');

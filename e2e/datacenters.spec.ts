@@ -6,6 +6,11 @@ import { expect, test } from './support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
+async function actOnDatacenter(page: Page, name: string): Promise<void> {
+  await click(page, 'Datacenters');
+  await page.getByRole('menuitem', { name }).click();
+}
+
 async function runCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.keyboard.type(name);
@@ -17,7 +22,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
   const w = client(page).getByRole('combobox', { name: 'W', exact: true });
   await expect(w).toBeHidden();
-  await click(page, 'Isolate datacenter west');
+  await actOnDatacenter(page, 'Isolate datacenter west');
   await click(page, 'Options');
   await click(page, 'Request quorum');
   await w.selectOption('local_quorum');
@@ -28,7 +33,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await click(page, 'Put');
   await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
   await expect(page.locator('[data-ring-client]')).toContainText('unknown · 2 of 4');
-  await click(page, 'Heal datacenter west');
+  await actOnDatacenter(page, 'Heal datacenter west');
   await expect(page.locator('[data-side]')).toHaveCount(0);
 
   await page.getByLabel('Kill n5').click();

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
-import { inPage, openQuiet } from './support/lab-page';
+import { inPage, nodeRow, openQuiet } from './support/lab-page';
 import { clippedTexts, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -17,15 +17,15 @@ async function writeOnBothSides(page: Page, consistency: 'ap' | 'cp'): Promise<v
   });
 }
 
-test('on a phone, the ring shows which side of a partition can write and what each client received', async ({
+test('on a phone, the ring shows which side of a partition can write and what the client received', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 380, height: 740 });
   await writeOnBothSides(page, 'cp');
-  await expect(page.locator('[data-side="Side A"] text')).toContainText(['n1 n3', 'can read', 'can write', 'ink']);
-  await expect(page.locator('[data-side="Side B"] text')).toContainText(['n2 n4 n5', 'cannot write', 'no value']);
-  await expect(page.locator('[data-ring-client=phone]')).toContainText(/via n1.*put cart:alice.*ok/);
-  await expect(page.locator('[data-ring-client=laptop]')).toContainText(/via n4.*unavailable/);
+  await expect(page.locator('[data-side="Side A"] text')).toContainText([/can read|read ✓/, /can write|write ✓/]);
+  await expect(page.locator('[data-side="Side B"] text')).toContainText(['cannot read', 'cannot write']);
+  await expect(page.locator('[data-ring] [data-replica]')).toContainText(['ink', 'ink', 'no value']);
+  await expect(page.locator('[data-ring-client=laptop]')).toContainText(/put cart:alice.*unavailable/);
   await expect(page.getByRole('img', { name: 'Side B: n2, n4, n5. cart:alice: cannot read' })).toBeVisible();
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
@@ -33,16 +33,15 @@ test('on a phone, the ring shows which side of a partition can write and what ea
 test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await writeOnBothSides(page, 'ap');
-  await expect(page.locator('[data-hints=n2]')).toContainText('hint for n1');
+  await expect(nodeRow(page, 'n2')).toContainText(/hint for n1.*cup/);
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('select cart:alice');
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText([
-    'ink · sibling',
-    'ink · sibling',
-    'cup · sibling',
+    'ink sibling',
+    'ink sibling',
+    'cup sibling',
   ]);
-  await expect(page.getByText('The network is split into 2 sides; cart:alice has 2 siblings')).toBeAttached();
   await inPage(page, async (lab) => {
     await lab.heal();
     const isSent = () =>
@@ -56,7 +55,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save ring .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['◆ hint for n1: cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
+  for (const text of ['◆ hint for n1', 'cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
 
   await inPage(page, (lab) => lab.runFor(10_000));
   await expect(page.locator('[data-hints]')).toHaveCount(0);

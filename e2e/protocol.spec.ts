@@ -339,8 +339,8 @@ test('the ring warns only about an isolated node, not about its peers or a ringâ
     await lab.partition([['n1']]);
     await lab.runFor(20_000);
   });
-  await expect(ringNode(page, 'n1').getByText('isolated', { exact: true })).toHaveAttribute('fill', 'var(--warn)');
-  await expect(ringNode(page, 'n2').getByText('suspected', { exact: true })).toBeHidden();
+  await expect(nodeRow(page, 'n1')).toContainText('up, but isolated');
+  await expect(nodeRow(page, 'n2')).not.toContainText('suspected');
 
   await inPage(page, async (lab) => {
     for (const node of ['n2', 'n3']) await lab.kill(node);

@@ -1,7 +1,8 @@
-// The ring as the main picture: the buttons on its nodes, labelled messages, timers and the client's slots.
+// The ring as the main picture: the nodes' cards, labelled messages, timers and the client's slots.
 import type { Page } from '@playwright/test';
-import { inPage, openQuiet, ringNode } from './support/lab-page';
+import { clickOnRing, inPage, nodeRow, openQuiet, putByHand, ringLink, ringNode, showTab } from './support/lab-page';
 import { watchCanvases } from './support/readable';
+import { ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
 const drawnTexts = (page: Page) =>
@@ -12,17 +13,19 @@ const drawnTexts = (page: Page) =>
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 800 } });
 
-  test('a node’s own buttons kill, start, isolate and reconnect it, by touch, mouse and keyboard', async ({ page }) => {
+  test('a node’s card can kill, start, isolate and reconnect it, by touch, mouse and keyboard', async ({ page }) => {
     await openQuiet(page);
-    const button = (verb: string) => page.getByRole('button', { name: `${verb} node n3` });
+    const button = (verb: string) => nodeRow(page, 'n3').getByRole('button', { name: `${verb} n3` });
     await button('Kill').tap();
     await expect(ringNode(page, 'n3')).toHaveAttribute('data-state', 'dead');
     await button('Start').press('Enter');
     await expect(ringNode(page, 'n3')).toHaveAttribute('data-state', 'live');
     await expect(button('Kill')).toBeFocused();
-    await button('Isolate').click();
+    await button('More actions for').click();
+    await page.getByRole('menuitem', { name: 'Isolate' }).click();
     await expect(page.locator('[data-cut=both]')).toHaveCount(4);
-    await button('Reconnect').press('Enter');
+    await button('More actions for').press('Enter');
+    await page.getByRole('menuitem', { name: 'Heal all its links' }).press('Enter');
     await expect(page.locator('[data-cut=both]')).toHaveCount(0);
   });
 });
@@ -41,9 +44,59 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', '…']);
   await expect.poll(() => drawnTexts(page)).toContain('waiting');
   await inPage(page, (lab) => lab.runFor(45));
-  await expect.poll(() => drawnTexts(page)).toEqual(expect.arrayContaining(['timed out', 'hint for n3', 'pen, cup']));
+  await expect.poll(() => drawnTexts(page)).toEqual(expect.arrayContaining(['hint for n3', 'pen, cup']));
+  expect(await drawnTexts(page)).not.toContain('waiting');
   await expect(ringNode(page, 'n2')).toHaveAttribute('data-emphasis', 'active');
   await expect(ringNode(page, 'n5')).not.toHaveAttribute('data-emphasis', 'active');
   await inPage(page, (lab) => lab.runFor(100));
   await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', 'n2 ✓']);
+});
+
+test('cards show what differs between siblings, keep their slots, and open the whole value', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openQuiet(page);
+  const corner = async () => {
+    const { x, y } = (await nodeRow(page, 'n4').boundingBox()) ?? {};
+    return { x, y };
+  };
+  const before = await corner();
+  await inPage(page, async (lab) => {
+    await lab.partition([['n1', 'n2']]);
+    await lab.client('phone').put('cart:alice', { name: 'Alice', qty: 2, city: 'Oslo' }, { via: 'n1' });
+    await lab.client('laptop').put('cart:alice', { name: 'Alice', qty: 3, city: 'Oslo' }, { via: 'n4' });
+    await lab.runFor(300);
+  });
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText([/qty: 2/, /qty: 3/, /qty: 3/]);
+  expect(await corner()).toEqual(before);
+  expect(await ringDiameter(page)).toBeGreaterThanOrEqual(420);
+  await page.locator('[data-replica=n4]').click();
+  await expect(page.getByRole('dialog', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);
+});
+
+test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', async ({ page }) => {
+  await openQuiet(page, { nodes: 16 });
+  await putByHand(page, 'cart', 'pen');
+  const cards = page.locator('[data-card]');
+  await expect(cards).toHaveText([/pen/, /pen/, /pen/]);
+  const carded = await cards.evaluateAll((all) => all.map((card) => card.getAttribute('data-card')));
+  const other = ['n1', 'n2', 'n3', 'n4'].find((node) => !carded.includes(node)) ?? '';
+  await page.getByRole('button', { name: 'All nodes' }).press('Enter');
+  await page.getByRole('menuitem', { name: new RegExp(`^${other} `) }).press('Enter');
+  await nodeRow(page, other).getByRole('button', { name: 'Kill' }).press('Enter');
+  await expect(ringNode(page, other)).toHaveAttribute('data-state', 'dead');
+});
+
+test('the small ring beside another view has no cards, and cuts, heals, kills and starts', async ({ page }) => {
+  await openQuiet(page);
+  await showTab(page, 'Versions');
+  await clickOnRing(page, ringLink(page, 'n1-n3'));
+  await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'both');
+  await page.getByRole('button', { name: 'heal 1 link' }).click();
+  await expect(ringLink(page, 'n1-n3')).toHaveAttribute('data-cut', 'no');
+  await expect(page.locator('[data-card]')).toHaveCount(0);
+  for (const [verb, state] of Object.entries({ Kill: 'dead', Start: 'live' })) {
+    await clickOnRing(page, ringNode(page, 'n2'));
+    await page.getByRole('menuitem', { name: `${verb} n2` }).click();
+    await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', state);
+  }
 });

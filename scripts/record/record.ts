@@ -116,14 +116,14 @@ async function playHandoff(page: Page): Promise<void> {
     await page.mouse.move(0, 0);
   };
   await page.waitForTimeout(1000);
-  await press('Kill node n5');
+  await press('Kill n5');
   await page.getByRole('form', { name: 'Client' }).getByLabel('Value').fill('pen, cup');
   await captionShown('node-crashed', 1200);
   await press('Put');
   await captionShown('timed-out', 2000);
   await page.screenshot({ path: join(root, 'public/screenshot.png') });
   await captionShown('hint-stored', 3000);
-  await press('Start node n5');
+  await press('Start n5');
   await captionShown('hint-deleted', 500);
 }
 

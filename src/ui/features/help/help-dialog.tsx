@@ -32,7 +32,7 @@ const SHAPES: readonly (readonly [shape: string, means: string])[] = [
 const MARKS: readonly string[] = [
   'A dotted circle is a suspected node and a dashed circle is a node marked down. The dots beside it count confirmations from peers.',
   'A dotted arrow points from a node to the peer it suspects.',
-  'A pill under a node is its value of the selected key: green if current, amber if stale or a sibling. A dashed pill is a hint.',
+  'A node’s card shows its value of the selected key: green if current, amber if stale or a sibling, dashed if it is a hint.',
   'Arcs inside the ring are ranges moving to a new owner. They are dashed until streaming completes.',
   'In Versions, a tombstone is a deletion, a struck-out value was discarded by last-write-wins, and a dashed box is a possible or completed merge.',
 ];

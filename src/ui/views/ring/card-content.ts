@@ -110,7 +110,7 @@ export function cardNotes(
       },
     rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
     isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
-    isPlain && { text: keyCountText(shown), tone: 'plain', isOptional: true },
+    isPlain && !(hint && shown.keys === 0) && { text: keyCountText(shown), tone: 'plain', isOptional: true },
     ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'warn' })),
   ];
   return notes.flatMap((note) => note || []);

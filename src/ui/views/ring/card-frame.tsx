@@ -1,17 +1,13 @@
 // The box of a client's or node's card, in its slot.
 import type { HTMLAttributes } from 'react';
-import { CARD, type CardArea } from './card-layout';
+import { baseHeight, type CardArea } from './card-layout';
 import type { Box } from './label-placement';
 import { textWidth } from './text-fit';
 
 const FONT_PX = 13;
 
-/** The width of a card's text in px at the default size, which is what `CARD` measures in. */
+/** The width of a card's text in px at the default size. */
 export const cardTextWidth = (text: string, weight = 500): number => (textWidth(text, weight) * FONT_PX) / 12;
-
-/** The height of a card with one line below its heading. Its line to the ring starts halfway down. */
-export const baseHeight = ({ kind, first, scale }: CardArea): number =>
-  kind === 'rows' ? first.height : (CARD.heading + CARD.line + 4) * scale;
 
 interface CardFrameProps extends Omit<HTMLAttributes<HTMLLIElement>, 'slot'> {
   readonly area: CardArea;

@@ -11,6 +11,7 @@ export interface CardArea {
   readonly first: Box;
   /** The distance between the tops of adjacent slots. */
   readonly pitch: number;
+  /** The number of slots in each column, including the clients'. */
   readonly slotsPerColumn: number;
   readonly clientSlots: readonly Box[];
   /** The number of nodes that can have a card. */
@@ -33,13 +34,15 @@ export interface StageContent extends RingStyle {
 }
 
 /** In px at the default text size. */
-export const CARD = { minWidth: 180, maxWidth: 256, heading: 32, line: 25, row: 26 } as const;
+const CARD = { minWidth: 180, maxWidth: 256, heading: 30, line: 25, row: 26 } as const;
 const MAX_LINES = 3;
 const MAX_SLOTS_PER_COLUMN = 7;
+const MAX_ROWS = 9;
+const MAX_PHONE_WIDTH = 440;
 const GAP = 8;
 const TOOLBAR = { height: 44, column: 84 };
 const INDICATOR_WIDTH = 300;
-const MIN_RING = { beside: 270, above: 224, withoutBand: 150 };
+const MIN_RING = { beside: 270, above: 224, withoutBand: 140 };
 
 /** Returns no `cards` if the ring is compact, or too small to have any. */
 export function layoutStage(
@@ -82,61 +85,74 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   if (slotsPerColumn < 2) return undefined;
   const x = Math.max(margin, Math.round((width - side) / 2 - cardWidth - 4 * margin));
   const first = { x, y: top + GAP, width: cardWidth, height: pitch - GAP };
-  return { side, centre, cards: cardArea('columns', first, pitch, slotsPerColumn, clientCards, lines, scale, corners) };
+  const clientSlots = stack(first, pitch, clientCards);
+  const capacity = 2 * slotsPerColumn - clientCards;
+  const cards: CardArea = { kind: 'columns', first, pitch, slotsPerColumn, clientSlots, capacity, lines, scale, corners };
+  return { side, centre, cards };
 }
 
 function layoutRows({ width, height }: Size, content: StageContent) {
   const { nodeCards, clientCards, toolbarWidth, hasBand, nodeScale = 1 } = content;
   const scale = Math.min(nodeScale, Math.max(1, width / 400));
-  const gutter = toolbarWidth && TOOLBAR.column * nodeScale;
-  const fitting = Math.floor((height - (hasBand ? MIN_RING.above : MIN_RING.withoutBand)) / (CARD.row * scale));
-  const count = Math.min(fitting, nodeCards + clientCards, 9);
-  if (count < Math.min(3, nodeCards + clientCards) || width < 300) return undefined;
-  const pitch = Math.floor(clamp((height - 300) / count, CARD.row * scale, 1.4 * CARD.row * scale));
-  const top = height - count * pitch;
-  const side = Math.min(width - gutter, top);
-  const centre = { x: Math.max(width / 2, gutter + side / 2), y: top / 2 };
-  const first = { x: GAP / 2, y: top, width: width - GAP, height: pitch - 2 };
-  const corners = [
-    { x: 0, y: 0, width: gutter, height: Math.min(top, 170 * nodeScale) },
-    { x: width - INDICATOR_WIDTH, y: 0, width: gutter && width > 440 ? INDICATOR_WIDTH : 0, height: TOOLBAR.height },
-  ];
-  // Beside a phone's width, the indicator stands over the ring's area too.
-  const clear = Math.min(TOOLBAR.height, (corners[1]?.width ?? 0) && Math.max(0, TOOLBAR.height - (top - side) / 2));
-  return {
-    side: side - clear,
-    centre: { x: centre.x, y: centre.y + clear / 2 },
-    cards: cardArea('rows', first, pitch, count, clientCards, 0, scale, corners),
+  const row = CARD.row * scale;
+  const gutter = toolbarWidth > 0 ? TOOLBAR.column * nodeScale : 0;
+  const goodSide = Math.min(width - gutter, hasBand ? 440 : 220);
+  // Cards without buttons can share a row, which leaves the ring more room.
+  const perRow = gutter === 0 && height - (nodeCards + clientCards) * row < goodSide ? 2 : 1;
+  const needed = Math.ceil(nodeCards / perRow) + clientCards;
+  const count = Math.min(needed, MAX_ROWS, Math.floor((height - MIN_RING[hasBand ? 'above' : 'withoutBand']) / row));
+  if (count < Math.min(needed, clientCards + 2) || width < 300) return undefined;
+  const pitch = Math.floor(clamp((height - goodSide) / count, row, 1.4 * row));
+  const bottom = height - count * pitch;
+  // On a phone, the header has the guarantees indicator.
+  const top = gutter > 0 && width > MAX_PHONE_WIDTH ? TOOLBAR.height : 0;
+  const side = Math.min(width - gutter, bottom - top);
+  const wholeRow = { x: GAP / 2, y: bottom, width: width - GAP, height: pitch - 2 };
+  const cards: CardArea = {
+    kind: 'rows',
+    first: { ...wholeRow, width: (width - GAP / 2) / perRow - GAP / 2 },
+    pitch,
+    slotsPerColumn: count,
+    clientSlots: stack(wholeRow, pitch, clientCards),
+    capacity: perRow * (count - clientCards),
+    lines: 0,
+    scale,
+    corners: [
+      { x: 0, y: 0, width: gutter, height: Math.min(bottom, 170 * nodeScale) },
+      { x: width - INDICATOR_WIDTH, y: 0, width: top && INDICATOR_WIDTH, height: top },
+    ],
   };
+  return { side, centre: { x: Math.max(width / 2, gutter + side / 2), y: (top + bottom) / 2 }, cards };
 }
 
-function cardArea(
-  kind: CardArea['kind'],
-  first: Box,
-  pitch: number,
-  slotsPerColumn: number,
-  clients: number,
-  lines: number,
-  scale: number,
-  corners: readonly Box[],
-): CardArea {
-  const clientSlots = Array.from({ length: clients }, (_, i) => ({ ...first, y: first.y + i * pitch }));
-  const capacity = (kind === 'rows' ? 1 : 2) * slotsPerColumn - clients;
-  return { kind, first, pitch, slotsPerColumn, clientSlots, capacity, lines, scale, corners };
-}
+const stack = (first: Box, pitch: number, count: number): readonly Box[] =>
+  Array.from({ length: count }, (_, i) => ({ ...first, y: first.y + i * pitch }));
+
+/** The height of a card with one line below its heading. Its line to the ring starts halfway down. */
+export const baseHeight = ({ kind, first, scale }: CardArea): number =>
+  kind === 'rows' ? first.height : (CARD.heading + CARD.line + 4) * scale;
 
 /**
  * Gives each of `nodes` a slot. The columns follow the nodes clockwise, and each card is as level with its node as its
  * neighbours allow. A node that is not on the ring comes last. REQUIRES: at most `capacity` nodes, in clockwise order.
  */
 export function placeCards(
-  { kind, first, pitch, slotsPerColumn, clientSlots }: CardArea,
+  area: CardArea,
   { width, height, centre }: RingLayout,
   nodes: readonly NodeId[],
   points: ReadonlyMap<NodeId, Point>,
 ): ReadonlyMap<NodeId, Box> {
+  const { kind, first, pitch, slotsPerColumn, clientSlots } = area;
   const belowClients = first.y + clientSlots.length * pitch;
-  if (kind === 'rows') return new Map(nodes.map((node, i) => [node, { ...first, y: belowClients + i * pitch }]));
+  if (kind === 'rows') {
+    const perRow = Math.floor(width / first.width);
+    const slotAt = (i: number) => ({
+      ...first,
+      x: first.x + (i % perRow) * (first.width + GAP / 2),
+      y: belowClients + Math.floor(i / perRow) * pitch,
+    });
+    return new Map(nodes.map((node, i) => [node, slotAt(i)]));
+  }
   const at = (node: NodeId) => points.get(node) ?? { x: centre.x, y: height };
   const fromTop = (node: NodeId) => Math.atan2(centre.x - 1 - at(node).x, at(node).y - centre.y);
   const clockwise = nodes.toSorted((a, b) => fromTop(a) - fromTop(b));
@@ -144,7 +160,7 @@ export function placeCards(
   const split = clamp(onRight, nodes.length - slotsPerColumn + clientSlots.length, slotsPerColumn);
   const column = (members: readonly NodeId[], x: number, top: number) => {
     const sorted = members.toSorted((a, b) => at(a).y - at(b).y);
-    const level = sorted.map((node) => at(node).y - first.height / 3);
+    const level = sorted.map((node) => at(node).y - baseHeight(area) / 2);
     const last = Math.max(first.y + (slotsPerColumn - 1) * pitch, height - 2 * GAP - pitch);
     const tops = spreadAngles(level, pitch);
     return sorted.map((node, i): [NodeId, Box] => {

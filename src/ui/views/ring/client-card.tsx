@@ -65,7 +65,7 @@ export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain
           {via}
         </span>
       </div>
-      {hasValueLine && <p className="h-[1.7em] shrink-0 truncate">{value}</p>}
+      {hasValueLine && <p className="h-[1.7em] shrink-0 truncate">= {value}</p>}
       <div className={`${LINE} ${isRow ? 'h-auto! max-w-[65%]' : ''}`}>
         {slotsPart}
         {usedLines === 1 && outcomePart}

@@ -75,6 +75,8 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
 
 /** A healthy replica responds well within this fraction of the timeout, and needs no timer. */
 const USUAL_WAIT = 0.4;
+/** The line of an expired timer stays until this many timeouts after its message, to explain what is sent instead. */
+const EXPIRED_STAY = 1.9;
 
 /**
  * Returns a line for each wait whose message is lost or overdue, and a timer on the first that has not expired.
@@ -87,7 +89,7 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
     const elapsed = (at - sentAt) / 1000 / timeoutMs;
     const reach = end === undefined || end.how === 'delivered' ? undefined : lossPosition(message, end.how, end.at);
     const isLost = reach !== undefined && at >= sentAt + reach * (due - sentAt);
-    if ((!isLost && elapsed < USUAL_WAIT) || (elapsed > 1.5 && !hasTimedOut)) return [];
+    if ((!isLost && elapsed < USUAL_WAIT) || elapsed > (hasTimedOut ? EXPIRED_STAY : 1.5)) return [];
     const isOver = hasTimedOut && elapsed >= 1;
     const left = isStill
       ? `up to ${durationText(timeoutMs)}`

@@ -6,9 +6,9 @@ import { ignoreDoubleClick } from '../../browser/single-click';
 import { MarkedText } from '../../components/marked-text';
 import { Menu } from '../../components/menu';
 import { Popover } from '../../components/popover';
+import { WholeValue } from '../../components/whole-value';
 import { useActions, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { valuePreviewText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import { type CardNote, type CardValue, versionsHeld } from './card-content';
 import { CardFrame, cardTextWidth } from './card-frame';
@@ -103,7 +103,7 @@ export const NodeCard = memo(function NodeCard({ content, area, controls }: Node
 
 const notesText = (notes: readonly CardNote[]): string => notes.map(({ text }) => text).join(' · ');
 
-/** Fills the heading and then the lines that the values leave free. The last of those takes all remaining notes. */
+/** Fills the heading and then the lines that the values leave free. The card's tooltip has the notes that do not fit. */
 function arrangeNotes({ node, notes, values }: NodeCardContent, area: CardArea, buttonsWidth: number) {
   const width = area.first.width / area.scale - 18;
   const valuesWidth = area.kind === 'rows' ? values.reduce((sum, one) => sum + valueWidth(one), 0) : 0;
@@ -114,11 +114,12 @@ function arrangeNotes({ node, notes, values }: NodeCardContent, area: CardArea, 
   for (const note of notes) {
     const fits = (i: number) => cardTextWidth(notesText([...(lines[i] ?? []), note]), 400) <= (rooms[i] ?? 0);
     // The key count fills an otherwise empty card, and does not make a card with values taller.
-    if (note.isOptional && values.length > 0 && !fits(current)) continue;
+    if (note.isOptional && values.length > 0 && (!fits(current) || area.kind === 'rows')) continue;
     const startsBody = current === 0 && values.length === 0 && note.isOptional === true;
     if ((!fits(current) || startsBody) && current + 1 < rooms.length && (current === 0 || lines[current]?.length))
       current++;
-    lines[current]?.push(note);
+    if (fits(current) || note.tone !== 'plain' || (lines[current]?.length === 0 && area.kind === 'columns'))
+      lines[current]?.push(note);
   }
   return { heading: lines[0] ?? [], below: lines.slice(1).filter((line) => line.length > 0) };
 }
@@ -156,7 +157,7 @@ export const valueWidth = (value: CardValue): number =>
 const textWidthOfStatus = (word: string): number => (cardTextWidth(word) * 12) / 13;
 
 function Values({ content: { node, values, keyName }, isRow }: { content: NodeCardContent; isRow: boolean }) {
-  const layout = `flex min-w-0! gap-[0.15em] text-left ${isRow ? 'min-h-[1.85em]! max-w-[62%] items-center' : 'mr-[0.3em] min-h-0! flex-col'}`;
+  const layout = `flex min-w-0! gap-[0.15em] text-left ${isRow ? 'min-h-[1.85em]! max-w-[78%] items-center' : 'mr-[0.3em] min-h-0! flex-col'}`;
   const chips = values.map((value) => (
     <div
       key={`${value.status} ${value.short.text} ${values.indexOf(value)}`}
@@ -198,7 +199,7 @@ function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyNam
   return titled.map(({ version, title }) => (
     <div key={title}>
       <p className="text-xs text-ink-2">{title}</p>
-      <p className="font-mono wrap-anywhere">{valuePreviewText(version.value)}</p>
+      <WholeValue name={keyName} value={version.value} />
     </div>
   ));
 }

@@ -19,7 +19,7 @@ export function replicaWaits({ messages, nodes }: ClusterView, request: RequestV
     // A sender that has stopped or restarted since then has lost its timer.
     const sender = message && nodes.get(message.from);
     const isOver = message === undefined || sender?.state !== 'live' || sender.since > message.sentAt;
-    return isOver || (!hasTimedOut && closedAt !== undefined) ? [] : { message, hasTimedOut };
+    return isOver || closedAt !== undefined ? [] : { message, hasTimedOut };
   };
   const isAccepted = own.some(({ type, from }) => type === 'AcceptWrite' && from === handedTo);
   const awaited = handedTo === undefined || isAccepted || silent.includes(handedTo) ? [] : [handedTo];

@@ -6,8 +6,7 @@ import { useLab } from '../../context/lab-context';
 import { nodeColour } from '../../format/node-colours';
 import type { Annotations } from './annotations';
 import { type CardValue, cardNotes, cardValues } from './card-content';
-import { baseHeight } from './card-frame';
-import type { CardArea } from './card-layout';
+import { baseHeight, type CardArea } from './card-layout';
 import { ClientCard } from './client-card';
 import type { Box } from './label-placement';
 import { distanceToSegment } from './link-hits';
@@ -72,7 +71,7 @@ export function RingCards({ frame, area, scene, view, annotations, hidden }: Rin
 function fittingValues(view: ClusterView, area: CardArea, scene: RingScene, hidden: readonly string[]) {
   const { selectedKey, slots, hidesUserText } = scene;
   const width = area.first.width / area.scale;
-  const room = area.kind === 'rows' ? 0.55 * width : width - 22;
+  const room = area.kind === 'rows' ? Math.min(0.72 * width, Math.max(130, width - 180)) : width - 22;
   const naming = hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value';
   const isShown = ({ status }: CardValue) => !hidden.includes(status === 'hint' ? 'hint' : 'replica');
   let values = new Map<NodeId, readonly CardValue[]>();
@@ -109,7 +108,8 @@ const CardLines = memo(function CardLines({ frame, area, cards, clients }: CardL
       })}
       {clients.map(({ name, node, isCurrent }, i) => {
         const to = points.get(node);
-        if (to === undefined || !isCurrent) return null;
+        // From a row, the arrow would cross the whole ring.
+        if (to === undefined || !isCurrent || (isRows && frame.hasBand)) return null;
         const { path, via, end } = route(frame, anchorOf(area.clientSlots[i] ?? area.first), to);
         const degrees = (Math.atan2(end.y - via.y, end.x - via.x) * 180) / Math.PI;
         return (

@@ -180,12 +180,13 @@ function keyLabel(
   return [{ part: 'key', forms, angle: selectedKey.marks.angle }];
 }
 
+const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
 const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--warn)' };
 
-function availabilityLines(summary: SideSummary | undefined): readonly Line[] {
+function availabilityLines(summary: SideSummary | undefined, isShort: boolean): readonly Line[] {
   if (summary === undefined) return [];
   return (['read', 'write'] as const).map((op) => ({
-    text: availabilityLabel(op, summary),
+    text: isShort ? `${op} ${AVAILABILITY_MARKS[summary[op]]}` : availabilityLabel(op, summary),
     fill: AVAILABILITY_COLOURS[summary[op]],
     weight: 500,
   }));
@@ -197,10 +198,13 @@ function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden
   const regions = regionsOf(layout, angles, groups, isAtTokens);
   return regions.flatMap(({ group, labelAt, outline }, i) => {
     const isFirst = regions[i - 1]?.group !== group;
-    const availability = isFirst ? availabilityLines(summaries[groups.indexOf(group)]) : [];
+    const summary = isFirst ? summaries[groups.indexOf(group)] : undefined;
+    const [availability, marks] = [availabilityLines(summary, false), availabilityLines(summary, true)];
     const names = sides.length === 0 ? [`Datacenter ${group.name}`, group.name, group.shortName] : [group.name];
     const titles = hidden.includes('side-name') ? [[]] : names.map((text) => [{ text, weight: 700 }]);
-    const forms = titles.map((title) => [...title, ...availability]).filter((lines) => lines.length > 0);
+    const forms = [...titles.map((title) => [...title, ...availability]), availability, marks].filter(
+      (lines) => lines.length > 0,
+    );
     return {
       part: 'side',
       forms,

@@ -51,7 +51,7 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
     >
       <title>{props.description}</title>
       {emphasis === 'active' && (
-        <circle r={radius * 1.24} fill={live ? 'var(--accent)' : 'var(--bad)'} fillOpacity="0.2" />
+        <circle r={radius * 1.24} fill={live ? 'var(--accent)' : 'var(--bad)'} fillOpacity="0.15" />
       )}
       {selected && (
         <circle
