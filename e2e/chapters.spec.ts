@@ -148,12 +148,20 @@ test('on a phone, both customers’ cards show their ticket, each with an arrow 
 test('chapter 4 keeps its nodes in ring order when it hides the band', async ({ page }) => {
   const clockwise = () =>
     page.locator('[data-ring] [data-disc]').evaluateAll((discs) => {
-      const boxes = discs.map((disc) => ({ node: disc.parentElement?.dataset.node, box: disc.getBoundingClientRect() }));
-      const [x = 0, y = 0] = (['x', 'y'] as const).map((axis) => boxes.reduce((sum, { box }) => sum + box[axis] / 5, 0));
+      const boxes = discs.map((disc) => ({
+        node: disc.parentElement?.dataset.node,
+        box: disc.getBoundingClientRect(),
+      }));
+      const [x = 0, y = 0] = (['x', 'y'] as const).map((axis) =>
+        boxes.reduce((sum, { box }) => sum + box[axis] / 5, 0),
+      );
       const angleOf = (box: DOMRect) => Math.atan2(x - box.x, box.y - y);
       return boxes.sort((a, b) => angleOf(a.box) - angleOf(b.box)).map(({ node }) => node);
     });
-  for (const [step, bands] of [[3, 5], [4, 0]] as const) {
+  for (const [step, bands] of [
+    [3, 5],
+    [4, 0],
+  ] as const) {
     await page.goto(`/#chapter=4/${step}`);
     await expect(page.locator('[data-band]')).toHaveCount(bands);
     await expect.poll(clockwise).toEqual(['rome', 'oslo', 'cairo', 'paris', 'tokyo']);

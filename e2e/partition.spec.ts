@@ -37,11 +37,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('select cart:alice');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText([
-    'ink sibling',
-    'ink sibling',
-    'cup sibling',
-  ]);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['ink sibling', 'ink sibling', 'cup sibling']);
   await inPage(page, async (lab) => {
     await lab.heal();
     const isSent = () =>

@@ -87,7 +87,17 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   const first = { x, y: top + GAP, width: cardWidth, height: pitch - GAP };
   const clientSlots = stack(first, pitch, clientCards);
   const capacity = 2 * slotsPerColumn - clientCards;
-  const cards: CardArea = { kind: 'columns', first, pitch, slotsPerColumn, clientSlots, capacity, lines, scale, corners };
+  const cards: CardArea = {
+    kind: 'columns',
+    first,
+    pitch,
+    slotsPerColumn,
+    clientSlots,
+    capacity,
+    lines,
+    scale,
+    corners,
+  };
   return { side, centre, cards };
 }
 
