@@ -29,7 +29,7 @@ describe('the ring layout', () => {
     }
   });
 
-  it('shows status labels for five nodes on a phone, and draws up to 64 nodes individually', () => {
+  it('shows names inside five nodes on a phone, and draws up to 64 nodes individually', () => {
     expect(layoutRing(390, 640, 5).size).toBe('name');
     expect(layoutRing(735, 640, 32).size).toBe('name');
     expect(layoutRing(735, 640, 64).size).not.toBe('heat');

@@ -62,7 +62,7 @@ export interface RingStyle {
 export function layoutRing(width: number, height: number, nodeCount: number, style: RingStyle = {}): RingLayout {
   const { hasBand = true, nodeScale = 1, isCompact = false } = style;
   const side = Math.max(MIN_SIDE, Math.min(width, height));
-  const outer = side / 2 - (hasBand && !isCompact ? clamp(side * 0.06, 25, 44) : 4);
+  const outer = side / 2 - (hasBand && !isCompact ? clamp(side * 0.06, side < 300 ? 25 : 30, 44) : 4);
   const inner = outer - (hasBand ? clamp(outer * 0.05, 7, 14) : 0);
   const gap = hasBand ? clamp(inner * 0.08, 7, 24) : clamp(inner * 0.13, 9, 34);
   const orbitFor = (radius: number): number => inner - gap - radius;
