@@ -4,7 +4,6 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['scripts/smoke/*.smoke.ts'],
-    tags: [{ name: 'long' }],
     silent: 'passed-only',
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -16,14 +16,16 @@ async function findProblems(lesson: Lesson): Promise<readonly string[]> {
 
 const lessons = [DEMO, ...LESSONS].map((given) => validateLesson(given));
 
-it.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
-  'the lesson %s plays without problems',
-  async (_name, lesson) => {
-    expect(await findProblems(lesson)).toEqual([]);
-  },
-);
+const SAMPLE = ['demo', 'key-value-model', 'vector-clocks', 'read-repair'];
 
-it('a built-in lesson produces a run that replays to the same trace', async () => {
+for (const lesson of lessons) {
+  const tags = SAMPLE.includes(lesson.name) ? [] : ['long'];
+  it(`the lesson ${lesson.name} plays without problems`, { tags }, async () => {
+    expect(await findProblems(lesson)).toEqual([]);
+  });
+}
+
+it('a built-in lesson produces a run that replays to the same trace', { tags: 'long' }, async () => {
   for (const lesson of lessons.filter(({ name }) => ['consistent-hashing', 'sloppy-quorums'].includes(name))) {
     const { run } = await narrateLesson(lesson);
     const lab = await replay(run);

@@ -261,15 +261,13 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
     'keeps siblings through a partition, hinted handoff, a restart and a reload, with the same trace as Node.js',
     mainJob,
   );
-  const long = { tags: ['long'] };
-  const options = { tags: name === 'Chromium' ? [] : ['long'] };
-  it('produces the same trace as Node when a merge function overflows the stack', long, stackOverflow);
-  it('previews a function typed into the merge editor', long, mergeEditor);
-  it('replays a link from an earlier release to its recorded trace hash', long, releasedLink);
-  it('grades an exercise', options, exercise);
-  it('plays a lesson to its end', options, lesson);
-  it('keeps the address and Back working when views change faster than history may', long, rapidViewChanges);
-  it('joins a live class as a student, votes, rejoins and edits the cart', long, studentPage);
+  it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
+  it('previews a function typed into the merge editor', mergeEditor);
+  it('replays a link from an earlier release to its recorded trace hash', releasedLink);
+  it('grades an exercise', exercise);
+  it('plays a lesson to its end', lesson);
+  it('keeps the address and Back working when views change faster than history may', rapidViewChanges);
+  it('joins a live class as a student, votes, rejoins and edits the cart', studentPage);
   // e2e/offline.spec.ts covers offline use in Chromium.
-  if (name !== 'Chromium') it('reloads, and opens the editor and a lesson, with the server stopped', long, offline);
+  if (name !== 'Chromium') it('reloads, and opens the editor and a lesson, with the server stopped', offline);
 });

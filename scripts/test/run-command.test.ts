@@ -60,7 +60,9 @@ test.runIf(!isWindows)('runCommand does not kill a slow command that keeps print
   expect({ succeeded, passedMs }).toEqual({ succeeded: true, passedMs: 5_400 });
 });
 
-test('runCommand kills a command’s descendants, including those in other process groups', async () => {
+test('runCommand kills a command’s descendants, including those in other process groups', {
+  tags: 'long',
+}, async () => {
   const child =
     'require("child_process").spawn(process.execPath, ["-e", "setInterval(() => {}, 1000)"], { detached: true })';
   const { succeeded, said } = await run(

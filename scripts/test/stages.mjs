@@ -51,7 +51,6 @@ const QUICK = [
   { name: 'build', title: 'Page build', args: ['--if-changed'] },
   { name: 'unit:quick', title: 'Unit and integration tests in Node', runner: vitestRunner('quick') },
   { name: 'e2e:quick', title: 'Main flows in Chromium', args: ['--grep=@main'], ...END_TO_END },
-  { name: 'smoke:quick', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner('quick') },
   { name: 'types', title: 'Types' },
   { name: 'lint', title: 'Lint and format' },
   { name: 'imports', title: 'Import rules' },
@@ -68,7 +67,7 @@ const LONG = [
     ...END_TO_END,
   },
   { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },
-  { name: 'smoke:long', title: 'More flows in Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner('long') },
+  { name: 'smoke', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner() },
   { name: 'torture', title: 'Browsers killed while writing', ...ON_BUILT_PAGE },
   {
     name: 'sqlite',

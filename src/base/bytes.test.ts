@@ -4,7 +4,9 @@ import { ByteWriter } from './byte-writer';
 import { hexOf, textOf, utf8 } from './bytes';
 
 describe('the byte codecs', () => {
-  it('encode short and long strings of any Unicode characters as TextEncoder does, and decode them back', () => {
+  it('encode short and long strings of any Unicode characters as TextEncoder does, and decode them back', {
+    tags: 'long',
+  }, () => {
     const texts = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 200 }),
       fc.string({ unit: 'binary-ascii', maxLength: 200 }),

@@ -38,7 +38,7 @@ test.each([
   ['cart-template.json', [], 2, /^Invalid mergeFunction/],
   ['missing.json', [], 2, /missing\.json/],
   ['thousand-decimals.json', ['--json'], 3, /"verdict": "inconclusive"/],
-])('check-merge %s %j exits with %i', async (file, options, exit, output) => {
+])('check-merge %s %j exits with %i', { tags: 'long' }, async (file, options, exit, output) => {
   expect(await run('check-merge', file, ...options)).toEqual({ exit, output: expect.stringMatching(output) });
 });
 

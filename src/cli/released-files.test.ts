@@ -47,7 +47,7 @@ test.each([
   ['file in format 1', released('b12e556/lesson.json')],
   ['file in format 2', released('00dde93/lesson.json')],
   ['link', links[2] ?? ''],
-])('a lesson %s from an earlier release plays, and its claims hold', async (_, source) => {
+])('a lesson %s from an earlier release plays, and its claims hold', { tags: 'long' }, async (_, source) => {
   const { steps } = await play(source);
   expect(steps.length).toBeGreaterThan(0);
   expect(steps.flatMap(({ wrong }) => wrong)).toEqual([]);

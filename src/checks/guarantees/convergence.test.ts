@@ -35,7 +35,7 @@ describe('checkConvergence', () => {
     expect(violationMessages(written('n2 n3').by('n3', unreadable).by('n3', repaired), checkConvergence)).toEqual([]);
   });
 
-  it('ignores a missing key if the node started with too many keys to list in the trace', () => {
+  it('ignores a missing key if the node started with too many keys to list in the trace', { tags: 'long' }, () => {
     const countViolations = (otherKeys: number): number => {
       const trace = put(opened({}, 2), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
       for (const holder of ['n1', 'n2']) trace.by(holder, stored('k', 'n1:1', [sibling('n1:1', 'a')]));

@@ -39,7 +39,7 @@ describe('the linearization search', () => {
     expect(refused).toBeGreaterThan(500);
   });
 
-  it('reports the earliest time at which the history stops being linearizable', () => {
+  it('reports the earliest time at which the history stops being linearizable', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.array(anyOperation, { maxLength: 6 }), (history) => {
         const at = linearizabilityOfHistory(history)[0]?.violation?.at;
@@ -98,7 +98,7 @@ describe('the linearization search', () => {
     expect(outcomeOf([...open, ...reads, operation('get v7', 300, 301)], 5000)).toBe('not-linearizable');
   });
 
-  it('finds a stale read late in a long history without backtracking through all of it', () => {
+  it('finds a stale read late in a long history without backtracking through all of it', { tags: 'long' }, () => {
     const puts = Array.from({ length: 1600 }, (_, i) => operation(`put v${i % 8}`, (i >> 3) * 2, (i >> 3) * 2 + 1));
     const stale = operation('get v1', 502, 503);
     const history = [...puts, operation('put new', 500, 501), stale];

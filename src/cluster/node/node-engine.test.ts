@@ -20,7 +20,7 @@ describe('the cluster’s storage settings (rule 34)', () => {
     expect(tablesWith(512)).toBeGreaterThan(3);
   });
 
-  it('decide how tables are compressed (rule 35)', () => {
+  it('decide how tables are compressed (rule 35)', { tags: 'long' }, () => {
     const tableBytes = (compression: 'none' | 'snappy'): number => {
       const settings = { nodes: 3, memtableBytes: 2_048, compression };
       const run = new ClusterRun(runOptions(settings), new InProcessExecutor({ boot: prepareBoot }));

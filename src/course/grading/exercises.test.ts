@@ -26,7 +26,7 @@ describe.each(EXERCISES)('the exercise $name', (exercise) => {
     expect(work.commands.flatMap(({ command }) => forbiddenReason(exercise.actions, command) ?? [])).toEqual([]);
   });
 
-  it('explains why an attempt fails', () => {
+  it('explains why an attempt fails', { tags: 'long' }, () => {
     expect(checkGoalWithSeed(workOf(exercise, tried.nearMiss, tried.nearMissChoice), 1)).toMatchObject({
       holds: false,
       says: expect.stringMatching(tried.reason),

@@ -80,7 +80,7 @@ describe('concurrent callers', () => {
     await lab.close();
   });
 
-  it('get their responses if pause() is called while whenIdle() is waiting', async () => {
+  it('get their responses if pause() is called while whenIdle() is waiting', { tags: 'long' }, async () => {
     const lab = await labAt(FAST); // the wall clock is frozen, so play() does not advance lab time
     await lab.play();
     const asked = Promise.all([lab.client('phone').put('a', 1), lab.load({ clients: 2, durationMs: 5000 })]);

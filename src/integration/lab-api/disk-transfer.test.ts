@@ -109,7 +109,7 @@ describe('importing a disk', () => {
     expect(one.events({ kind: 'DiskImported' })).toHaveLength(1);
   });
 
-  it('rejects invalid archives and leaves the node unchanged', async () => {
+  it('rejects invalid archives and leaves the node unchanged', { tags: 'long' }, async () => {
     const lab = await filledLab();
     const zip = await lab.exportDisk('n1');
     await expect(lab.importDisk('n1', zip)).rejects.toMatchObject({ code: 'node-runs' });

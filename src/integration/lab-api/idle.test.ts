@@ -71,7 +71,7 @@ describe('whenIdle', () => {
 });
 
 describe('a paused lab', () => {
-  it('warns once if a request is awaited while nothing advances the clock', async () => {
+  it('warns once if a request is awaited while nothing advances the clock', { tags: 'long' }, async () => {
     const lab = await create();
     const warnings: string[] = [];
     lab.on('warning', (message) => warnings.push(message));

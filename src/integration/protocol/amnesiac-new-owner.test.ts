@@ -14,7 +14,9 @@ async function runUntilEvent(lab: ObservableLab, kind: 'RangesReceived' | 'RingA
   expect(lab.events({ kind, node }).length).toBeGreaterThan(before);
 }
 
-it('a cp node that is wiped while joining serves no reads until it has rebuilt its new ranges', async () => {
+it('a cp node that is wiped while joining serves no reads until it has rebuilt its new ranges', {
+  tags: 'long',
+}, async () => {
   const lab = await create(CONFIG, { seed: 3 });
   await lab.replaceNode('n3', { id: 'n4', seed: 'n2' });
   await lab.setLink('n4', 'n1', SLOW, { oneWay: true });

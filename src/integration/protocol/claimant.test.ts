@@ -91,7 +91,9 @@ describe('a change that a partitioned claimant suspends, but its successor compl
 });
 
 describe('a failed claimant election (rule 33)', () => {
-  it('does not stop the nodes that voted from following the current claimant after the candidate dies', async () => {
+  it('does not stop the nodes that voted from following the current claimant after the candidate dies', {
+    tags: 'long',
+  }, async () => {
     const lab = await create({}, { seed: 1 });
     await lab.partition([
       ['n2', 'n4'],
@@ -143,7 +145,7 @@ describe('after a disk wipe (rules 31, 33)', () => {
     await lab.close();
   });
 
-  it('a node follows later ring changes, and the cluster becomes idle (swarm seed 20)', async () => {
+  it('a node follows later ring changes, and the cluster becomes idle (swarm seed 20)', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 4, antiEntropy: true, antiEntropyIntervalMs: 500 });
     await lab.addNode();
     await lab.whenIdle();
@@ -160,7 +162,9 @@ describe('after a disk wipe (rules 31, 33)', () => {
     await lab.close();
   });
 
-  it('a node that missed a join counts the new node as a voter when it runs for claimant (swarm seed 24)', async () => {
+  it('a node that missed a join counts the new node as a voter when it runs for claimant (swarm seed 24)', {
+    tags: 'long',
+  }, async () => {
     const lab = await createPopulatedLab({ nodes: 3 });
     await lab.partition([['n3'], ['n1', 'n2']]);
     await lab.wipe('n3');

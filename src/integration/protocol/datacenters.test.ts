@@ -40,6 +40,7 @@ describe('with 80 ms between regions (rules 44, 45)', () => {
     ['isolateDatacenter', 'asia', 'healDatacenter', THREE_REGIONS],
   ] as const)(
     '`local_quorum` requests stay fast and survive %s(%s); `each_quorum` requests are slow and then fail',
+    { tags: 'long' },
     async (fail, dc, repair, preset) => {
       const lab = await create(preset);
       const expectLevels = async (isRegionUp: boolean) => {
@@ -130,7 +131,9 @@ it('fallbacks come only from the datacenter of the absent replica (rule 42)', as
   expect((await lab.put('k', 2, { via, w: 'local_quorum', pw: 'local_quorum' })).outcome).toBe('unknown');
 });
 
-it('links between datacenters keep their latency after setLink, a node join and a reload (rule 43)', async () => {
+it('links between datacenters keep their latency after setLink, a node join and a reload (rule 43)', {
+  tags: 'long',
+}, async () => {
   const sessions = new Sessions();
   const first = await sessions.create(SMALL);
   await first.addNode({ dc: 'b' });
@@ -153,7 +156,9 @@ it('links between datacenters keep their latency after setLink, a node join and 
   expect(await (await replay(parseRun(serialiseRun(run)))).traceHash()).toBe(run.trace);
 });
 
-it('a run with per-request quorums and datacenter faults replays from a file and from a share link', async () => {
+it('a run with per-request quorums and datacenter faults replays from a file and from a share link', {
+  tags: 'long',
+}, async () => {
   const lab = await create(SMALL);
   const steps = [
     { put: ['k', 1], pw: 1, w: 'each_quorum' },

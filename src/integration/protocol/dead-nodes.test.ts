@@ -11,7 +11,7 @@ async function expectMembers(lab: ObservableLab, members: readonly string[]): Pr
 }
 
 describe('a ring change does not depend on the node that accepted it (rule 32)', () => {
-  it('a node joins even if the member it contacted dies', async () => {
+  it('a node joins even if the member it contacted dies', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.addNode({ seed: 'n3' });
     await lab.kill('n3');
@@ -19,7 +19,9 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
     await expectAllKeys(lab);
   });
 
-  it('a removed node leaves even if all its peers were replaced while it was partitioned', async () => {
+  it('a removed node leaves even if all its peers were replaced while it was partitioned', {
+    tags: 'long',
+  }, async () => {
     const lab = await createPopulatedLab({ nodes: 3, n: 2, r: 1, w: 2 });
     await lab.partition([['n3']]);
     await lab.removeNode('n3');
@@ -32,7 +34,7 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
     await expectAllKeys(lab);
   });
 
-  it('a removal completes even if the only node that received the request dies', async () => {
+  it('a removal completes even if the only node that received the request dies', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 5 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -44,7 +46,9 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
     await expectAllKeys(lab);
   });
 
-  it('a join to a full ring is not rejected, but waits for a pending node removal to make room', async () => {
+  it('a join to a full ring is not rejected, but waits for a pending node removal to make room', {
+    tags: 'long',
+  }, async () => {
     const lab = await createPopulatedLab({ nodes: 4, placement: 'equal-partitions', partitions: 4 });
     await lab.partition([['n1']]);
     await lab.removeNode('n4');
@@ -59,7 +63,7 @@ describe('a ring change does not depend on the node that accepted it (rule 32)',
 });
 
 describe.each(['ap', 'cp'] as const)('when a dead node blocks a ring change in %s mode (rule 33)', (consistency) => {
-  it('replacing the dead node runs first, so the blocked change can complete', async () => {
+  it('replacing the dead node runs first, so the blocked change can complete', { tags: 'long' }, async () => {
     const lab = await createPopulatedLab({ nodes: 6, consistency });
     await lab.kill('n4');
     await lab.removeNode('n1');

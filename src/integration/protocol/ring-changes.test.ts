@@ -160,7 +160,9 @@ describe('a node whose disk is wiped while it takes over key ranges (rules 31, 3
     await lab.close();
   });
 
-  it('receives the ranges again before the ring change completes, if it is wiped after streaming', async () => {
+  it('receives the ranges again before the ring change completes, if it is wiped after streaming', {
+    tags: 'long',
+  }, async () => {
     const lab = await createPopulatedLab({ nodes: 5, n: 2, r: 1, w: 2 });
     await lab.setLink('n5', 'n3', { latency: { minMs: 4000, maxMs: 4000 } }, { oneWay: true }); // n3 finishes last
     await lab.removeNode('n5');
@@ -200,7 +202,9 @@ describe('a cp coordinator that missed a ring change (rules 18, 32)', () => {
 });
 
 describe('a node that gains a range in cp mode (rules 18, 32)', () => {
-  it('waits until it has streamed the range from two replicas, because one may lack acknowledged writes', async () => {
+  it('waits until it has streamed the range from two replicas, because one may lack acknowledged writes', {
+    tags: 'long',
+  }, async () => {
     const keys = Array.from({ length: 12 }, (_, i) => `key ${i}`);
     const lab = await create({ consistency: 'cp', nodes: 3, readRepair: false, antiEntropy: false }, { seed: 32 });
     const receivedFrom = (): (readonly string[])[] =>

@@ -59,7 +59,9 @@ describe('a branch of a resumed cluster', () => {
     await lab.close();
   });
 
-  it('matches the parent’s trace up to any fork point, even before a reload, and can be branched again', async () => {
+  it('matches the parent’s trace up to any fork point, even before a reload, and can be branched again', {
+    tags: 'long',
+  }, async () => {
     const sessions = new Sessions();
     const first = await sessions.create({}, 5);
     await first.put('k', 'one');

@@ -21,7 +21,7 @@ function replayed({ settings, seed, commands, until }: Run): string {
 }
 
 describe('a run', () => {
-  it('round-trips through a file', async () => {
+  it('round-trips through a file', { tags: 'long' }, async () => {
     const lab = await create({ nodes: 6, r: 1, conflicts: 'merge' }, { seed: 9 });
     await lecture(lab);
     await lab.put('bytes', new Uint8Array([0, 255, 7]));

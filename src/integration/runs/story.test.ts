@@ -88,7 +88,7 @@ it('explains siblings once, however many replicas receive them', async () => {
   `);
 });
 
-it('says why the value that anti-entropy brings replaces the old one', async () => {
+it('says why the value that anti-entropy brings replaces the old one', { tags: 'long' }, async () => {
   const play = async (lab: ObservableLab) => {
     await lab.kill('n5');
     await lab.client('phone').put('cart', 'ink');
@@ -123,7 +123,7 @@ it('tells how a Merkle comparison narrows down a missed write, and what that sav
   `);
 });
 
-it('follows one round of a rebuild, and summarises the others', async () => {
+it('follows one round of a rebuild, and summarises the others', { tags: 'long' }, async () => {
   const story = await narrate(async (lab) => {
     await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key${i}`, i)));
     await lab.runFor(1000);
@@ -227,7 +227,7 @@ it('states one total for the keys that a join moves', async () => {
   );
 });
 
-it('says that a join waits only if it is blocked', async () => {
+it('says that a join waits only if it is blocked', { tags: 'long' }, async () => {
   let briefWaits = 0;
   // The claimant reports a wait only if its periodic check falls into the join.
   for (let ms = 0; ms < 1000 && briefWaits === 0; ms += 40) {
@@ -248,7 +248,7 @@ it('says that a join waits only if it is blocked', async () => {
   expect(blocked).toContainEqual(expect.stringMatching(/^The ring change waits: a majority must adopt/));
 });
 
-it('narrates gossip and flushes only in their own views', async () => {
+it('narrates gossip and flushes only in their own views', { tags: 'long' }, async () => {
   const play = async (lab: ObservableLab) => {
     for (let i = 0; i < 60; i++) await lab.put(`key${i}`, 'x'.repeat(1500));
     await lab.runFor(5000);

@@ -57,7 +57,9 @@ const inOrder = (stored: readonly StoredKey[]): readonly StoredKey[] =>
     values: [first, ...others].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) as never,
   }));
 
-it('JSON and CSV exports round-trip special characters, siblings and data on a dead node', async () => {
+it('JSON and CSV exports round-trip special characters, siblings and data on a dead node', {
+  tags: 'long',
+}, async () => {
   const lab = await create({ nodes: 5 }, { seed: 7 });
   for (const [key, value] of AWKWARD) await lab.put(key, value);
   await lab.put('cart', ['pen']);

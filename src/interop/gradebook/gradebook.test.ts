@@ -185,7 +185,9 @@ it('oversized, nested and damaged zips are reported without stopping the grading
   );
 });
 
-it('if a student uploads again under a different id, the higher-scoring submission is graded and flagged', async () => {
+it('if a student uploads again under a different id, the higher-scoring submission is graded and flagged', {
+  tags: 'long',
+}, async () => {
   const later = submissionText(ASSIGNMENT, { name: 'Ann Lee', id: '1a' }, {}, 2000);
   const { students, files } = await grade({
     'leeann_1_10_a.json': solvedBy('Ann Lee', 'a1'),
@@ -207,7 +209,9 @@ it('every group member gets a grade when an older Moodle exports one copy of the
   expect(fill(sheet, gradebook).text).toBe(sheet.replaceAll(',\n', ',3\n'));
 });
 
-it('the number in a Moodle path is matched to an account only if the path names a student, not a group', async () => {
+it('the number in a Moodle path is matched to an account only if the path names a student, not a group', {
+  tags: 'long',
+}, async () => {
   const file = solvedBy('Zoë', 'z1');
   const sheet = 'Identifier,Full name,Grade\nParticipant 3,???,';
   expect(fill(sheet, await grade({ 'Zoë Roe_3_assignsubmission_file/a.json': file })).filled).toBe(1);

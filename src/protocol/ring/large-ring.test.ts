@@ -21,7 +21,9 @@ it('TokenIndex finds the first ring token at or after a given token, wrapping ar
   }
 });
 
-it('a node that joins 10,000 others takes about 1/10,001 of the token space on average (rule 5)', () => {
+it('a node that joins 10,000 others takes about 1/10,001 of the token space on average (rule 5)', {
+  tags: 'long',
+}, () => {
   const settings = settingsFrom({ nodes: 10_000 });
   const { tokens, arcOf } = createRing(settings);
   let taken = 0;

@@ -25,7 +25,7 @@ describe('the ring (rules 2, 3)', () => {
 });
 
 describe('the preference list (rule 4)', () => {
-  it('is the same when it is recomputed after eviction from the cache', () => {
+  it('is the same when it is recomputed after eviction from the cache', { tags: 'long' }, () => {
     const ring = createRing(settingsFrom({ nodes: 2500, tokensPerNode: 1 }));
     const tokens = ring.tokens.slice(0, 1800).map(({ token }) => token);
     const first = tokens.slice(0, 5).map((token) => ring.walk(token));

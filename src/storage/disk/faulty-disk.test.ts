@@ -130,6 +130,7 @@ describe('reading a damaged table (rule 37)', () => {
   // These positions avoid a file's last chunk, which has no next chunk to swap with.
   it.each([0, 0.3, 0.5, 0.99])(
     'never returns wrong data when two adjacent chunks are swapped at relative position %d',
+    { tags: 'long' },
     (chunk) => neverReturned({ kind: 'Damage', store: 'sst', how: 'swapped', chunk, offset: 0 }, 40_000),
   );
 });

@@ -6,7 +6,7 @@ import { memoryDisk } from './memory-disk';
 
 describeDisk('memory', memoryDisk);
 
-it('a memory disk can list a log file of 200,000 chunks', () => {
+it('a memory disk can list a log file of 200,000 chunks', { tags: 'long' }, () => {
   const session = expectSync(memoryDisk().open());
   const chunks = 200_000;
   const value = Uint8Array.of(1);

@@ -1,3 +1,4 @@
+// @module-tag long
 import { memoryDisk } from '../disk/memory-disk';
 import { describeLevel } from '../testing/level-suite';
 

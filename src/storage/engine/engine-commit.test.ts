@@ -172,7 +172,7 @@ describe('the engine (rule 34)', () => {
     expect(sessions).toBe(0);
   });
 
-  it('exports a consistent state during concurrent commits and flushes', async () => {
+  it('exports a consistent state during concurrent commits and flushes', { tags: 'long' }, async () => {
     const disk = slowDisk(memoryDisk(), randomStream(3, 'export'));
     const engine = await openEngine(disk, { memtableBytes: 50, onEvent: () => undefined });
     let appended = 0;

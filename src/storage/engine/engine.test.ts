@@ -169,7 +169,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('an engine (rules 34, 37)', () => {
-  it('matches a model map through random appends, commits, kills and restarts', () => {
+  it('matches a model map through random appends, commits, kills and restarts', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), fc.integer({ min: 1, max: 3_000 }), (steps, memtableBytes) => {
         const disk = memoryDisk();

@@ -177,7 +177,7 @@ describe('an iterator', () => {
     expect(firstKeys(down, 9)).toEqual([]);
   });
 
-  it('reads blocks lazily', () => {
+  it('reads blocks lazily', { tags: 'long' }, () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 2_000_000 });
     for (let n = 0; n < 15_000; n++)

@@ -26,7 +26,7 @@ describe("the commit log in LevelDB's format (rule 34)", () => {
     expect(hexOf(logOf([utf8('foo')]).bytes)).toBe('dd5fb37a030001666f6f');
   });
 
-  it('reads back the records that were written, whatever their sizes', () => {
+  it('reads back the records that were written, whatever their sizes', { tags: 'long' }, () => {
     const size = fc.oneof(
       fc.nat(200),
       fc.integer({ min: LOG_BLOCK_BYTES - 30, max: LOG_BLOCK_BYTES + 30 }),

@@ -92,7 +92,7 @@ describe('recovery (rule 37)', () => {
 });
 
 describe('recovery drops a torn last record (rule 37)', () => {
-  it('wherever the log is truncated, and later writes are kept', () => {
+  it('wherever the log is truncated, and later writes are kept', { tags: 'long' }, () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk);
     const ends = [1, 2, 3].map((n) => {

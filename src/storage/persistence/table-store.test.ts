@@ -72,7 +72,9 @@ function removeChunks(disk: Disk, file: number, from: number): void {
 }
 
 describe('the table store (rule 35)', () => {
-  it('reads flushed and compacted tables, which use different chunk sizes, before and after a restart', () => {
+  it('reads flushed and compacted tables, which use different chunk sizes, before and after a restart', {
+    tags: 'long',
+  }, () => {
     const { disk, model } = filledDisk(10_000);
     const sizes = chunkSizes(disk);
     expect(sizes).toContain(FLUSHED_CHUNK_BYTES);

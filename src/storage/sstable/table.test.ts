@@ -63,7 +63,9 @@ const userKeys = fc.uniqueArray(fc.uint8Array({ minLength: 1, maxLength: 12 }), 
 });
 
 describe('SSTables (rule 34)', () => {
-  it('aligned to disk chunks return every entry, and each get of a small entry reads only one chunk', () => {
+  it('aligned to disk chunks return every entry, and each get of a small entry reads only one chunk', {
+    tags: 'long',
+  }, () => {
     const sizes = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 400 });
     fc.assert(
       fc.property(sizes, (lengths) => {

@@ -31,7 +31,7 @@ const heartbeats = (count: number) => {
 };
 
 describe('TraceLog', () => {
-  it('returns the same cluster state after moving n events forward and back', () => {
+  it('returns the same cluster state after moving n events forward and back', { tags: 'long' }, () => {
     fc.assert(
       fc.property(randomTrace({ minLength: 1, maxLength: 120 }), fc.nat(120), fc.nat(120), (events, start, n) => {
         const log = new TraceLog(ROOMY);
@@ -173,7 +173,9 @@ describe('TraceLog', () => {
     const shiftToSessionStart = (events: readonly LabEvent[]): LabEvent[] =>
       events.map((event) => ({ ...event, at: labTime(event.at + START_MS * 1000) }));
 
-    it('keeps each session’s state separate, and does not renumber the current session’s events', () => {
+    it('keeps each session’s state separate, and does not renumber the current session’s events', {
+      tags: 'long',
+    }, () => {
       const traces = fc.tuple(
         randomTrace({ minLength: 1, maxLength: 60 }),
         randomTrace({ minLength: 1, maxLength: 60 }),

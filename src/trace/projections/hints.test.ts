@@ -86,7 +86,7 @@ describe('the trace’s hints projection', () => {
     ]);
   });
 
-  it('lists at most 20,000 hints, while each node’s hint count stays exact', () => {
+  it('lists at most 20,000 hints, while each node’s hint count stays exact', { tags: 'long' }, () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_HINTS; i++) trace.by('n3', hintStored(`k${i}`, i + 1, 'n3:1'));
     expect([hints(trace).held.size, hints(trace).held.has('n3 n1 k0'), held(trace)]).toEqual([20_000, false, 20_001]);

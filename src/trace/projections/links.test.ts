@@ -38,7 +38,7 @@ describe('the trace’s links projection', () => {
     ).toBe(0);
   });
 
-  it('keeps at most 100,000 links', () => {
+  it('keeps at most 100,000 links', { tags: 'long' }, () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_LINKS; i++) trace.by('lab', { kind: 'LinkCut', from: n1, to: node(`m${i}`) });
     const { cut } = foldOf(trace.events).links;

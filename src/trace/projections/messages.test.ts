@@ -56,7 +56,7 @@ describe('the trace’s messages projection', () => {
     expect(counts).toMatchObject({ events: 4, messagesSent: 2, messagesDelivered: 1, messagesLost: 1 });
   });
 
-  it('keeps the last 4,000 finished messages and at most 50,000 in flight', () => {
+  it('keeps the last 4,000 finished messages and at most 50,000 in flight', { tags: 'long' }, () => {
     const trace = new TraceBuilder();
     for (let i = 0; i <= MAX_ENDED; i++) trace.by('n1', sent(`a${i}`)).by('n2', delivered(`a${i}`));
     for (let i = 0; i <= MAX_IN_FLIGHT; i++) trace.by('n1', sent(`b${i}`));

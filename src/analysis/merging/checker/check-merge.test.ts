@@ -56,7 +56,7 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
   [/^Inconclusive.\n\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
   [/^Inconclusive.\n\nNever tested: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
   [/^Counterexample.*overdrawn/, { model: { ...COUNTER.model, invariant: (n) => n >= 0 || 'overdrawn' } }],
-])('the checker’s report on a counter merge matches %s', async (expected, input) => {
+])('the checker’s report on a counter merge matches %s', { tags: 'long' }, async (expected, input) => {
   expect((await check({ ...COUNTER, ...input })).text).toMatch(expected);
 });
 
@@ -73,7 +73,9 @@ describe('a merge function for a number of unknown type', () => {
   });
 });
 
-it('the report lists the kinds of value that the checker did not generate, such as null', async () => {
+it('the report lists the kinds of value that the checker did not generate, such as null', {
+  tags: 'long',
+}, async () => {
   const { notChecked } = await check({
     base: { owner: 'ann', due: 'May', low: -1, high: 3 },
     siblings: [

@@ -328,7 +328,9 @@ describe('a node whose disk fills up while it runs (rule 34)', () => {
   });
 });
 
-it('a node crashes once when a write does not fit on its disk, then is read-only until space is freed (rule 34)', () => {
+it('a node crashes once when a write does not fit on its disk, then is read-only until space is freed (rule 34)', {
+  tags: 'long',
+}, () => {
   let room = Number.POSITIVE_INFINITY;
   const isTooLarge = (writes: readonly DiskWrite[]): boolean =>
     writes.reduce((sum, write) => sum + ('value' in write ? write.value.length : 0), 0) > room;

@@ -156,7 +156,7 @@ describe('a log replayed with another seed or other settings', () => {
     return run;
   }
 
-  it('preserves each client’s request order and uses the contexts received in the replay', () => {
+  it('preserves each client’s request order and uses the contexts received in the replay', { tags: 'long' }, () => {
     fc.assert(
       fc.property(
         fc.array(step, { minLength: 4, maxLength: 12 }),

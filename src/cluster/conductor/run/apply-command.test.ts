@@ -18,7 +18,7 @@ describe('a run rejects', () => {
     return 'accepted';
   };
 
-  it('too many open requests, and a duplicate request', () => {
+  it('too many open requests, and a duplicate request', { tags: 'long' }, () => {
     const run = openRun();
     const requests = Array.from({ length: 100_001 }, (_, i) => get(i, 'cart'));
     expect(codeOf(() => run.checkCanApply(requests))).toBe('too-many-requests');
@@ -28,7 +28,7 @@ describe('a run rejects', () => {
     expect(codeOf(() => run.checkCanApply([get(1, 'a')]))).toBe('duplicate-request');
   });
 
-  it('a command log that is too long, is out of order or names an unknown node', () => {
+  it('a command log that is too long, is out of order or names an unknown node', { tags: 'long' }, () => {
     const log = Array.from({ length: 1_000_000 }, () => ({ at: labTime(5), command: kill('n1') }));
     expect(codeOf(() => openRun(OPTIONS, log).checkCanApply([kill('n1')]))).toBe('log-full');
     expect(codeOf(() => openRun(OPTIONS, [...log, ...log]))).toBe('log-full');

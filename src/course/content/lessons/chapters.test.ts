@@ -83,7 +83,8 @@ const MISTAKES: Readonly<Record<ChapterName, readonly (readonly [readonly Move[]
   ],
 };
 
-describe.each(CHAPTERS)('chapter $number, $name', ({ name }) => {
+describe.each(CHAPTERS)('chapter $number, $name', ({ number, name }) => {
+  const tags = number <= 3 ? [] : ['long'];
   const lesson = lessons.find((each) => each.name === name);
   if (lesson === undefined) throw new Error(`there is no lesson ${name}`);
   const last = lesson.steps.length - 1;
@@ -97,7 +98,7 @@ describe.each(CHAPTERS)('chapter $number, $name', ({ name }) => {
       if (ask !== undefined) expect(ask.answers.filter(({ why }) => why === undefined)).toHaveLength(1);
   });
 
-  it('ends with a checked task that doing nothing does not solve, but the solution does', async () => {
+  it('ends with a checked task that doing nothing does not solve, but the solution does', { tags }, async () => {
     const task = lesson.steps[last]?.task;
     expect(task?.isChecked).toBe(true);
     expect(await verdictAfter([])).toBeUndefined();
@@ -105,7 +106,7 @@ describe.each(CHAPTERS)('chapter $number, $name', ({ name }) => {
     expect((await verdictAfter(task?.solution ?? []))?.isMet).toBe(true);
   });
 
-  it('explains each mistake differently, from its run', async () => {
+  it('explains each mistake differently, from its run', { tags }, async () => {
     const texts = new Set<string | undefined>();
     for (const [moves, fact] of MISTAKES[name]) {
       const verdict = await verdictAfter(moves);

@@ -41,7 +41,7 @@ async function runWithFaults(seed: number, afterStep: (lab: ObservableLab) => Pr
 
 const SEEDS = inject('sweeps') === 'whole' ? [1, 2, 3, 4, 5, 6] : [6];
 
-it.each(SEEDS)('the Merkle view shows the hashes that the nodes exchange: seed %i', async (seed) => {
+it.each(SEEDS)('the Merkle view shows the hashes that the nodes exchange: seed %i', { tags: 'long' }, async (seed) => {
   const taken: Inspected<ReturnType<typeof survey>>[] = [];
   const lab = await runWithFaults(seed, async (running) => {
     taken.push(await running.inspect(survey()));
