@@ -53,8 +53,6 @@ const QUICK = [
   { name: 'e2e:quick', title: 'Main flows in Chromium', args: ['--grep=@main'], ...END_TO_END },
   { name: 'types', title: 'Types' },
   { name: 'lint', title: 'Lint and format' },
-  { name: 'imports', title: 'Import rules' },
-  { name: 'dead', title: 'Dead code' },
 ];
 
 /** @type {readonly Stage[]} */
@@ -68,7 +66,14 @@ const LONG = [
   },
   { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },
   { name: 'smoke', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner() },
+  {
+    name: 'firefox',
+    title: 'Contract tests in Firefox',
+    skipReason: () => whyUnavailable('firefox'),
+    runner: vitestRunner('quick'),
+  },
   { name: 'torture', title: 'Browsers killed while writing', ...ON_BUILT_PAGE },
+  { name: 'package', title: 'The installed package', ...ON_BUILT_PAGE, runner: vitestRunner() },
   {
     name: 'sqlite',
     title: "Contract tests on Chromium's SQLite",
@@ -76,13 +81,9 @@ const LONG = [
     skipReason: () => whyUnavailable('sqlite'),
     runner: vitestRunner('quick'),
   },
-  {
-    name: 'firefox',
-    title: 'Contract tests in Firefox',
-    skipReason: () => whyUnavailable('firefox'),
-    runner: vitestRunner('quick'),
-  },
-  { name: 'package', title: 'The installed package', ...ON_BUILT_PAGE, runner: vitestRunner() },
+  // These short stages use the cores that the last browser stages leave idle.
+  { name: 'imports', title: 'Import rules' },
+  { name: 'dead', title: 'Dead code' },
 ];
 
 /** @type {readonly Stage[]} */
