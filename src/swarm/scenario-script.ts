@@ -41,14 +41,19 @@ export function requestStep(
   time: number,
   id: string,
   key: string,
-  op: 'get' | 'delete' | { put: string },
+  op: 'get' | 'delete' | { put: string; w?: number },
   via?: NodeId,
 ): PlanStep {
   const common = { request: requestId(id), key, context: undefined };
   const asked =
     typeof op === 'string'
       ? { ...common, op }
-      : { ...common, op: 'put' as const, value: { type: 'string' as const, text: op.put } };
+      : {
+          ...common,
+          op: 'put' as const,
+          value: { type: 'string' as const, text: op.put },
+          ...(op.w && { quorum: { w: op.w } }),
+        };
   return { ...stepAt(time, { kind: 'Request', request: asked, via }), client: 99 };
 }
 

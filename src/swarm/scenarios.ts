@@ -121,23 +121,29 @@ const slowLinks: Scenario = {
   },
 };
 
-/** A node is removed while down, and returns after its keys have been deleted and purged. Size limits are tiny. */
+/**
+ * A node is removed while down, and returns after its keys have been deleted and purged. Size limits are tiny. Under
+ * last-write-wins, it also holds writes that no other node has seen, and clients read through it as it returns.
+ */
 const longAbsence: Scenario = {
-  configure: (random) => ({
+  configure: (random, { consistency }) => ({
     ...(random.chance(0.25) ? { nodes: 3, n: 2, r: 1, w: 2 } : { nodes: random.integer(4, 5), n: 3, r: 2, w: 2 }),
     ...{ conflicts: 'siblings', versioning: 'dotted', clockLimit: 100, readRepair: true },
     ...{ tombstoneReap: random.chance(0.8) ? 'confirmed' : 'grace-only', tombstoneGraceMs: random.integer(100, 2000) },
+    ...(random.chance(0.5) && consistency !== 'cp' ? { conflicts: 'last-write-wins' } : {}),
   }),
   script({ random, settings, nodes, start, suspectUs }) {
     const [absent, ...others] = nodes as [NodeId, ...NodeId[]];
     const keys = Array.from({ length: 12 }, (_, i) => `old ${i}`);
     const requestUs = usFromMs(2 * settings.requestTimeoutMs);
-    const removed = start + requestUs;
+    const isLww = settings.conflicts === 'last-write-wins';
+    const removed = start + (isLww ? 2 : 1) * requestUs;
     const deleted = removed + 3 * suspectUs;
     const purged = deleted + 2 * requestUs + usFromMs(settings.tombstoneGraceMs) + 6 * suspectUs;
     // The absent node must discard its data if its peers evict their purge records. Allow that only if the settings
     // tolerate a disk loss. Otherwise (N = 2), replace all its peers, to test that new owners inherit those records.
     const mayExpire = toleratedDiskLosses(settings, true) > 0;
+    const returned = purged + (mayExpire ? 0 : 2 * suspectUs);
     const absence = [
       ...keys.flatMap((key, i) => [
         requestStep(start, `put${i}`, key, { put: key }),
@@ -159,8 +165,20 @@ const longAbsence: Scenario = {
       ...absence,
       stepAt(removed, { kind: 'RemoveNode', node: absent }),
       ...(mayExpire ? [] : others.flatMap((node) => joinSteps(purged, `${node}b`, others, node))),
-      stepAt(purged + (mayExpire ? 0 : 2 * suspectUs), { kind: 'Start', node: absent }),
+      stepAt(returned, { kind: 'Start', node: absent }),
     ];
+    if (isLww) {
+      const links = twoWayLinks([absent], others);
+      const unseen = [
+        stepAt(start + requestUs, { kind: 'Cut', links }),
+        ...keys.flatMap((key, i) => [
+          { ...requestStep(start + requestUs, `unseen${i}`, key, { put: `unseen ${i}`, w: 1 }, absent), client: 98 },
+          ...(i % 2 === 0 ? [requestStep(returned, `back${i}`, key, 'get', absent)] : []),
+        ]),
+        stepAt(removed, { kind: 'Heal', links }),
+      ];
+      return { steps: [...steps, ...unseen], isQuiet: random.chance(0.5) };
+    }
     const small = { unownedKeys: random.integer(1, 4), scanRecords: random.integer(1, 4) };
     const limits = mayExpire ? { ...small, purgedKeys: random.integer(1, 3) } : small;
     return { steps, limits, mayLose: mayExpire ? [absent] : [], isQuiet: random.chance(0.5) };

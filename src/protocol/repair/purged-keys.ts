@@ -13,9 +13,10 @@ import { type Core, trace } from '../core';
 import type { WriteEntry } from '../outputs';
 import { decodePurged, encodePurged, purgedRecordKey } from '../records';
 import type { Settings } from '../settings';
-import { covers, mergeClocks, sameDot } from '../versions/clock';
+import { type Clock, covers, mergeClocks, sameDot } from '../versions/clock';
 import type { Sibling, VersionSet } from '../versions/version-set';
 import type { PurgedKey } from './purged-key';
+import { graceEndMs } from './tombstone';
 
 const preventsResurrection = ({ tombstoneReap }: Settings): boolean => tombstoneReap === 'confirmed';
 
@@ -83,30 +84,15 @@ export function recoverPurgedKeys(
 }
 
 /** Emits KeyResurrected, once, if the version set has values that a purged tombstone had deleted. */
-export function traceResurrection(core: Core, key: string, { siblings }: VersionSet): void {
+export function traceResurrection(core: Core, key: string, set: VersionSet): void {
   const purged = core.purgedKeys.get(key);
   if (purged === undefined) return;
-  const resurrected = siblings.filter((one) => one.value !== undefined && isDeletedBy(core, purged.tombstone, one));
+  const resurrected = set.siblings.filter(
+    (one) => one.value !== undefined && isDeletedBy(core, purged.tombstone, one, set.clock),
+  );
   if (resurrected.length === 0) return;
   forgetPurge(core, key);
   trace(core, { kind: 'KeyResurrected', key, dots: resurrected.map(({ dot }) => dot), reapedAt: purged.at });
-}
-
-/**
- * True if every version that a former owner hands off loses to a tombstone whose purge all home replicas confirmed.
- * Under last-write-wins the timestamps alone decide: a removed node may hold a value that no home replica ever saw, and
- * the tombstone's clock does not cover such a value.
- */
-export function areAllVersionsPurged(core: Core, key: string, { siblings }: VersionSet): boolean {
-  const tombstone = purgedTombstone(core, key);
-  return tombstone !== undefined && siblings.every((one) => losesMergeWith(core, tombstone, one));
-}
-
-/** True if the versions all lose to the key's purged tombstone, but `withoutDeletedSiblings` would keep one of them. */
-export function wouldUndoPurge(core: Core, key: string, set: VersionSet): boolean {
-  const tombstone = purgedTombstone(core, key);
-  if (tombstone === undefined || !areAllVersionsPurged(core, key, set)) return false;
-  return set.siblings.some((one) => !isDeletedBy(core, tombstone, one));
 }
 
 /** Returns the key's purged tombstone, which hides older versions. Always undefined with `grace-only` purging. */
@@ -124,19 +110,27 @@ export function withoutDeletedSiblings(
   existing?: VersionSet | undefined,
 ): VersionSet {
   if (tombstone === undefined) return set;
-  const left = set.siblings.filter((one) => !isDeletedBy(core, tombstone, one));
+  const left = set.siblings.filter((one) => !isDeletedBy(core, tombstone, one, set.clock));
   if (left.length === set.siblings.length) return set;
   probe('deletion-recalled');
   const siblings = left.length > 0 || existing !== undefined ? left : tombstone.siblings;
   return { ...set, clock: mergeClocks(set.clock, tombstone.clock), siblings };
 }
 
-// True if the tombstone supersedes the sibling. This merges the two instead of comparing clocks, because a truncated
-// clock may not cover every version that it replaced (rule 14). Under last-write-wins, a version that the tombstone
-// does not cover is kept, because clock skew can give a later write an earlier timestamp.
-function isDeletedBy(core: Core, tombstone: VersionSet, sibling: Sibling): boolean {
-  if (core.settings.conflicts === 'last-write-wins' && !covers(tombstone.clock, sibling.dot)) return false;
+// The one definition of a deleted version (rule 28): it was written before the tombstone could be purged, and it loses a
+// merge with the tombstone. A merge is used instead of comparing clocks, because a truncated clock may not cover every
+// version that it replaced (rule 14). Only under last-write-wins can a later write lose, through clock skew.
+function isDeletedBy(core: Core, tombstone: VersionSet, sibling: Sibling, clock: Clock): boolean {
+  if (core.settings.conflicts === 'last-write-wins' && !predatesPurge(core, tombstone, sibling, clock)) return false;
   return losesMergeWith(core, tombstone, sibling);
+}
+
+// Uses the lab times in the vector clocks, not this node's time of the purge, so that all replicas decide alike. The
+// tombstone's clock has entries from after the grace period if the key was written or deleted again before its purge.
+function predatesPurge({ settings }: Core, tombstone: VersionSet, { dot }: Sibling, clock: Clock): boolean {
+  const writtenMs = clock.find(({ actor }) => actor === dot.actor)?.timeMs ?? 0;
+  const limitMs = Math.max(graceEndMs(settings, tombstone), ...tombstone.clock.map(({ timeMs }) => timeMs));
+  return covers(tombstone.clock, dot) || writtenMs < limitMs;
 }
 
 function losesMergeWith({ versioning }: Core, tombstone: VersionSet, sibling: Sibling): boolean {

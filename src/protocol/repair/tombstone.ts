@@ -10,14 +10,19 @@ export const isTombstone = ({ siblings }: VersionSet): boolean =>
 export const maxRequestLifetimeUs = ({ requestTimeoutMs, replicaTimeoutMs }: Core['settings']): number =>
   usFromMs(requestTimeoutMs + 2 * replicaTimeoutMs);
 
-/** Returns the earliest time at which a tombstone may be purged, if this node stores it or reads it at start-up now. */
-export function earliestPurgeTime(core: Core, { clock, siblings }: VersionSet): number {
+/** Returns the lab time at which the tombstone's grace period ends. */
+export function graceEndMs({ tombstoneGraceMs }: Core['settings'], { clock, siblings }: VersionSet): number {
   const actors = new Set(siblings.map(({ dot }) => dot.actor));
   const deletedMs = clock.reduce(
     (latest, pair) => (actors.has(pair.actor) ? Math.max(latest, pair.timeMs) : latest),
     0,
   );
-  const graceOver = usFromMs(deletedMs + core.settings.tombstoneGraceMs);
+  return deletedMs + tombstoneGraceMs;
+}
+
+/** Returns the earliest time at which a tombstone may be purged, if this node stores it or reads it at start-up now. */
+export function earliestPurgeTime(core: Core, tombstone: VersionSet): number {
+  const graceOver = usFromMs(graceEndMs(core.settings, tombstone));
   if (core.settings.tombstoneReap === 'grace-only') return graceOver;
   const tail = maxRequestLifetimeUs(core.settings);
   return Math.max(graceOver, core.now) + tail;

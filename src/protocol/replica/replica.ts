@@ -11,7 +11,7 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { usesOutdatedRing, writeUsesOutdatedRing } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAwaitingRebuild } from '../repair/amnesia';
-import { purgedTombstone, withoutDeletedSiblings, wouldUndoPurge } from '../repair/purged-keys';
+import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
 import { purgedCounterOf, raiseCounterFloor } from '../versions/counter-floor';
@@ -42,8 +42,6 @@ export function onRepairReplica(core: Core, { key, set }: RepairReplica): void {
 }
 
 export function onDeliverHint(core: Core, from: NodeId, { key, set }: DeliverHint): void {
-  // A purge does not wait for a removed node's hints. That node deletes this one when it hands off its keys.
-  if (!core.ring.nodes.includes(from) && wouldUndoPurge(core, key, set)) return;
   mergeIntoReplica(core, key, set, 'hint-delivery', {
     release: (clock) => send(core, from, { kind: 'AcknowledgeHint', key, clock }),
   });
@@ -84,6 +82,7 @@ export interface MergeCallbacks {
   readonly onNotStored?: (own: VersionSet | undefined) => void;
 }
 
+/** Every version from another node enters a replica here, so this is where purged deletes are applied (rule 28). */
 export function mergeIntoReplica(
   core: Core,
   key: string,
@@ -94,10 +93,9 @@ export function mergeIntoReplica(
   const mergeUnderLock = (lock: LockedKey): void =>
     readOwnReplica(lock, (own) => {
       if (shouldCancel?.() === true) return;
-      const untruncated = core.versioning.merge(
-        own ?? EMPTY_SET,
-        withoutDeletedSiblings(core, purgedTombstone(core, key), set, own),
-      );
+      const purged = purgedTombstone(core, key);
+      const incoming = withoutDeletedSiblings(core, purged, set, own);
+      const untruncated = core.versioning.merge(own ?? EMPTY_SET, incoming);
       const { set: merged, emitTruncation } = truncateForStorage(core, key, untruncated);
       if (own !== undefined && sameSets(own, merged) && !core.unreadableKeys.has(key)) {
         probe('nothing-new');
@@ -111,7 +109,7 @@ export function mergeIntoReplica(
         lock.afterRelease(() => onNotStored?.(own));
         return;
       }
-      const overruled = core.versioning.overruled(own ?? EMPTY_SET, set);
+      const overruled = core.versioning.overruled((incoming === set ? own : purged) ?? EMPTY_SET, set);
       const emitStored = (): void => {
         if (!core.metricsOnly)
           trace(core, {

@@ -2,7 +2,6 @@
 // Sender and receiver must have the same ring with no change in progress; otherwise each could treat the other as the
 // owner and both delete the key. An owner that later loses ownership hands the key off in turn.
 import { type NodeId, usFromMs } from '../../base/ids';
-import { probe } from '../../base/probe';
 import { type Core, read, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { onHintReadFailed } from '../handoff/handoff';
@@ -11,7 +10,6 @@ import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
 import { syncRingWithPeer } from '../membership/ring-adoption';
 import { dataKey, decodeHint, decodeSet, encodeText, hintKey, IDENTITY_KEY } from '../records';
-import { areAllVersionsPurged } from '../repair/purged-keys';
 import { traceUnreadable } from '../repair/unreadable-records';
 import { mergeIntoReplica } from '../replica/replica';
 import { writeReplica } from '../replica/replica-store';
@@ -116,11 +114,6 @@ export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandO
   if (!syncRingWithPeer(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
   const acknowledge = (): void =>
     send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
-  if (areAllVersionsPurged(core, key, set)) {
-    probe('handed-off-purged');
-    acknowledge();
-    return;
-  }
   mergeIntoReplica(core, key, set, 'handed-off', { release: acknowledge });
 }
 
