@@ -54,6 +54,8 @@ const TEXTS = {
     `the ring changed during the request, to version ${ring}: ${mayBeStored ? 'the write may have taken effect' : 'nothing is stored'}; send the request again`,
   'not-a-home-replica': (node: string, key: string, ring: string) =>
     `the ring has changed: in ring version ${ring}, ${node} is not a home replica of ${key}; send the request again`,
+  'coordinator-abandoned': (node: string) =>
+    `${node} was abandoned, so its data no longer counts: send the request through another node`,
   'not-a-member': (node: string) =>
     `${node} is not a member of its current ring: send the request through another node`,
   overloaded: (node: string, limit: number) =>
@@ -139,7 +141,8 @@ const TEXTS = {
 
   // Why a node crashed or cannot use its disk.
   error: (message: string) => message,
-  'removal-expired': () => 'it was removed too long ago, and its data could resurrect deleted values',
+  'removal-expired': () => 'it was removed too long ago, and its data could resurrect deleted or overwritten values',
+  'node-abandoned': () => 'it was given up as lost in a cp cluster, so its data could overwrite later writes',
   'event-queue-full': (limit: number) =>
     `${limit} events are queued at this node, which is the limit. Start it again and send fewer requests at once.`,
   'disk-open-timed-out': () => 'The disk could not be opened in time. Start the node again.',

@@ -7,7 +7,7 @@ import { type Core, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import type { ClientRequest } from '../inputs';
 import { datacenterOf, isInLocalDatacenter, isMember } from '../membership/current-ring';
-import { isHealthy } from '../membership/health';
+import { isFencedOff, isHealthy } from '../membership/health';
 import { isStrict } from '../quorum-kind';
 import { quorumField, quorumSizeFor, type RequestQuorum, resolveQuorum } from '../quorum-levels';
 import { isAwaitingRebuild } from '../repair/amnesia';
@@ -47,8 +47,8 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     rejectRequest(core, rejected, 0, overload);
     return;
   }
-  if (!isMember(core)) {
-    rejectRequest(core, rejected, 0, reasonFor('not-a-member', core.self));
+  if (!isMember(core) || isFencedOff(core, core.self)) {
+    rejectRequest(core, rejected, 0, reasonFor(isMember(core) ? 'coordinator-abandoned' : 'not-a-member', core.self));
     return;
   }
   const quorum = given && resolveQuorum(core.settings, op, given.quorum, datacenterOf(core, core.self));

@@ -16,4 +16,11 @@ export const isDown = (core: Core, node: NodeId): boolean =>
 export const isAbandoned = ({ ringState }: Core, node: NodeId): boolean =>
   ringState.configuration.abandoned?.includes(node) === true;
 
+/**
+ * `cp`: true if the node is abandoned. Writes since then were ordered without its versions and may have lower counters,
+ * so it must not serve, repair or hand off any of them (rule 33).
+ */
+export const isFencedOff = (core: Core, node: NodeId): boolean =>
+  core.settings.consistency === 'cp' && isAbandoned(core, node);
+
 export const canBeClaimant = (core: Core, node: NodeId): boolean => isHealthy(core, node) && !isAbandoned(core, node);

@@ -34,6 +34,7 @@ import {
 } from './claimant';
 import { onClaimRing, onPromiseRing, tickElection } from './claimant-election';
 import { hasNotAcknowledgedRing, isMember, isRingCommitted, otherMembers } from './current-ring';
+import { isFencedOff } from './health';
 import { mayNeedToReproposeChange, requestRingIfOutdated, sendProposals, tickRingRequests } from './proposal-delivery';
 import { adoptRingIfNewer, onAdoptRing, onAskRing, traceRing } from './ring-adoption';
 import type { RingMessage } from './ring-messages';
@@ -124,9 +125,11 @@ export function startRing(core: Core): void {
 
 /** Runs periodic ring maintenance: proposals, elections, range transfers and leaving. Called every gossip interval. */
 export function tickRing(core: Core): void {
-  if (isExpiredNode(core.ringState.configuration, core.self)) {
-    probe('expired-node-ignored');
-    trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(reasonFor('removal-expired')) });
+  const isDiscarded = isFencedOff(core, core.self) && isLeaving(core);
+  if (isDiscarded || isExpiredNode(core.ringState.configuration, core.self)) {
+    probe(isDiscarded ? 'abandoned-node-returned' : 'expired-node-ignored');
+    const reason = reasonFor(isDiscarded ? 'node-abandoned' : 'removal-expired');
+    trace(core, { kind: 'CopiesLeftBehind', ...reasonFields(reason) });
     emitLeave(core);
     return;
   }
@@ -161,12 +164,12 @@ function requestRingFromContact(core: Core): void {
 }
 
 /**
- * Rejects a message from an expired node (one that was removed so long ago that its data is unsafe) and replies with
- * the current ring. Returns true if the message must be ignored.
+ * Rejects a message from a node whose data is unsafe, because it was removed too long ago or abandoned in `cp`, and
+ * replies with the current ring. Returns true if the message must be ignored.
  */
 export function rejectIfExpired(core: Core, from: NodeId, { kind }: Message): boolean {
   const { configuration: ring } = core.ringState;
-  if (!isExpiredNode(ring, from) || ELECTION_MESSAGES.has(kind)) return false;
+  if (!(isExpiredNode(ring, from) || isFencedOff(core, from)) || ELECTION_MESSAGES.has(kind)) return false;
   send(core, from, { kind: 'AdoptRing', ring });
   return true;
 }

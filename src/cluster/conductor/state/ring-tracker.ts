@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import { describeReason } from '../../../base/reasons';
+import { toleratedDiskLosses } from '../../../protocol/loss-budget';
 import { MAX_PROPOSALS } from '../../../protocol/membership/ring-state';
 import {
   configurationOf,
@@ -103,10 +104,22 @@ export class RingTracker {
   /** Continues the newest ring in a new term, without the votes of the abandoned nodes. Returns that ring. */
   appoint(claimant: NodeId, term: number): KnownRing {
     const { epoch, extras } = this.#newest;
-    const abandoned = this.#abandoned.size > 0 && { extras: { ...extras, abandoned: [...this.#abandoned] } };
+    const abandoned = this.#abandoned.size > 0 && {
+      extras: { ...extras, abandoned: [...this.#abandoned], ...this.#expiryByAbandonment(claimant) },
+    };
     this.#recovery = { ...this.#newest, term, epoch: epoch + 1, claimant, ...abandoned };
     this.#adopt(this.#recovery);
     return this.#recovery;
+  }
+
+  // If abandoning nodes can lose a `cp` write, a node that was removed earlier may hold that write. Its handoff would
+  // overwrite later ones, so it expires (rule 33). A removed claimant must stay to finish the ring change.
+  #expiryByAbandonment(claimant: NodeId): { expired: number } | undefined {
+    const { changes, extras } = this.#newest;
+    const losses = new Set([...this.#abandoned, ...(extras?.unfilled ?? [])]).size;
+    const mayLoseWrites = this.#settings.consistency === 'cp' && losses > toleratedDiskLosses(this.#settings, false);
+    const expires = mayLoseWrites && this.hasPendingAbandonment && changes.length > 0;
+    return expires && !this.isRemovedFromRing(claimant) ? { expired: changes.length } : undefined;
   }
 
   #adopt({ term, epoch, claimant, changes, change, queue, extras }: KnownRing): void {
