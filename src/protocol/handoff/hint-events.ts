@@ -1,5 +1,6 @@
 // Trace events for hinted handoff (rule 26).
 import type { NodeId } from '../../base/ids';
+import type { Clock } from '../versions/clock';
 import type { SiblingSummary } from '../versions/version-set';
 
 export type HandoffEvent =
@@ -8,6 +9,8 @@ export type HandoffEvent =
       readonly key: string;
       readonly owner: NodeId;
       readonly siblings: readonly SiblingSummary[];
+      /** The hint's vector clock. The trace hash does not cover it. */
+      readonly clock?: Clock;
       /** The number of hints that this node now holds. */
       readonly held: number;
     }

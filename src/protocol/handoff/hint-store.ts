@@ -39,7 +39,7 @@ export function prepareHintWrite(
   const siblings = summariseSiblings(set.siblings);
   return {
     value: encodeHint({ storedAtMs, set }),
-    event: () => ({ kind: 'HintStored', key, owner, siblings, held: core.hints.held }),
+    event: () => ({ kind: 'HintStored', key, owner, siblings, clock: set.clock, held: core.hints.held }),
   };
 }
 

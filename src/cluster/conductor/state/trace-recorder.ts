@@ -28,10 +28,11 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
 
 /**
  * Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash.
- * Omits a ring's `extras`, which earlier releases did not trace.
+ * Omits a ring's `extras` and a hint's `clock`, which earlier releases did not trace.
  */
 function hashedFormOf(event: LabEvent): object {
   if (event.kind === 'RingAdopted') return { ...event, extras: undefined };
+  if (event.kind === 'HintStored') return { ...event, clock: undefined };
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
   const reason = 'reasonData' in event ? event.reasonData : undefined;
