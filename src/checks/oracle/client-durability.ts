@@ -1,7 +1,8 @@
-// Checks, as a client would, that acknowledged writes survive (rules 9, 10, 28). The only inputs are requests, responses
-// and injected faults. Each key's writes are compared with its last complete read: any get in `ca`, or a get with `all`
-// that every node answered while the cluster was free of faults. For `cp`, see linearizability.ts.
+// Checks, as a client would, that acknowledged writes survive (rules 9, 10, 28). The only inputs are requests, their
+// coordinators, responses and injected faults. Each key's writes are compared with its last complete read: any get in
+// `ca`, or a get with `all` that every node answered in a cluster free of faults. For `cp`, see linearizability.ts.
 import { getOrInsert, groupBy } from '../../base/collections';
+import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import type { TracedRequest } from '../../trace/events/traced-requests';
@@ -23,6 +24,8 @@ interface KeyEvidence {
   readonly read: ResponseEvent;
   /** The versions that the read returned, without tombstones. */
   readonly values: readonly SiblingSummary[];
+  /** Returns the puts that may have created a version. */
+  readonly sourcesOf: (version: SiblingSummary) => readonly Write[];
 }
 
 /** Returns what the read shows to be wrong with an acknowledged write, or undefined. */
@@ -41,7 +44,7 @@ export function checkClientDurability(run: Run): CheckResult {
       return { ...received, acknowledgedAt: answered?.outcome === 'ok' ? answered.at : Number.POSITIVE_INFINITY };
     });
     const values = (read.siblings ?? []).filter(({ value }) => value !== undefined);
-    const evidence = { requests, writes, read, values };
+    const evidence = { requests, writes, read, values, sourcesOf: versionSources(run.settings, requests, writes) };
     const problemOf =
       run.settings.conflicts === 'last-write-wins' ? timestampTest(run, evidence) : siblingTest(run.settings, evidence);
     for (const write of writes.filter(({ acknowledgedAt }) => acknowledgedAt < call.at)) {
@@ -68,6 +71,36 @@ function completeReadTest({ events, settings, healedAt }: Run): (request: Traced
     (settings.consistency === 'ca' || (all === true && at >= healedAt && answeredByAll.has(request)));
 }
 
+const versionName = ({ dot, value }: SiblingSummary): string => `${versionId(dot)} ${value?.digest}`;
+
+// Several puts may write the same value, so the value alone does not identify a version's put. That put was called
+// before any response showed the version. With siblings, a put's response includes its own version, so if it shows only
+// one new version with that value, no other put created it.
+function versionSources(
+  { conflicts }: Settings,
+  requests: readonly TracedRequest[],
+  writes: readonly Write[],
+): KeyEvidence['sourcesOf'] {
+  const shownAt = new Map<string, number>();
+  const firstShownAt = (version: SiblingSummary): number =>
+    shownAt.get(versionName(version)) ?? Number.POSITIVE_INFINITY;
+  for (const { at = 0, siblings = [] } of requests.map(({ answered }) => ({ ...answered })))
+    for (const version of siblings) shownAt.set(versionName(version), Math.min(at, firstShownAt(version)));
+  const creators = new Map<string, RequestId>();
+  for (const { received, answered } of conflicts === 'last-write-wins' ? [] : requests) {
+    if (received.op !== 'put' || answered?.outcome !== 'ok') continue;
+    const [own, ...others] = (answered.siblings ?? []).filter(
+      (version) => version.value?.digest === received.value?.digest && firstShownAt(version) >= received.at,
+    );
+    if (own !== undefined && others.length === 0) creators.set(versionName(own), received.request);
+  }
+  const byDigest = groupBy(writes, ({ value }) => value?.digest);
+  return (version) =>
+    (version.value === undefined ? [] : (byDigest.get(version.value.digest) ?? [])).filter(
+      ({ at, request }) => at <= firstShownAt(version) && (creators.get(versionName(version)) ?? request) === request,
+    );
+}
+
 const contextId = (context: Clock): string => context.map(versionId).sort().join(' ');
 
 const MAX_PREVIEW = 40;
@@ -80,9 +113,9 @@ const purgeableDeletes = (settings: Settings, { writes, read }: KeyEvidence): re
   writes.filter(({ op, at }) => op === 'delete' && graceEndOf(settings, at) <= read.at);
 
 /** True if `grace-only` permits the value to return: it was put before a delete whose grace period is over. */
-function mayBeResurrected(settings: Settings, evidence: KeyEvidence, { value }: SiblingSummary): boolean {
+function mayBeResurrected(settings: Settings, evidence: KeyEvidence, version: SiblingSummary): boolean {
   if (settings.tombstoneReap !== 'grace-only') return false;
-  const putAt = evidence.writes.find((write) => write.value?.digest === value?.digest)?.at ?? 0;
+  const putAt = evidence.sourcesOf(version)[0]?.at ?? 0;
   return purgeableDeletes(settings, evidence).some(({ acknowledgedAt }) => putAt <= acknowledgedAt);
 }
 
@@ -97,11 +130,11 @@ function siblingTest(settings: Settings, evidence: KeyEvidence): WriteTest {
     for (const { actor } of context) actors.add(actor);
   }
   const seenBy = ({ context = [] }: Write) => shownWith.get(contextId(context));
-  const accounted = accountedValues(evidence, seenBy);
+  const accounted = accountedWrites(evidence, seenBy);
   // Plain and truncated clocks cause false siblings (rule 14). A clock is not truncated below its limit.
   const hasExactClock = settings.versioning === 'dotted' && actors.size < settings.clockLimit;
   return (write) => {
-    if (write.op === 'put' && !accounted.has(write.value?.digest))
+    if (!accounted.has(write))
       return `returned ${valueText(values)}, and no surviving write had seen ${valueText([write])}`;
     const replaced = new Set(hasExactClock ? seenBy(write)?.map(({ dot }) => versionId(dot)) : []);
     const back = values.filter((one) => replaced.has(versionId(one.dot)) && !mayBeResurrected(settings, evidence, one));
@@ -109,36 +142,40 @@ function siblingTest(settings: Settings, evidence: KeyEvidence): WriteTest {
   };
 }
 
-/** Returns the digests of the values that the read returned, and of those that they or a delete replaced. */
-function accountedValues(
-  { writes, values }: KeyEvidence,
+/** Returns the deletes, the puts whose versions the read returned, and the puts that any of these replaced. */
+function accountedWrites(
+  { writes, values, sourcesOf }: KeyEvidence,
   seenBy: (write: Write) => readonly SiblingSummary[] | undefined,
-): ReadonlySet<string | undefined> {
-  const writesOf = groupBy(writes, ({ value }) => value?.digest ?? 'tombstone');
-  const accounted = new Set([undefined, ...values.map(({ value }) => value?.digest)]);
-  for (const digest of accounted) {
-    for (const write of writesOf.get(digest ?? 'tombstone') ?? []) {
-      // A context that no response in this trace returned may cover any earlier write.
-      for (const { value } of seenBy(write) ?? writes.filter(({ at }) => at <= write.at)) accounted.add(value?.digest);
-    }
+): ReadonlySet<Write> {
+  const accounted = new Set([...writes.filter(({ op }) => op === 'delete'), ...values.flatMap(sourcesOf)]);
+  for (const write of accounted) {
+    // A context that no response in this trace returned may cover any earlier write.
+    for (const replaced of seenBy(write)?.flatMap(sourcesOf) ?? writes.filter(({ at }) => at <= write.at))
+      accounted.add(replaced);
   }
   return accounted;
 }
 
-// Under last-write-wins, a write may lose only to one that could have a later timestamp. A timestamp is some node's
-// clock between the write's call and its acknowledgement.
+// Under last-write-wins, a write may lose only to one that could have a later timestamp. A timestamp is the
+// coordinator's clock between the write's call and its acknowledgement.
 function timestampTest(run: Run, evidence: KeyEvidence): WriteTest {
-  const { settings, olderThanTrace } = run;
-  const { writes, values, read } = evidence;
-  const offsetsDuring = clockOffsetRange(run.events);
-  const mayBeat = (winner: Write, loser: Write): boolean => {
-    const until = Math.min(winner.acknowledgedAt, read.at);
-    return (
-      until + offsetsDuring(winner.at, until).maxUs >= loser.at + offsetsDuring(loser.at, loser.acknowledgedAt).minUs
-    );
+  const { settings, olderThanTrace, events } = run;
+  const { writes, values, read, sourcesOf } = evidence;
+  const offsetsDuring = clockOffsetRange(events);
+  const coordinations = groupBy(
+    events.filter((event) => event.kind === 'CoordinationStarted').filter(({ key }) => key === read.key),
+    ({ request }) => request,
+  );
+  const timestampRange = ({ request, node, at, acknowledgedAt }: Write): readonly [min: number, max: number] => {
+    const nodes = (coordinations.get(request) ?? [{ node }]).map((one) => one.node as NodeId);
+    const until = Math.min(acknowledgedAt, read.at);
+    // A second coordinator may read its clock after the acknowledgement, and backdates the timestamp.
+    const { minUs, maxUs } = offsetsDuring(nodes, at, nodes.length > 1 ? read.at : until);
+    return [at + minUs, until + maxUs];
   };
+  const mayBeat = (winner: Write, loser: Write): boolean => timestampRange(winner)[1] >= timestampRange(loser)[0];
   const [shown] = values;
-  const sources = writes.filter(({ value }) => value?.digest === shown?.value?.digest);
+  const sources = shown === undefined ? writes.filter(({ op }) => op === 'delete') : sourcesOf(shown);
   // The timestamps of writes before a reload are unknown.
   if (olderThanTrace && sources.length === 0) return () => undefined;
   // A purge forgets the tombstone's timestamp, so any write that arrives afterwards is stored.

@@ -1,5 +1,6 @@
 // Bounds the error of the nodes' clocks from the injected clock faults.
 import { groupBy } from '../../base/collections';
+import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../../trace/events/event';
 
 interface OffsetRange {
@@ -7,18 +8,26 @@ interface OffsetRange {
   readonly maxUs: number;
 }
 
-/** Returns a function that gives the least and the greatest offset of any node's clock during a period of lab time. */
-export function clockOffsetRange(events: readonly LabEvent[]): (from: number, to: number) => OffsetRange {
-  const changes = events.filter((event) => event.kind === 'NodeClockSet');
-  const periods = [...groupBy(changes, ({ subject }) => subject).values()].flatMap((ofNode) =>
-    ofNode.map((change, i) => ({ ...change, until: ofNode[i + 1]?.at ?? Number.POSITIVE_INFINITY })),
+const CORRECT_CLOCK = { at: 0, offsetMs: 0, driftPpm: 0 };
+
+/** Returns a function that gives the least and the greatest offset of some nodes' clocks during a period of lab time. */
+export function clockOffsetRange(
+  events: readonly LabEvent[],
+): (nodes: readonly NodeId[], from: number, to: number) => OffsetRange {
+  const changes = groupBy(
+    events.filter((event) => event.kind === 'NodeClockSet'),
+    ({ subject }) => subject,
   );
-  return (from, to) => {
-    const offsets = periods.flatMap(({ at, until, offsetMs, driftPpm }) =>
-      at > to || until < from
-        ? []
-        : [Math.max(at, from), Math.min(until, to)].map((time) => 1000 * offsetMs + ((time - at) * driftPpm) / 1e6),
+  return (nodes, from, to) => {
+    const offsets = nodes.flatMap((node) =>
+      [CORRECT_CLOCK, ...(changes.get(node) ?? [])].flatMap(({ at, offsetMs, driftPpm }, i, all) => {
+        const until = all[i + 1]?.at ?? Number.POSITIVE_INFINITY;
+        if (at > to || until < from) return [];
+        return [Math.max(at, from), Math.min(until, to)].map(
+          (time) => 1000 * offsetMs + ((time - at) * driftPpm) / 1e6,
+        );
+      }),
     );
-    return { minUs: Math.floor(Math.min(0, ...offsets)), maxUs: Math.ceil(Math.max(0, ...offsets)) };
+    return { minUs: Math.floor(Math.min(...offsets)), maxUs: Math.ceil(Math.max(...offsets)) };
   };
 }

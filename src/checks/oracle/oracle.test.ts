@@ -61,22 +61,54 @@ describe('client durability with siblings (rules 9, 10, 28)', () => {
 });
 
 describe('client durability under last-write-wins', () => {
-  const olderWins = (offsetMs: number) => {
+  const olderWins = (skewed: string, offsetMs: number) => {
     const client = new ClientTrace({ conflicts: 'last-write-wins' });
-    client.trace.by('lab', { kind: 'NodeClockSet', subject: node('n2'), offsetMs, driftPpm: 0 });
+    client.trace.by('lab', { kind: 'NodeClockSet', subject: node(skewed), offsetMs, driftPpm: 0 });
     return lost(
       client
         .request(1, 'put', { text: 'a' })
-        .request(20, 'put', { text: 'b' })
+        .request(20, 'put', { text: 'b', via: 'n2' })
         .request(30, 'get', { shows: [A] }),
     );
   };
+  const LOST = ['put r2 of k was acknowledged, but get r3 returned “a”, which cannot have a later timestamp'];
 
-  it('lets a write lose to an earlier one only if clock skew can reverse their timestamps', () => {
-    expect([olderWins(25), olderWins(-25)]).toEqual([[], []]);
-    expect(olderWins(5)).toEqual([
-      'put r2 of k was acknowledged, but get r3 returned “a”, which cannot have a later timestamp',
+  it('lets a write lose to an earlier one only if their coordinators’ clocks can reverse their timestamps', () => {
+    expect([olderWins('n1', 25), olderWins('n2', -25)]).toEqual([[], []]);
+    expect([olderWins('n1', 5), olderWins('n1', -25), olderWins('n2', 25)]).toEqual([LOST, LOST, LOST]);
+  });
+
+  it('ignores the clock of a node that coordinated neither write', () => {
+    expect([olderWins('n4', 25), olderWins('n4', -25)]).toEqual([LOST, LOST]);
+  });
+});
+
+describe('client durability when one value is written twice', () => {
+  const SECOND_A = sibling('n1:2', 'a');
+
+  it('does not take the replacement of the first put for that of the second', () => {
+    const twice = () =>
+      withA()
+        .request(2, 'put', { text: 'b', sends: 'n1:1', shows: [B] })
+        .request(3, 'put', { text: 'a', shows: [B, SECOND_A] });
+    expect(lost(twice().request(4, 'get', { shows: [B, SECOND_A] }))).toEqual([]);
+    expect(lost(twice().request(4, 'get', { shows: [B] }))).toEqual([
+      'put r3 of k was acknowledged, but get r4 returned “b”, and no surviving write had seen “a”',
     ]);
+  });
+
+  it('does not take a surviving version for its concurrent twin', () => {
+    const twice = withA().request(2, 'put', { text: 'a', shows: [A, SECOND_A] });
+    expect(lost(twice.request(3, 'get', { shows: [SECOND_A] }))).toEqual([expect.stringContaining('put r1 of k')]);
+  });
+
+  it('does not give the first version the timestamp of the second under last-write-wins', () => {
+    const twice = () =>
+      withA({ conflicts: 'last-write-wins' })
+        .request(2, 'put', { text: 'b', shows: [B] })
+        .request(3, 'put', { text: 'a', shows: [SECOND_A] });
+    expect(lost(twice().request(4, 'get', { shows: [SECOND_A] }))).toEqual([]);
+    expect(lost(twice().request(4, 'get', { shows: [A] }))).toHaveLength(2);
   });
 });
 

@@ -10,6 +10,8 @@ interface Exchange {
   /** The versions in the response. Their dots form its context. */
   readonly shows?: readonly SiblingSummary[];
   readonly outcome?: Outcome;
+  /** The node that receives and coordinates the request. */
+  readonly via?: string;
 }
 
 export class ClientTrace {
@@ -21,16 +23,20 @@ export class ClientTrace {
   }
 
   /** Adds a request for key `k` that takes half a millisecond. A get asks all nodes. */
-  request(atMs: number, op: Operation, { text, sends = '', shows = [], outcome = 'ok' }: Exchange = {}): this {
+  request(
+    atMs: number,
+    op: Operation,
+    { text, sends = '', shows = [], outcome = 'ok', via = 'n1' }: Exchange = {},
+  ): this {
     const request = req(++this.#requests);
     const sent = { value: text === undefined ? undefined : value(text), context: clock(sends) };
     const context = shows.map(({ dot }) => ({ ...dot, timeMs: 0 }));
     this.trace
       .at(atMs)
-      .by('n1', { kind: 'RequestReceived', request, op, key: 'k', token: '0', ...sent, all: true })
+      .by(via, { kind: 'RequestReceived', request, op, key: 'k', token: '0', ...sent, all: true })
       .at(atMs + 0.5)
-      .by('n1', answered(this.#requests, 'k', { op, outcome, siblings: shows, context }))
-      .by('n1', { kind: 'RequestClosed', request, replicas: [] });
+      .by(via, answered(this.#requests, 'k', { op, outcome, siblings: shows, context }))
+      .by(via, { kind: 'RequestClosed', request, replicas: [] });
     return this;
   }
 }
