@@ -205,10 +205,10 @@ const applicableChecks = ({ datacenters }: Run): readonly CheckDefinition[] =>
   CHECKS.filter(({ needsDatacenters }) => !needsDatacenters || datacenters.size > 0);
 
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
-export function checkRun(events: readonly LabEvent[]): readonly Verdict[] {
-  const run = runFromTrace(events);
-  return applicableChecks(run).map((definition) => verdictOf(definition, run));
-}
+export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => allVerdicts(runFromTrace(events));
+
+export const allVerdicts = (run: Run): readonly Verdict[] =>
+  applicableChecks(run).map((definition) => verdictOf(definition, run));
 
 /** Runs only the checks that the settings guarantee, on the items that no fault exempts. */
 export function runGuaranteedChecks(events: readonly LabEvent[], faults: KnownFaults): readonly Verdict[] {

@@ -1,9 +1,12 @@
 // Groups checks into the guarantees shown in the UI and computes their status at any point in a trace. A difference
 // between replicas is not a violation while repair can still fix it.
 
+import { countOf } from '../base/text/count-of';
 import type { LabEvent, Settings } from '../trace/events/event';
 import { describeEvent } from '../trace/text/describe-event';
-import { examinedText, isGuaranteed, verdictsOf } from './check-registry';
+import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-registry';
+import { lostWrite } from './exemptions';
+import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
@@ -17,6 +20,8 @@ interface GuaranteeDefinition {
   readonly settled: readonly string[];
   /** Set to report `not-yet` instead of `holds` while replicas differ but may still be repaired. */
   readonly awaits?: true;
+  /** Set if losing more disks or nodes than the settings tolerate makes the state `lost` instead of `broken`. */
+  readonly reportsLoss?: true;
   /** Selects the events shown as supporting examples while the guarantee holds. */
   readonly proof: (event: LabEvent) => boolean;
 }
@@ -24,7 +29,8 @@ interface GuaranteeDefinition {
 export interface GuaranteeState {
   readonly name: string;
   readonly meaning: string;
-  readonly state: 'holds' | 'broken' | 'not-yet' | 'undecided' | 'not-checked';
+  /** `lost`: data is gone, but the faults went beyond the guarantee. `because` then gives the cause. */
+  readonly state: 'holds' | 'broken' | 'lost' | 'not-yet' | 'undecided' | 'not-checked';
   /** Why the result is still pending, or why the run is exempt from the guarantee. */
   readonly because: string | undefined;
   /** How much the guarantee's main check examined, such as `3 keys`. */
@@ -33,14 +39,17 @@ export interface GuaranteeState {
   readonly moments: readonly Violation[];
 }
 
+const DURABILITY: GuaranteeDefinition = {
+  name: 'nothing acknowledged is lost',
+  meaning: 'Every acknowledged write, or a version that supersedes it, is on a disk.',
+  always: ['acknowledged-writes-kept'],
+  settled: ['acknowledged-writes-present', 'resurrection'],
+  reportsLoss: true,
+  proof: (event) => event.kind === 'RequestAnswered' && event.op !== 'get' && event.outcome === 'ok',
+};
+
 const GUARANTEES: readonly GuaranteeDefinition[] = [
-  {
-    name: 'nothing acknowledged is lost',
-    meaning: 'Every acknowledged write, or a version that supersedes it, is on a disk.',
-    always: ['acknowledged-writes-kept'],
-    settled: ['acknowledged-writes-present', 'resurrection'],
-    proof: (event) => event.kind === 'RequestAnswered' && event.op !== 'get' && event.outcome === 'ok',
-  },
+  DURABILITY,
   {
     name: 'contexts honoured',
     meaning: 'A put replaces exactly the versions that its client has seen.',
@@ -62,6 +71,7 @@ const GUARANTEES: readonly GuaranteeDefinition[] = [
       'Each key is one register: every request takes effect at one moment between its invocation and its response.',
     always: ['linearizability'],
     settled: [],
+    reportsLoss: true,
     proof: (event) => event.kind === 'RequestAnswered' && event.outcome === 'ok',
   },
 ];
@@ -72,11 +82,21 @@ const MAX_SUPPORTING_EVENTS = 5;
 /** Returns the status of each guarantee that the settings provide. Throws LabError `incomplete-trace`. */
 export function evaluateGuarantees(events: readonly LabEvent[]): readonly GuaranteeState[] {
   const run = runFromTrace(events);
-  return GUARANTEES.flatMap((row) => evaluateGuarantee(row, run) ?? []);
+  return GUARANTEES.flatMap((row) => evaluateGuarantee(row, run) ?? (row === DURABILITY ? lossOnly(run) : []));
+}
+
+// Last-write-wins does not guarantee durability, so it is listed only if lost disks or nodes have destroyed a write.
+function lossOnly(run: Run): readonly GuaranteeState[] {
+  const lost = latestViolations(writesLostBeyondGuarantee(run));
+  if (lost.length === 0) return [];
+  const { name, meaning } = DURABILITY;
+  const writes = [...run.requests.values()].filter(({ answered }) => answered && DURABILITY.proof(answered));
+  const examined = countOf(writes.length, 'acknowledged write');
+  return [{ name, meaning, state: 'lost', because: lost[0]?.exemption, examined, moments: lost }];
 }
 
 function evaluateGuarantee(
-  { name, meaning, always, settled, awaits, proof }: GuaranteeDefinition,
+  { name, meaning, always, settled, awaits, reportsLoss, proof }: GuaranteeDefinition,
   run: Run,
 ): GuaranteeState | undefined {
   const guaranteedVerdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
@@ -92,6 +112,10 @@ function evaluateGuarantee(
   ];
   const state = { name, meaning, examined: examinedText(main) };
   if (wrong.length > 0) {
+    const causeOf = (violation: Violation) => violation.exemption ?? lostWrite(run, violation);
+    const lost = latestViolations(reportsLoss ? now.flatMap(({ violations }) => violations) : []);
+    if (lost[0] !== undefined && wrong.every(causeOf) && failedVerdicts([...now, ...eventual]).length === 0)
+      return { ...state, state: 'lost', because: causeOf(lost[0]), moments: lost };
     const isOpen = wrong.every(({ undecided }) => undecided);
     return {
       ...state,

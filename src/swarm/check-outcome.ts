@@ -2,7 +2,6 @@
 
 import type { RequestId } from '../base/ids';
 import { runGuaranteedChecks } from '../checks/check-registry';
-import { diskLossesIn } from '../checks/trace-model/disk-losses';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
 import type { KnownFaults } from '../checks/trace-model/run';
 import type { LabEvent } from '../cluster/wire/lab-event';
@@ -103,17 +102,10 @@ function unfinishedRequests({ steps, healAt }: Plan, { replies, rejected }: Plan
 
 // Lists what may exempt an item from a check. Within the loss budget, no disk loss excuses a missing write. Damage
 // exempts a node from some checks, because recovery treats a damaged log tail as a torn write and drops it.
-function knownFaults(plan: Plan, { settings, events, healedAt }: PlanOutcome): KnownFaults {
+function knownFaults(plan: Plan, { settings }: PlanOutcome): KnownFaults {
   const damage = plan.steps.flatMap((step) => ('disk' in step && CORRUPTING_FAULTS.has(step.disk.kind) ? step : []));
-  const deaths = (plan.staysDown ?? []).flatMap((node) => {
-    const event = events.findLast(
-      (one) => (one.kind === 'NodeKilled' || one.kind === 'NodeCrashed') && one.subject === node,
-    );
-    return event === undefined ? [] : { node, event, isInjected: true };
-  });
   return {
-    healedAt,
-    losses: exceedsLossBudget(plan, settings) ? [...deaths, ...diskLossesIn(events)] : [],
+    isWithinLossBudget: !exceedsLossBudget(plan, settings),
     damagedAt: new Map(damage.toReversed().map(({ node, at }) => [node, at])),
   };
 }

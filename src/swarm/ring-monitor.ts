@@ -69,6 +69,10 @@ export class RingMonitor {
     return membersAfter(this.#settings.nodes, this.#newest?.changes ?? []).map(({ id }) => id);
   }
 
+  get abandoned(): readonly NodeId[] {
+    return this.#newest?.extras?.abandoned ?? [];
+  }
+
   /** True if at least half of the members are dead. `includeNext` also tests the ring after the current change. */
   lacksMajority(isDead: (node: NodeId) => boolean, includeNext: boolean): boolean {
     const { changes = [], change } = this.#newest ?? {};

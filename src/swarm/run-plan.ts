@@ -5,6 +5,7 @@ import { dcField } from '../base/dc-field';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '../base/ids';
 import { expectSync } from '../base/maybe-promise';
 import { describeReason } from '../base/reasons';
+import { activeFaultsReason, faultFreeSince } from '../checks/trace-model/quiescence';
 import type { Command } from '../cluster/conductor/commands/command';
 import { ClusterRun } from '../cluster/conductor/run/cluster-run';
 import { newClusterOptions } from '../cluster/conductor/run/cluster-state';
@@ -31,8 +32,6 @@ export interface PlanOutcome {
   readonly replies: ReadonlyMap<RequestId, ClientReply>;
   /** Requests that were never sent, because the lab rejected their quorum. */
   readonly rejected: ReadonlySet<RequestId>;
-  /** When the cluster had recovered from all faults; Infinity if it never did. */
-  readonly healedAt: number;
   /** Violations detected during the run. */
   readonly findings: readonly Finding[];
 }
@@ -52,8 +51,8 @@ export function runPlan(plan: Plan): PlanOutcome {
   return run;
 }
 
-/** Each key is read twice at the end. The first read repairs its replicas; the second asks every node. */
-const READ_ROUNDS = 2;
+/** How often the final reads are repeated if a late crash or handoff keeps the checks from counting them. */
+const MAX_FINAL_ROUNDS = 3;
 const READ_BATCH_SIZE = 25;
 /** The maximum number of waits for convergence. Each wait lasts ten anti-entropy intervals. */
 const MAX_CONVERGENCE_WAITS = 60;
@@ -65,7 +64,6 @@ class PlanRun implements PlanOutcome {
   readonly replies = new Map<RequestId, ClientReply>();
   readonly findings: Finding[] = [];
   readonly rejected = new Set<RequestId>();
-  healedAt = Number.POSITIVE_INFINITY;
   readonly #plan: Plan;
   readonly #run: ClusterRun;
   readonly #membership = new MembershipMonitor();
@@ -123,6 +121,10 @@ class PlanRun implements PlanOutcome {
     this.#awaitOrphanedJoins();
     this.#replaceDeadNodes();
     this.#abandonDeadNodes();
+    if (this.#plan.seed % 3 === 0 && this.#plan.staysDown !== undefined && this.settings.consistency === 'cp') {
+      this.#runTo(this.now + usFromMs(this.settings.gossipIntervalMs));
+      this.#restartAbandonedNodes(); // usually while they are still members
+    }
     this.#waitUntilSettled('all nodes see each other up and nothing is in progress', true);
   }
 
@@ -192,21 +194,61 @@ class PlanRun implements PlanOutcome {
     }
   }
 
-  /** Verifies that every key is readable, through varying nodes, and waits for repair to finish. */
+  // In `cp`, an abandoned node must not bring its data back (rule 33).
+  #restartAbandonedNodes(): void {
+    const nodes = this.#abandonedHosts.filter((node) => !this.#membership.isLive(node));
+    if (nodes.length > 0) this.#apply(nodes.map((node) => ({ kind: 'Start', node })));
+  }
+
+  get #abandonedHosts(): readonly NodeId[] {
+    const { hosts, abandoned } = this.#ring;
+    return this.settings.consistency === 'cp' ? abandoned.filter((node) => hosts.includes(node)) : [];
+  }
+
+  /**
+   * Verifies that every key is readable, through varying nodes, and waits for repair to finish. The first read of a key
+   * repairs its replicas. The second asks every node, once the trace shows the checks that all faults are healed.
+   */
   verifyRecovery(): void {
-    this.healedAt = this.now;
     const keys = [...new Set(this.#plan.steps.flatMap((step) => ('command' in step ? keysOf(step.command) : [])))];
-    for (let round = 0; round < READ_ROUNDS; round++) {
-      for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
-        let missing = keys.slice(i, i + READ_BATCH_SIZE);
-        // Retry, because a read can fail while a healthy replica is still wrongly suspected.
-        for (let turn = round + i; missing.length > 0; turn++) {
-          missing = this.#readKeysAndListFailures(missing, turn, round > 0, turn === round + i + READ_TRIES - 1);
-        }
+    this.#readEveryKey(keys, 0);
+    if (this.#abandonedHosts.length > 0) this.#rewriteAndRestart(keys.filter((_, i) => i % 2 === 0));
+    for (let round = 1; round <= MAX_FINAL_ROUNDS; round++) {
+      const healedAt = faultFreeSince(this.events, this.settings);
+      if (Number.isFinite(healedAt) && healedAt > this.now) this.#runTo(healedAt);
+      const readAt = this.now;
+      this.#readEveryKey(keys, round);
+      this.#waitUntilSettled('all repairs have ended', true);
+      if (this.settings.antiEntropy) this.#waitForConvergence();
+      if (!Number.isFinite(healedAt) || faultFreeSince(this.events, this.settings) <= readAt) break;
+    }
+    const { link, interDcLink } = this.settings;
+    const fault = link.loss > 0 || interDcLink?.loss ? undefined : activeFaultsReason(this.events, this.settings);
+    if (fault !== undefined)
+      this.findings.push(newFinding('liveness', this.now, `the checks still see a fault after healing: ${fault}`));
+  }
+
+  // Writes the keys after the recovery, so that the abandoned nodes return with older versions of them.
+  #rewriteAndRestart(keys: readonly string[]): void {
+    for (const key of keys) {
+      const request = requestId(`end${++this.#extra}`);
+      const value = { type: 'string', text: request } as const;
+      const via = this.#ring.members[0];
+      this.#apply([{ kind: 'Request', request: { request, key, op: 'put', value, context: undefined }, via }]);
+    }
+    this.#waitUntilSettled('every write has ended', false);
+    this.#restartAbandonedNodes();
+    this.#waitUntilSettled('the abandoned nodes have left', true);
+  }
+
+  #readEveryKey(keys: readonly string[], round: number): void {
+    for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
+      let missing = keys.slice(i, i + READ_BATCH_SIZE);
+      // Retry, because a read can fail while a healthy replica is still wrongly suspected.
+      for (let turn = round + i; missing.length > 0; turn++) {
+        missing = this.#readKeysAndListFailures(missing, turn, round > 0, turn === round + i + READ_TRIES - 1);
       }
     }
-    this.#waitUntilSettled('all repairs have ended', true);
-    if (this.settings.antiEntropy) this.#waitForConvergence();
   }
 
   /** Reads the keys and returns those to retry. On the last try, failures become findings instead. */
@@ -372,6 +414,7 @@ class PlanRun implements PlanOutcome {
     const down = hosts.filter((node) => !this.#membership.isLive(node)).map((node) => `${node} is not up`);
     return [
       ...down,
+      ...this.#abandonedHosts.flatMap((node) => (this.#membership.isLive(node) ? `${node} has not left` : [])),
       ...this.#membership.describeDisagreements(new Set(this.#ring.members)),
       ...this.#ring.describeUnfinishedChanges(),
     ];

@@ -37,6 +37,21 @@ describe('all guarantees hold under random settings, workloads and faults', () =
   });
 });
 
+describe('the swarm reaches', () => {
+  it.each([
+    [
+      'deletion-recalled',
+      'long-absence',
+      { consistency: 'ap', conflicts: 'last-write-wins', versioning: 'dotted', tombstoneReap: 'confirmed' },
+    ],
+    ['abandoned-node-returned', 'lost-majority', { consistency: 'cp', conflicts: 'siblings' }],
+  ] as const)('%s in scenario %s', (probe, scenario, config) => {
+    const { findings, probes } = runSeed(3, { operations: 20, scenario, config });
+    expect(findings).toEqual([]);
+    expect(probes.map(([name]) => name)).toContain(probe);
+  });
+});
+
 describe('regressions found by randomised testing', () => {
   const findingsOfSavedPlan = (seed: number) => checkPlan(savedPlan(`seed ${seed}`)).findings;
 
@@ -110,6 +125,14 @@ describe('regressions found by randomised testing', () => {
       kind: 'report',
       because: '2 disks were lost or damaged, more than a register tolerates',
     });
+  });
+
+  it('a hint on a removed node is not a complete copy of a key that was purged since (seed 51310020; rule 28)', () => {
+    expect(findingsOfSavedPlan(51310020)).toEqual([]);
+  });
+
+  it('a fallback may acknowledge a write that only the clock of its hint covers (seed 51316080; rule 26)', () => {
+    expect(findingsOfSavedPlan(51316080)).toEqual([]);
   });
 
   it('a tombstone may be purged by the commit whose failure crashes its node (seed 51103249; rule 28)', () => {

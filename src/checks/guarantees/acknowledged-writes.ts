@@ -8,14 +8,15 @@ import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Violation } from '../trace-model/verdict';
+import { VersionCoverage } from '../trace-model/version-coverage';
+import { lostWriteReason } from '../trace-model/write-durability';
 
 /**
- * Every acknowledged write, or a version that supersedes it, is on at least one disk as a replica or a hint. Must hold
- * at all times, regardless of failures, partitions and hint age (rule 26).
+ * Every acknowledged write, or a version that supersedes it, is on at least one of the cluster's disks as a replica or
+ * a hint. Must hold at all times, regardless of failures, partitions and hint age (rule 26).
  */
 export function checkAcknowledgedWritesKept(run: Run): CheckResult {
-  const copies = new ReplicaTracker();
-  for (const event of run.events) copies.apply(event);
+  const copies = finalCopies(run);
   const has = new Map<string, (dot: Dot) => boolean>();
   const examined = [...acknowledgedResponses(run.events).values()];
   const violations = examined.flatMap(({ key, request, op, at }) => {
@@ -23,7 +24,7 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
     const versions = history?.byRequest.get(request);
     if (history === undefined || versions === undefined) return [];
     const isKept = getOrInsert(has, key, () =>
-      versionCoverageTest(run.settings, history, copies.versionsByDisk(key).flat()),
+      versionCoverageTest(run.settings, history, [...copies.versionsByDisk(key).values()].flat()),
     );
     if (versions.some(({ dot }) => isKept(dot))) return [];
     const ids = versions.map(({ dot }) => versionId(dot)).join(' or ');
@@ -37,6 +38,39 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
     ];
   });
   return { examined, violations };
+}
+
+function finalCopies({ events, lostNodes }: Run): ReplicaTracker {
+  const copies = new ReplicaTracker();
+  for (const event of events) copies.apply(event);
+  for (const node of lostNodes) copies.dropDisk(node);
+  return copies;
+}
+
+/**
+ * Returns the acknowledged writes that are gone because more disks or nodes were lost than the guarantee covers. Each
+ * has the cause as its `exemption`. A write that a later timestamp would have discarded anyway is left out.
+ */
+export function writesLostBeyondGuarantee(run: Run): readonly Violation[] {
+  if (run.losses.isEmpty || run.untracedReason !== undefined) return [];
+  const isDiscarded = run.settings.conflicts === 'last-write-wins' ? laterTimestampTest(run) : () => false;
+  return checkAcknowledgedWritesKept(run).violations.flatMap((violation) => {
+    const exemption = lostWriteReason(run, run.losses, violation);
+    return exemption === undefined || isDiscarded(violation) ? [] : { ...violation, exemption };
+  });
+}
+
+function laterTimestampTest(run: Run): (write: Violation) => boolean {
+  const copies = finalCopies(run);
+  const coverage = new VersionCoverage(run);
+  for (const event of run.events) coverage.apply(event);
+  return ({ key = '', request }) => {
+    const { byRequest, reaped = [] } = run.histories.get(key) ?? {};
+    const purged = reaped.map((dot) => ({ dot, value: undefined }));
+    const siblings = [...copies.versionsByDisk(key).values(), purged].flat();
+    const versions = (request && byRequest?.get(request)) ?? [];
+    return versions.some(({ dot }) => coverage.isCoveredByReplica(key, { siblings, clock: [] }, dot));
+  };
 }
 
 /**

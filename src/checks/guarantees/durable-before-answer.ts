@@ -92,7 +92,7 @@ function checkAcknowledgement(
   const durable = dots.some(
     (dot) =>
       (own !== undefined && accounted.isCoveredByReplica(key, own, dot)) ||
-      hints.some((siblings) => accounted.isCoveredByHint(key, siblings, dot)),
+      hints.some((hint) => accounted.isCoveredByHint(key, hint, dot)),
   );
   if (durable) return [];
   const ids = dots.map(versionId).join(' or ');

@@ -95,7 +95,7 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       return [];
     case 'HintStored':
       recordDurableCopy(state, event.key, event.owner, 'hint', (dot) =>
-        state.accounted.isCoveredByHint(event.key, event.siblings, dot),
+        state.accounted.isCoveredByHint(event.key, event, dot),
       );
       return [];
     case 'RequestAnswered':

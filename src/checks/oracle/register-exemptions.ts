@@ -34,6 +34,7 @@ export function allowingResurrections(settings: Settings, operations: readonly O
 /**
  * Returns the reads that the loss of a quorum of the key's disks exempts, each with the reason. Such a read follows the
  * loss and returns a state from before it: an earlier write's value, or nothing while no later put has completed.
+ * If only nodes were lost and no disk was damaged, a later put also ends the exemption of earlier values (rule 33).
  */
 export function readsExposedToLoss(
   run: Run,
@@ -41,6 +42,7 @@ export function readsExposedToLoss(
   operations: readonly Operation[],
 ): ReadonlyMap<Operation, string> {
   const losses = run.injectedLosses.quorumLosses(key, registerLossLimit(run));
+  const hasDamage = losses.some(({ causes }) => causes.some(({ how }) => how === undefined));
   const exposed = new Map<Operation, string>();
   for (const read of losses.length === 0 ? [] : operations) {
     const loss = losses.findLast(({ at }) => at <= (read.returnedAt ?? NEVER));
@@ -51,7 +53,7 @@ export function readsExposedToLoss(
         input.kind === 'put' && calledAt > loss.at && returnedAt < read.calledAt,
     );
     const isOld = operations.some((one) => one.calledAt <= loss.at && writes(one, value));
-    if (isOld || (value === undefined && !isRewritten))
+    if (isRewritten ? isOld && hasDamage : isOld || value === undefined)
       exposed.set(read, `${describeLoss(loss)}, more than a register tolerates`);
   }
   return exposed;

@@ -1,10 +1,12 @@
 // Decides whether disk losses could have destroyed a write. A loss counts only against the keys that the node stored
 // and the writes called before it, and only until the key is on enough disks again.
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert, groupBy } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import type { LabEvent, Settings } from '../../trace/events/event';
 import { type KeyHistory, versionCoverageTest } from './key-history';
+import { type LostNode, lostNodesIn, removedNodes } from './lost-nodes';
 import { ReplicaTracker } from './replica-tracker';
+import { type AdoptedRing, newerRing } from './ring-history';
 
 export interface DiskLoss {
   readonly node: NodeId;
@@ -14,19 +16,26 @@ export interface DiskLoss {
   readonly key?: string;
   /** False if only the node's own report shows the loss, without an injected fault to explain it. */
   readonly isInjected: boolean;
+  /** Set if the disk is intact, but its node is no longer part of the cluster. */
+  readonly how?: LostNode['how'] | undefined;
 }
 
-/** Finds wipes, disk imports, truncated logs, unreadable records, and replicas that a leaving node discarded. */
-export function diskLossesIn(events: readonly LabEvent[]): readonly DiskLoss[] {
+/** Finds wipes, disk imports, truncated logs, unreadable records, discarded replicas and lost nodes. */
+export function diskLossesIn(events: readonly LabEvent[], settings: Settings): readonly DiskLoss[] {
+  const lostNodes = lostNodesIn(events, settings);
   const corrupted = new Set<NodeId>();
-  return events.flatMap((event): DiskLoss | never[] => {
+  const damaged = events.flatMap((event): DiskLoss | never[] => {
     if (event.kind === 'BitFlipped') corrupted.add(event.subject);
     if (event.kind === 'DiskWiped' || event.kind === 'DiskImported')
       return { node: event.subject, event, isInjected: true };
     if (event.node === 'lab' || !reportsLoss(event)) return [];
+    if (event.kind === 'CopiesLeftBehind' && lostNodes.some(({ node }) => node === event.node)) return [];
     const loss = { node: event.node, event, isInjected: corrupted.has(event.node) };
     return event.kind === 'RecordUnreadable' && event.what !== 'copy-behind' ? { ...loss, key: event.key } : loss;
   });
+  // A `cp` ring change waits rather than lose a write, unless the user abandons a node (rule 33).
+  const mayLoseWrites = settings.consistency !== 'cp' || lostNodes.some(({ how }) => how === 'abandoned');
+  return mayLoseWrites ? [...damaged, ...lostNodes.map((lost) => ({ ...lost, isInjected: true }))] : damaged;
 }
 
 const reportsLoss = (event: LabEvent): boolean =>
@@ -34,8 +43,7 @@ const reportsLoss = (event: LabEvent): boolean =>
     ? event.lostBytes > 0
     : event.kind === 'RecordUnreadable' || event.kind === 'CopiesLeftBehind';
 
-interface KeyLoss {
-  readonly node: NodeId;
+interface KeyLoss extends Pick<DiskLoss, 'node' | 'how'> {
   readonly at: LabTime;
   /** The number of disks that held every current version of the key just before the loss. */
   readonly copies: number;
@@ -45,6 +53,8 @@ interface KeyLoss {
 export interface QuorumLoss {
   readonly at: LabTime;
   readonly disks: number;
+  /** The losses since the number of copies last rose. This can include earlier ones than the `disks` counted. */
+  readonly causes: readonly Pick<DiskLoss, 'node' | 'how'>[];
 }
 
 export class KeyLosses {
@@ -57,41 +67,62 @@ export class KeyLosses {
     losses: readonly DiskLoss[],
   ) {
     if (losses.length === 0) return;
-    const lossAt = new Map(losses.map((loss) => [loss.event, loss]));
+    const lossesAt = groupBy(losses, ({ event }) => event);
     const replicas = new ReplicaTracker();
     const keysStoredBy = new Map<NodeId, Set<string>>();
+    /** By key: the nodes that a confirmed purge did not ask, because they had been removed (rule 28). */
+    const missedPurge = new Map<string, readonly NodeId[]>();
+    let ring: AdoptedRing | undefined;
     for (const event of events) {
-      const loss = lossAt.get(event);
-      for (const key of (loss && keysStoredBy.get(loss.node)) ?? []) {
-        if (loss === undefined || (loss.key ?? key) !== key) continue;
-        const copies = countCompleteCopies(replicas, settings, histories.get(key));
-        getOrInsert(this.#byKey, key, () => []).push({ node: loss.node, at: event.at, copies });
+      for (const { node, how, key: lostKey } of lossesAt.get(event) ?? []) {
+        for (const key of keysStoredBy.get(node) ?? []) {
+          if ((lostKey ?? key) !== key) continue;
+          const copies = countCompleteCopies(replicas, settings, histories.get(key), missedPurge.get(key));
+          getOrInsert(this.#byKey, key, () => []).push({ node, how, at: event.at, copies });
+        }
+        if (event.node === 'lab' || how !== undefined) replicas.dropDisk(node);
       }
       replicas.apply(event);
-      if (loss !== undefined && loss.key === undefined && event.node === 'lab') replicas.dropDisk(loss.node);
+      ring = newerRing(ring, event);
+      if (event.kind === 'TombstoneReaped' && event.because === 'confirmed')
+        missedPurge.set(event.key, removedNodes(ring));
       if (event.node !== 'lab' && (event.kind === 'VersionStored' || event.kind === 'HintStored'))
         getOrInsert(keysStoredBy, event.node, () => new Set()).add(event.key);
     }
   }
 
+  get isEmpty(): boolean {
+    return this.#byKey.size === 0;
+  }
+
   /** Returns each moment from `since` on at which `quorum` disks of the key were lost with no repair in between. */
   quorumLosses(key: string, quorum: number, since = 0): readonly QuorumLoss[] {
     const lost = new Set<NodeId>();
-    return (this.#byKey.get(key) ?? []).flatMap(({ node, at, copies }) => {
+    let causes: readonly KeyLoss[] = [];
+    return (this.#byKey.get(key) ?? []).flatMap((loss) => {
+      const { node, at, copies } = loss;
       if (at < since) return [];
       if (copies >= quorum) lost.clear();
+      if (copies >= Math.max(quorum, causes.at(-1)?.copies ?? 0)) causes = [];
       lost.add(node);
-      return lost.size >= quorum ? { at, disks: lost.size } : [];
+      causes = [...causes.filter((earlier) => earlier.node !== node), loss];
+      return lost.size >= quorum ? { at, disks: lost.size, causes } : [];
     });
   }
 }
 
-function countCompleteCopies(replicas: ReplicaTracker, settings: Settings, history: KeyHistory | undefined): number {
+// A node that missed a purge has neither the tombstone nor a record of it, so its copy is not complete.
+function countCompleteCopies(
+  replicas: ReplicaTracker,
+  settings: Settings,
+  history: KeyHistory | undefined,
+  missedPurge: readonly NodeId[] = [],
+): number {
   if (history === undefined) return 0;
   const disks = replicas.versionsByDisk(history.key);
-  const versions = disks.flat();
-  return disks.filter((siblings) => {
+  const versions = [...disks.values()].flat();
+  return [...disks].filter(([node, siblings]) => {
     const hasVersion = versionCoverageTest(settings, history, siblings);
-    return versions.every(({ dot }) => hasVersion(dot));
+    return !missedPurge.includes(node) && versions.every(({ dot }) => hasVersion(dot));
   }).length;
 }

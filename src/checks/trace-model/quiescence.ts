@@ -4,6 +4,8 @@
 import { getOrInsert } from '../../base/collections';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { LabEvent, Settings } from '../../trace/events/event';
+import { removedNodes } from './lost-nodes';
+import { type AdoptedRing, newerRing } from './ring-history';
 
 /** Anti-entropy cycles to wait after the last fault: one, plus a margin for peers that were still suspected. */
 const CYCLES = 1.5;
@@ -20,7 +22,7 @@ export function reasonReplicasMayDiffer(
   keys: readonly string[],
   changedAt = 0,
 ): string | undefined {
-  const reason = activeFaultsReason(events);
+  const reason = activeFaultsReason(events, settings);
   if (reason !== undefined) return reason;
   const since = Math.max(changedAt, lastFaultAt(events));
   if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
@@ -33,8 +35,9 @@ export function reasonReplicasMayDiffer(
 }
 
 /** Returns the time from which every node has been reachable for long enough to be marked up, or Infinity. */
-export function faultFreeSince(events: readonly LabEvent[], { link, suspectAfterMs }: Settings): number {
-  if (link.loss > 0 || activeFaultsReason(events) !== undefined) return Number.POSITIVE_INFINITY;
+export function faultFreeSince(events: readonly LabEvent[], settings: Settings): number {
+  const { link, suspectAfterMs } = settings;
+  if (link.loss > 0 || activeFaultsReason(events, settings) !== undefined) return Number.POSITIVE_INFINITY;
   const last = lastFaultAt(events);
   return last === 0 ? 0 : last + usFromMs(RECOVERY_PERIODS * suspectAfterMs);
 }
@@ -99,13 +102,20 @@ function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], s
   return undefined;
 }
 
-/** Describes the node and network faults that are still active at the end. */
-function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
+/** Describes the faults that are still active at the end. A removed node that is down and its links do not count. */
+export function activeFaultsReason(events: readonly LabEvent[], { consistency }: Settings): string | undefined {
   const down = new Set<NodeId>();
   const paused = new Set<NodeId>();
   const cut = new Set<string>();
   const lossy = new Set<string>();
+  const forget = (node: NodeId): void => {
+    down.delete(node);
+    paused.delete(node);
+    for (const links of [cut, lossy]) for (const link of links) if (linkTouchesNode(link, node)) links.delete(link);
+  };
+  let ring: AdoptedRing | undefined;
   for (const event of events) {
+    ring = newerRing(ring, event);
     switch (event.kind) {
       case 'NodeKilled':
       case 'NodeCrashed':
@@ -116,10 +126,7 @@ function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
         down.delete(event.subject);
         break;
       case 'NodeLeft':
-        down.delete(event.subject);
-        paused.delete(event.subject);
-        for (const links of [cut, lossy])
-          for (const link of links) if (linkTouchesNode(link, event.subject)) links.delete(link);
+        forget(event.subject);
         break;
       case 'NodePaused':
         paused.add(event.subject);
@@ -140,6 +147,9 @@ function activeFaultsReason(events: readonly LabEvent[]): string | undefined {
       default:
     }
   }
+  // In `cp`, the others ignore an abandoned node even if it runs (rule 33).
+  if (consistency === 'cp') for (const node of ring?.extras?.abandoned ?? []) down.add(node);
+  for (const node of removedNodes(ring)) if (down.has(node)) forget(node);
   const reasons = [
     describeFaultState(down, 'down'),
     describeFaultState(paused, 'paused'),

@@ -20,10 +20,16 @@ export const hasSeenVersion = (
   { consistency }: Settings,
 ): boolean => (consistency === 'cp' ? siblings.some((sibling) => !isLater(dot, sibling.dot)) : covers(clock, dot));
 
+export interface TrackedHint {
+  readonly siblings: readonly SiblingSummary[];
+  /** Unknown for a hint that was recovered at start-up. */
+  readonly clock?: Clock | undefined;
+}
+
 interface Disk {
   readonly own: Map<string, TrackedReplica>;
-  /** The siblings in each hint, by owner and then key. */
-  readonly hints: Map<NodeId, Map<string, readonly SiblingSummary[]>>;
+  /** By owner and then key. */
+  readonly hints: Map<NodeId, Map<string, TrackedHint>>;
 }
 
 export class ReplicaTracker {
@@ -34,21 +40,21 @@ export class ReplicaTracker {
   }
 
   hintSiblings(holder: NodeId, owner: NodeId, key: string): readonly SiblingSummary[] | undefined {
-    return this.#disks.get(holder)?.hints.get(owner)?.get(key);
+    return this.#disks.get(holder)?.hints.get(owner)?.get(key)?.siblings;
   }
 
-  hintsOf(holder: NodeId, key: string): readonly (readonly SiblingSummary[])[] {
-    return [...(this.#disks.get(holder)?.hints.values() ?? [])].flatMap((ofOwner) => {
-      const siblings = ofOwner.get(key);
-      return siblings === undefined ? [] : [siblings];
-    });
+  hintsOf(holder: NodeId, key: string): readonly TrackedHint[] {
+    return [...(this.#disks.get(holder)?.hints.values() ?? [])].flatMap((ofOwner) => ofOwner.get(key) ?? []);
   }
 
   /** Returns the key's versions on each disk that has any, in its replica and its hints. */
-  versionsByDisk(key: string): readonly (readonly SiblingSummary[])[] {
-    return [...this.#disks.keys()]
-      .map((node) => [...(this.replicaOn(node, key)?.siblings ?? []), ...this.hintsOf(node, key).flat()])
-      .filter((versions) => versions.length > 0);
+  versionsByDisk(key: string): ReadonlyMap<NodeId, readonly SiblingSummary[]> {
+    const disks = new Map<NodeId, readonly SiblingSummary[]>();
+    for (const node of this.#disks.keys()) {
+      const versions = [this.replicaOn(node, key), ...this.hintsOf(node, key)].flatMap((copy) => copy?.siblings ?? []);
+      if (versions.length > 0) disks.set(node, versions);
+    }
+    return disks;
   }
 
   dropDisk(node: NodeId): void {
@@ -73,13 +79,13 @@ export class ReplicaTracker {
         this.#purgeTombstones(node, event.key, event.dots);
         break;
       case 'HintStored':
-        this.#hintsFor(node, event.owner).set(event.key, event.siblings);
+        this.#hintsFor(node, event.owner).set(event.key, event);
         break;
       case 'HintsRecovered':
         this.#dropKeysMissingAfterRestart(node, event.at);
         this.#diskOf(node).hints.clear();
         for (const { owner, key, siblings } of event.hints) {
-          if (siblings !== undefined) this.#hintsFor(node, owner).set(key, siblings);
+          if (siblings !== undefined) this.#hintsFor(node, owner).set(key, { siblings });
         }
         break;
       case 'KeyHandedOff':
@@ -117,7 +123,7 @@ export class ReplicaTracker {
     return getOrInsert(this.#disks, node, () => ({ own: new Map(), hints: new Map() }));
   }
 
-  #hintsFor(holder: NodeId, owner: NodeId): Map<string, readonly SiblingSummary[]> {
+  #hintsFor(holder: NodeId, owner: NodeId): Map<string, TrackedHint> {
     return getOrInsert(this.#diskOf(holder).hints, owner, () => new Map());
   }
 }

@@ -4,8 +4,9 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { LabEvent, Settings } from '../../trace/events/event';
 import { collectRequests, type TracedRequest } from '../../trace/events/traced-requests';
-import { type DiskLoss, diskLossesIn, KeyLosses } from './disk-losses';
+import { diskLossesIn, KeyLosses } from './disk-losses';
 import { type KeyHistory, keyHistories } from './key-history';
+import { lostNodesIn } from './lost-nodes';
 import { faultFreeSince, reasonReplicasMayDiffer } from './quiescence';
 
 export interface Run {
@@ -18,6 +19,8 @@ export interface Run {
   readonly histories: ReadonlyMap<string, KeyHistory>;
   /** The requests and the responses that their clients received, in call order. */
   readonly requests: ReadonlyMap<RequestId, TracedRequest>;
+  /** The nodes whose data has left the cluster with them, so that their disks are not copies. */
+  readonly lostNodes: ReadonlySet<NodeId>;
   readonly losses: KeyLosses;
   /** The losses that an injected fault caused. Only these excuse a violation that a client can see. */
   readonly injectedLosses: KeyLosses;
@@ -36,11 +39,10 @@ export interface Run {
   readonly healedAt: number;
 }
 
-/** What a test harness knows about its own run. It replaces what the trace suggests. The run must end idle. */
+/** What a test harness knows about its own run and the trace does not show. The run must end healed and converged. */
 export interface KnownFaults {
-  readonly healedAt: number;
-  /** The losses that may excuse a missing write. */
-  readonly losses: readonly DiskLoss[];
+  /** True if the faults stay within what the settings tolerate, so that no loss excuses a missing write. */
+  readonly isWithinLossBudget: boolean;
   readonly damagedAt: ReadonlyMap<NodeId, number>;
 }
 
@@ -55,7 +57,7 @@ export function runFromTrace(events: readonly LabEvent[], known?: KnownFaults): 
   }
   const { settings, session } = first;
   const histories = keyHistories(events, settings);
-  const losses = known?.losses ?? diskLossesIn(events);
+  const losses = known?.isWithinLossBudget ? [] : diskLossesIn(events, settings);
   const injected = losses.filter(({ isInjected }) => isInjected);
   const keyLosses = new KeyLosses(events, settings, histories, losses);
   const truncations = events.filter((event) => event.kind === 'ClockTruncated');
@@ -66,6 +68,7 @@ export function runFromTrace(events: readonly LabEvent[], known?: KnownFaults): 
     olderThanTrace: session > 1,
     histories,
     requests: new Map(collectRequests(events).map((traced) => [traced.received.request, traced])),
+    lostNodes: new Set(lostNodesIn(events, settings).map(({ node }) => node)),
     losses: keyLosses,
     injectedLosses:
       injected.length === losses.length ? keyLosses : new KeyLosses(events, settings, histories, injected),
@@ -75,7 +78,7 @@ export function runFromTrace(events: readonly LabEvent[], known?: KnownFaults): 
     damagedAt: known?.damagedAt ?? new Map(),
     untracedReason: describeUntracedLoad(events),
     unsettled: known ? undefined : reasonReplicasMayDiffer(events, settings, [...histories.keys()]),
-    healedAt: known?.healedAt ?? faultFreeSince(events, settings),
+    healedAt: faultFreeSince(events, settings),
   };
 }
 

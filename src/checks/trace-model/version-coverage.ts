@@ -1,12 +1,10 @@
 // Decides whether a replica or hint covers a version, that is, holds it or a version that supersedes it. Under
 // last-write-wins, any later write supersedes it (rules 10, 13, 18).
 import { covers, versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { Dot, LabEvent } from '../../trace/events/event';
 import { versionKey } from './key-history';
-import { hasSeenVersion, type TrackedReplica } from './replica-tracker';
+import { hasSeenVersion, type TrackedHint, type TrackedReplica } from './replica-tracker';
 import type { Run } from './run';
-
-type Siblings = readonly Pick<SiblingSummary, 'dot'>[];
 
 export class VersionCoverage {
   readonly #run: Run;
@@ -32,8 +30,9 @@ export class VersionCoverage {
     return hasSeenVersion(replica, dot, this.#run.settings);
   }
 
-  /** The trace has no clock for a hint, so this uses the hint's siblings and their write contexts. */
-  isCoveredByHint(key: string, siblings: Siblings, dot: Dot): boolean {
+  /** If the hint's clock is unknown, this uses its siblings and their write contexts. */
+  isCoveredByHint(key: string, { siblings, clock }: TrackedHint, dot: Dot): boolean {
+    if (clock !== undefined) return this.isCoveredByReplica(key, { siblings, clock }, dot);
     if (this.#isLastWriteWins) return siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
     const ancestry = this.#run.histories.get(key)?.ancestry;
     return siblings.some(

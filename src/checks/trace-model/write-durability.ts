@@ -1,5 +1,5 @@
 // Decides how many disk losses an acknowledged write must survive (rules 31, 38).
-import type { KeyLosses, QuorumLoss } from './disk-losses';
+import type { DiskLoss, KeyLosses, QuorumLoss } from './disk-losses';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
 import type { Subject } from './verdict';
@@ -23,5 +23,14 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
   return loss && `${describeLoss(loss)}, enough to lose a write with W = ${w}`;
 }
 
-export const describeLoss = ({ disks }: QuorumLoss): string =>
-  `${disks} ${disks === 1 ? 'disk was' : 'disks were'} lost or damaged`;
+/** Names the nodes that were removed or abandoned, and counts the disks that were lost in other ways. */
+export function describeLoss({ disks, causes }: QuorumLoss): string {
+  const describeNodes = (how: DiskLoss['how'], what: string): readonly string[] => {
+    const nodes = causes.flatMap((cause) => (cause.how === how ? cause.node : []));
+    return nodes.length === 0 ? [] : [`${nodes.join(', ')} ${nodes.length === 1 ? 'was' : 'were'} ${what}`];
+  };
+  const gone = [...describeNodes('removed', 'removed without a handoff'), ...describeNodes('abandoned', 'abandoned')];
+  const damaged = gone.length === 0 ? disks : causes.filter(({ how }) => how === undefined).length;
+  const rest = damaged === 0 ? [] : [`${damaged} ${damaged === 1 ? 'disk was' : 'disks were'} lost or damaged`];
+  return [...gone, ...rest].join(' and ');
+}

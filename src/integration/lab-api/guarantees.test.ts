@@ -73,7 +73,7 @@ describe('the guarantees', () => {
     await lab.close();
   });
 
-  it('are pending while a partition keeps replicas apart, and violated if every disk loses a write', async () => {
+  it('are pending while a partition keeps replicas apart, and report a loss if every disk loses a write', async () => {
     const lab = await create({ hintedHandoff: false });
     await lab.put('k', 1);
     await lab.whenIdle();
@@ -94,7 +94,7 @@ describe('the guarantees', () => {
     }
     const [kept] = evaluateGuarantees(lab.events());
     expect(kept).toMatchObject({
-      state: 'broken',
+      state: 'lost',
       because: '3 disks were lost or damaged, enough to lose a write with W = 2',
     });
     expect(kept?.moments[0]).toMatchObject({ key: 'k', sentence: expect.stringContaining('no disk has it any more') });

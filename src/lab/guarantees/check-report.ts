@@ -1,6 +1,10 @@
 // Runs the checks on a lab's trace and formats the verdicts for a terminal.
-import { checkRun, examinedText, failedVerdicts, rulesText } from '../../checks/check-registry';
-import type { Verdict } from '../../checks/trace-model/verdict';
+import { groupBy } from '../../base/collections';
+import { countOf } from '../../base/text/count-of';
+import { allVerdicts, examinedText, failedVerdicts, rulesText } from '../../checks/check-registry';
+import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-writes';
+import { runFromTrace } from '../../checks/trace-model/run';
+import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../api/lab-api';
 
 /** The maximum number of violations printed per check; the rest are only counted. */
@@ -8,6 +12,8 @@ const MAX_PRINTED_VIOLATIONS = 5;
 
 export interface CheckReport {
   readonly verdicts: readonly Verdict[];
+  /** The acknowledged writes that faults beyond the guarantee destroyed. `exemption` is the cause. */
+  readonly lost: readonly Violation[];
   /** True if no guarantee that applies under these settings was violated. */
   readonly passed: boolean;
 }
@@ -17,11 +23,18 @@ export interface CheckReport {
  * Throws LabError `incomplete-trace`.
  */
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
-  const verdicts = checkRun(lab.events());
-  return { verdicts, passed: failedVerdicts(verdicts).length === 0 };
+  const run = runFromTrace(lab.events());
+  const verdicts = allVerdicts(run);
+  return { verdicts, lost: writesLostBeyondGuarantee(run), passed: failedVerdicts(verdicts).length === 0 };
 }
 
-export const formatCheckReport = ({ verdicts }: CheckReport): readonly string[] => verdicts.flatMap(verdictLines);
+export const formatCheckReport = ({ verdicts, lost }: CheckReport): readonly string[] => [
+  ...verdicts.flatMap(verdictLines),
+  ...[...groupBy(lost, ({ exemption }) => exemption)].flatMap(([cause, writes]) => [
+    `LOST ${countOf(writes.length, 'acknowledged write')}, beyond the guarantee: ${cause}`,
+    ...violationLines(writes),
+  ]),
+];
 
 function verdictLines(verdict: Verdict): readonly string[] {
   const { check, kind, because, ok, examined, violations } = verdict;
@@ -32,9 +45,13 @@ function verdictLines(verdict: Verdict): readonly string[] {
   const why = because === undefined ? '' : ` (not guaranteed: ${because})`;
   return [
     `${check} (${rulesText(check)}): ${state}${why}; examined ${examinedText(verdict)}`,
-    ...violations
-      .slice(0, MAX_PRINTED_VIOLATIONS)
-      .map(({ at, sentence }) => `  ${(at / 1000).toFixed(3)} ms  ${sentence}`),
-    ...(violations.length > MAX_PRINTED_VIOLATIONS ? [`  and ${violations.length - MAX_PRINTED_VIOLATIONS} more`] : []),
+    ...violationLines(violations),
   ];
 }
+
+const violationLines = (violations: readonly Violation[]): readonly string[] => [
+  ...violations
+    .slice(0, MAX_PRINTED_VIOLATIONS)
+    .map(({ at, sentence }) => `  ${(at / 1000).toFixed(3)} ms  ${sentence}`),
+  ...(violations.length > MAX_PRINTED_VIOLATIONS ? [`  and ${violations.length - MAX_PRINTED_VIOLATIONS} more`] : []),
+];

@@ -3,6 +3,25 @@ import type { Mutation } from './mutations';
 
 export const FORMER_BUGS: readonly Mutation[] = [
   {
+    name: 'lets an abandoned node overwrite a later write (rule 33)',
+    file: 'protocol/membership/health.ts',
+    from: "core.settings.consistency === 'cp' && isAbandoned(core, node)",
+    to: 'false',
+    kind: 'expression',
+    scenario: 'lost-majority',
+    config: { consistency: 'cp', conflicts: 'siblings' },
+  },
+  {
+    name: 'accepts an older value that a purged tombstone never saw (rule 28)',
+    file: 'protocol/repair/purged-keys.ts',
+    from: 'writtenMs < limitMs',
+    to: 'false',
+    kind: 'expression',
+    scenario: 'long-absence',
+    config: { consistency: 'ap', conflicts: 'last-write-wins', versioning: 'dotted', tombstoneReap: 'confirmed' },
+    operations: 20,
+  },
+  {
     name: 'writes a register below a tombstone that a replica has purged (rule 28)',
     file: 'protocol/coordinator/write.ts',
     from: 'open.purgedCounter',

@@ -18,6 +18,7 @@ interface Style {
 const PLAIN = 'border-line bg-panel';
 const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
   broken: { icon: X, ink: 'text-bad', word: 'violated', look: 'border-bad bg-bad font-semibold text-bg' },
+  lost: { icon: X, ink: 'text-bad', word: 'data lost', look: 'border-bad bg-bad font-semibold text-bg' },
   'not-yet': {
     icon: Hourglass,
     ink: 'text-warn',
@@ -60,7 +61,7 @@ export function GuaranteeIndicator() {
         )}
       </Popover>
       <p aria-live="polite" className="sr-only">
-        {!stale && state === 'broken' && text}
+        {!stale && (state === 'broken' || state === 'lost') && text}
       </p>
     </section>
   );
