@@ -131,9 +131,7 @@ it('fallbacks come only from the datacenter of the absent replica (rule 42)', as
   expect((await lab.put('k', 2, { via, w: 'local_quorum', pw: 'local_quorum' })).outcome).toBe('unknown');
 });
 
-it('links between datacenters keep their latency after setLink, a node join and a reload (rule 43)', {
-  tags: 'long',
-}, async () => {
+it('links between datacenters keep their latency after setLink, a node join and a reload (rule 43)', async () => {
   const sessions = new Sessions();
   const first = await sessions.create(SMALL);
   await first.addNode({ dc: 'b' });
