@@ -1,13 +1,17 @@
 // Tests the first visit, and switching the central area (the stage) between the six views.
+import type { Page } from '@playwright/test';
 import {
+  chooseVia,
   clickOnRing,
   client,
+  guaranteeIndicator,
   inPage,
   liveNodes,
   nodeRow,
   openPage,
   openQuiet,
   operations,
+  putByHand,
   ringLink,
   ringNode,
 } from './support/lab-page';
@@ -16,6 +20,14 @@ import { expect, test } from './support/test';
 test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
 
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
+const visibleControls = (page: Page) =>
+  page
+    .locator(CONTROLS)
+    .evaluateAll((all) =>
+      all
+        .filter((one) => one.checkVisibility() && one.closest('.sr-only') === null)
+        .map((one) => one.ariaLabel ?? one.textContent),
+    );
 
 test('a first visit shows a welcome card and at most 35 controls; controls revealed later stay after a reload', async ({
   page,
@@ -29,13 +41,7 @@ test('a first visit shows a welcome card and at most 35 controls; controls revea
   for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) await expect(nodeRow(page, node)).toContainText('0 keys');
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(0);
-  const controls = await page
-    .locator(CONTROLS)
-    .evaluateAll((all) =>
-      all
-        .filter((one) => one.checkVisibility() && one.closest('.sr-only') === null)
-        .map((one) => one.ariaLabel ?? one.textContent),
-    );
+  const controls = await visibleControls(page);
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(35);
   await expect(page.locator('#root')).not.toContainText(/sloppy|blind|contexts honoured/);
 
@@ -115,4 +121,26 @@ test('a cluster that is created on the first screen shows its settings at once',
   for (const name of ['Strict quorum (CP)', 'Create cluster']) await page.getByRole('button', { name }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await expect(page.getByRole('banner')).toContainText('CP strict');
+});
+
+test('with a write on each side of a partition, a laptop shows a large ring and at most 60 controls', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    await phone.put('cart:alice', ['pen', 'ink', 'cup']);
+    await laptop.get('cart:alice');
+    await lab.partition([['n1', 'n2']]);
+    await laptop.put('cart:alice', ['pen', 'ink', 'cup', 'notebook'], { via: 'n4' });
+    await lab.runFor(300);
+  });
+  await chooseVia(page, 'n1');
+  await putByHand(page, 'cart:alice', '["pen","ink","cup","stapler"]');
+  await expect(operations(page).last()).toContainText(/stapler.*1 hint/);
+  await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
+  expect((await page.locator('[data-band]').boundingBox())?.width).toBeGreaterThanOrEqual(420);
+  const controls = await visibleControls(page);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
 });

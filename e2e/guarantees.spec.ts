@@ -6,6 +6,7 @@ import {
   inPage,
   openPage,
   openQuiet,
+  operations,
   ringLink,
   showTab,
   stageView,
@@ -26,10 +27,10 @@ test('the indicator says that replicas differ, and that a write is lost once all
     'replicas agree not checked',
   ]);
   await page.keyboard.press('Escape');
-  await inPage(page, (lab) => lab.put('cart:alice', 'pen'));
+  await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
   await expect(indicator).toHaveAttribute('data-indicator', 'holds');
   await clickOnRing(page, ringLink(page, 'n1-n3'));
-  await inPage(page, (lab) => lab.put('cart:alice', 'ink', { via: 'n1' }));
+  await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'ink', { via: 'n1' }));
   await expect(indicator).toHaveText('Replicas differ');
   await indicator.click();
   const agree = guarantee(page, 'replicas agree');
@@ -43,6 +44,8 @@ test('the indicator says that replicas differ, and that a write is lost once all
       await lab.wipe(node);
     }
   });
+  await expect(indicator).toHaveText('1 acknowledged write lost');
+  await expect(operations(page).last()).toContainText('whose disk was wiped');
   await expect(indicator).toHaveAttribute('data-indicator', 'lost');
   await expect(page.getByRole('region', { name: 'Guarantees' }).locator('[aria-live=polite]')).toContainText('lost');
   await indicator.click();
@@ -94,4 +97,24 @@ test('“replicas agree” holds for the sample data once a new node has joined'
   await expect(guaranteeIndicator(page)).toHaveText('All guarantees hold');
   await guaranteeIndicator(page).click();
   await expect(guarantee(page, 'replicas agree')).toContainText('Checked 6 keys.');
+});
+
+test('a write that last-write-wins discards is named with its cause, and a selected put says what became of it', async ({
+  page,
+}) => {
+  await openQuiet(page, { conflicts: 'last-write-wins' });
+  await inPage(page, async (lab) => {
+    await lab.setClock('n1', { offsetMs: 60_000 });
+    await lab.put('cart:alice', 'pen', { via: 'n1' });
+    await lab.put('cart:alice', 'ink', { via: 'n3' });
+    await lab.runFor(500);
+  });
+  await expect(guaranteeIndicator(page)).toHaveText('1 acknowledged write discarded');
+  await operations(page).first().getByRole('button').first().click();
+  await expect(operations(page).first()).toContainText('“pen” is the current version');
+  await guaranteeIndicator(page).click();
+  await details(page)
+    .getByRole('button', { name: /“ink” was discarded.*n1’s clock was .* ahead/ })
+    .click();
+  await expect(stageView(page, 'Versions')).toContainText('ink');
 });

@@ -107,7 +107,10 @@ async function storyText(page: Page) {
   await viewText(page, 'Ring');
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
-  const story = beats.filter((beat) => !beat.includes('The page was reloaded')).slice(-5);
+  const story = beats
+    .filter((beat) => !beat.includes('The page was reloaded'))
+    .slice(-5)
+    .map((beat) => beat.replace(/^([A-Z][\w -]+): .*/, '$1'));
   expect(story).not.toEqual([]);
   return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
 }
@@ -175,7 +178,7 @@ test('a put that is pressed while the history is still loading waits for its con
   await putByHand(page, 'cart', 'ink');
   await expect(toast(page)).toContainText('when the history before the reload is restored');
   release();
-  await expect(operations(page)).toHaveText([/ok/, /ok/]);
+  await expect(operations(page)).toHaveText([/penok/, /inkok/]);
   expect(await inPage(page, async (lab) => (await lab.get('cart', { all: true })).siblings)).toEqual(['ink']);
 });
 

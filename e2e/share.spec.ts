@@ -6,7 +6,7 @@ import { lecture } from '../src/integration/testing/lecture';
 import { decodeRunLink, encodeRunLink } from '../src/lab/runs/run-link';
 import { clockText } from '../src/ui/format/numbers';
 import { dropFile } from './support/drop-file';
-import { inPage, liveNodes, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
+import { inPage, liveNodes, openLanes, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 /**
@@ -77,7 +77,7 @@ test('a shared link restores the same view in another browser', async ({ page, b
   const link = await share(page, 'Lecture <3>');
   await page.keyboard.press('Escape');
   expect(link.length).toBeLessThan(2000);
-  expect(link.startsWith(page.url())).toBe(true);
+  expect(link.startsWith(page.url().replace(/#.*/, ''))).toBe(true);
 
   const other = await browser.newPage();
   await other.goto(link);
@@ -95,6 +95,7 @@ test('a shared link restores the same view in another browser', async ({ page, b
   await other.goBack();
   await expect(openRun(other)).toBeVisible();
   // The run was reused, not opened twice.
+  await openLanes(other);
   await expect(other.getByRole('list', { name: 'Runs' }).getByRole('listitem')).toHaveCount(2);
   await other.getByRole('button', { name: 'Back to my cluster' }).click();
   await expect(openRun(other)).toBeHidden();

@@ -33,18 +33,17 @@ export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly
       className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}
     >
       <h1 className={isPhone && !isFirstScreen ? 'sr-only' : ''}>
-        <Logo nameClass={isFirstScreen ? '' : '@max-[76rem]:sr-only'} />
+        <Logo nameClass={isFirstScreen && !isDesk ? '' : '@max-[76rem]:sr-only'} />
       </h1>
-      <div className={`flex min-h-11 min-w-0 items-center gap-1 ${isDesk ? '' : 'flex-1'}`}>
+      {/* A fixed width keeps the tabs in place when the steppers appear. */}
+      <div className={`flex min-h-11 min-w-0 items-center gap-1 ${isDesk ? 'w-[min(27rem,32%)]' : 'flex-1'}`}>
         <SettingsChip hasSteppers={hasSteppers} />
         {hasSteppers && <QuorumSteppers />}
         {isPhoneStage && hasViews && <GuaranteeSlot />}
       </div>
       <div
         className={
-          isDesk
-            ? 'flex h-full flex-1 justify-center'
-            : 'order-last h-9 basis-full pointer-coarse:h-11 low:order-none low:basis-auto'
+          isDesk ? 'flex h-full flex-1' : 'order-last h-9 basis-full pointer-coarse:h-11 low:order-none low:basis-auto'
         }
       >
         {hasViews && <ViewTabs hasStory={isPhone} />}

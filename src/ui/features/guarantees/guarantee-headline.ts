@@ -1,19 +1,26 @@
 // Chooses the one thing that the guarantees indicator says.
 import type { GuaranteeState } from '../../../checks/guarantee-status';
+import type { WriteFate } from '../../../trace/facts/write-fate';
+import { countText } from '../../format/numbers';
 
 interface Headline {
   readonly state: GuaranteeState['state'];
   readonly text: string;
 }
 
-export function guaranteeHeadline(guarantees: readonly GuaranteeState[]): Headline {
+/** A loss is named whether or not the settings guarantee anything against it. */
+export function guaranteeHeadline(guarantees: readonly GuaranteeState[], losses: readonly WriteFate[]): Headline {
   const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
-  const [broken, undecided, holds] = [first('broken'), first('undecided'), first('holds')];
+  const [broken, undecided] = [first('broken'), first('undecided')];
+  if (losses.length > 0) {
+    const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
+    return { state: broken ? 'broken' : 'lost', text: `${countText(losses.length, 'acknowledged write')} ${fate}` };
+  }
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
-  if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data lost' };
+  if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
   if (first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
-  if (holds === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
+  if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   return {
     state: 'holds',
     text: first('not-checked') === undefined ? 'All guarantees hold' : 'Checked guarantees hold',

@@ -1,10 +1,14 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
 import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
+import { useMemo } from 'react';
 import type { GuaranteeState } from '../../../checks/guarantee-status';
+import { lostWrites, type WriteFate } from '../../../trace/facts/write-fate';
+import { byValue, fateText } from '../../../trace/story/fate-text';
+import { shortKey } from '../../../trace/text/short-value';
 import { Popover } from '../../components/popover';
-import { useGuarantees } from '../../context/lab-context';
+import { useGuarantees, useLab, useViewSource } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
-import { useUiStore } from '../../state/ui-store';
+import { showTab, useUiStore } from '../../state/ui-store';
 import { guaranteeHeadline } from './guarantee-headline';
 
 interface Style {
@@ -31,8 +35,15 @@ const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
 };
 
 export function GuaranteeIndicator() {
-  const { guarantees, stale, without } = useGuarantees();
-  const { state, text } = guaranteeHeadline(guarantees);
+  const snapshot = useGuarantees();
+  const { guarantees, stale, without } = snapshot;
+  const currentView = useCurrentView();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the checks' pace also limits this scan
+  const losses = useMemo(() => {
+    const view = currentView();
+    return lostWrites(view, new Set([...view.requests.recent.values()].map(({ key }) => key)));
+  }, [snapshot]);
+  const { state, text } = guaranteeHeadline(guarantees, losses);
   const { icon: Icon, look } = STYLES[state];
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">
@@ -53,6 +64,7 @@ export function GuaranteeIndicator() {
       >
         {(close) => (
           <div className="divide-y divide-line *:py-2.5">
+            {losses.length > 0 && <Losses losses={losses} onGo={close} />}
             {guarantees.length === 0 && <p>{without ?? 'No request has tested a guarantee yet.'}</p>}
             {guarantees.map((guarantee) => (
               <GuaranteeDetails key={guarantee.name} guarantee={guarantee} onGo={close} />
@@ -64,6 +76,41 @@ export function GuaranteeIndicator() {
         {!stale && (state === 'broken' || state === 'lost') && text}
       </p>
     </section>
+  );
+}
+
+/** The live view on the page can lag behind the checks, so the present is read from the trace. */
+function useCurrentView() {
+  const { trace } = useLab();
+  const source = useViewSource();
+  return () => (source.snapshot().live ? trace.latest() : source.snapshot().view);
+}
+
+const MAX_LOSSES = 20;
+
+/** Each loss with its cause. Selecting one opens its key in Versions. */
+function Losses({ losses, onGo }: { readonly losses: readonly WriteFate[]; readonly onGo: () => void }) {
+  const view = useCurrentView()();
+  const open = ({ key, version }: WriteFate) => {
+    useUiStore.getState().select({ selectedKey: key, selectedRequest: version.request });
+    showTab('versions');
+    onGo();
+  };
+  return (
+    <ul aria-label="Lost writes" className="-mx-1.5">
+      {losses.slice(-MAX_LOSSES).map((fate) => (
+        <li key={`${fate.key} ${fate.version.id}`}>
+          <button
+            type="button"
+            title="Show in Versions"
+            onClick={() => open(fate)}
+            className="w-full rounded-md px-1.5 py-1 text-left text-bad wrap-anywhere hover:bg-raised"
+          >
+            {shortKey(fate.key, view.versions.keys()).text}: {fateText(fate, byValue(view, fate.key))}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -1,7 +1,9 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 import { useState } from 'react';
+import { fateOfWrite } from '../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../trace/story/anomaly-text';
 import type { Beat } from '../../../trace/story/beat';
+import { byValue, fateText } from '../../../trace/story/fate-text';
 import { shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
 import { IS_EMBED } from '../../browser/embedding';
@@ -150,6 +152,7 @@ function RequestNotes({ request, anomaly, isSelected }: NotesProps & { readonly 
           <GlossaryText skipTabStops text={`${anomaly.explanation}.`} />
         </p>
       )}
+      {isSelected && request.op !== 'get' && anomaly?.kind !== 'lost' && <FateLine request={request} />}
       {anomaly?.kind === 'stale' && <RerunButton request={request} />}
       <ResolveButton request={request} />
       <details open={isSelected}>
@@ -164,6 +167,15 @@ function RequestNotes({ request, anomaly, isSelected }: NotesProps & { readonly 
       </details>
     </div>
   );
+}
+
+/** What has become of a write by the displayed time. */
+function FateLine({ request: { key, request } }: { readonly request: RequestView }) {
+  const text = useViewSelector(({ view }) => {
+    const fate = fateOfWrite(view, key, request);
+    return fate && fateText(fate, byValue(view, key));
+  });
+  return text === undefined ? null : <p data-fate="">{text}</p>;
 }
 
 /** The route, the values or context, and each replica's response. */
