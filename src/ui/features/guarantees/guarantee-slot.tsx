@@ -8,7 +8,9 @@ const GuaranteeIndicator = prefetchedComponent(async () => (await import('./guar
 export function GuaranteeSlot({ isOverRing = false }: { readonly isOverRing?: boolean }) {
   if (useIsFirstScreen()) return null;
   return (
-    <div className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : ''}`}>
+    <div
+      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0'}`}
+    >
       <GuaranteeIndicator />
     </div>
   );

@@ -25,8 +25,8 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       onClick={() => openDialog('settings')}
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
-      <span className={`truncate ${isFirstScreen ? '' : 'max-sm:sr-only'}`}>
-        {countText(nodes.length, 'node')} ·{' '}
+      <span className="truncate">
+        <span className={isFirstScreen ? '' : 'max-sm:sr-only'}>{countText(nodes.length, 'node')} · </span>
         {isFirstScreen ? `${countText(lab.config.n, 'replica')} per key` : brief.mode}
         {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
         {!isFirstScreen && ' ·'}

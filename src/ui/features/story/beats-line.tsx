@@ -44,7 +44,7 @@ export function BeatsLine({ line: { beats, title }, currentId, isLater }: BeatsL
               {!isOpen && <span className={TONES[last.tone] || 'text-ink-2'}>: {last.text}</span>}
             </span>
           </button>
-          {isOpen && <BeatList beats={beats} currentId={currentId} />}
+          {isOpen && <BeatList beats={beats} currentId={currentId} isChosen={chosen === true} />}
         </>
       )}
     </li>
@@ -56,15 +56,16 @@ export function Disclosure({ isOpen }: { readonly isOpen: boolean }) {
   return <Chevron aria-hidden size="0.75rem" className="shrink-0 translate-y-px text-ink-2" />;
 }
 
-export function BeatList({
-  beats,
-  currentId,
-}: {
+interface BeatListProps {
   readonly beats: readonly Beat[];
   readonly currentId: number | undefined;
-}) {
+  /** The user opened the line. Otherwise a short story list keeps its room for the lines. */
+  readonly isChosen: boolean;
+}
+
+export function BeatList({ beats, currentId, isChosen }: BeatListProps) {
   return (
-    <div className="pb-1">
+    <div className={`pb-1 ${isChosen ? '' : '[@container(max-height:13rem)]:hidden'}`}>
       {beats.map((beat) => (
         <BeatButton
           key={beat.id}

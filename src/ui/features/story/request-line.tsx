@@ -74,7 +74,7 @@ export function RequestLine({ request, beats, currentId, isLater, isLatest, hasN
         </span>
         {!isLater && <Outcome request={request} anomaly={anomaly} />}
       </button>
-      {isOpen && beats.length > 0 && <BeatList beats={beats} currentId={currentId} />}
+      {isOpen && beats.length > 0 && <BeatList beats={beats} currentId={currentId} isChosen={isSelected} />}
       {(isOpen || (isLatest && !isClosed)) && !isLater && (
         <RequestNotes request={request} anomaly={anomaly} isSelected={isSelected} />
       )}

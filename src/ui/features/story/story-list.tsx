@@ -35,7 +35,11 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const list = useScrollToCurrent(`${current?.id} ${lines[latestIndex]?.id} ${lines[latestIndex]?.request?.outcome}`);
   useEffect(() => reveal(list.current, selected && '[data-selected]'), [selected, list]);
   return (
-    <section ref={list} aria-label="Story" className="relative min-h-16 flex-1 basis-0 overflow-y-auto px-1.5 py-1">
+    <section
+      ref={list}
+      aria-label="Story"
+      className="relative min-h-16 flex-1 basis-0 overflow-y-auto px-1.5 py-1 [container-type:size]"
+    >
       {lines.length === 0 && (
         <p className="p-2 text-ink-2">
           No requests {view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.
@@ -88,7 +92,7 @@ function useScrollToCurrent(moment: string) {
 /** Scrolls only the list. `scrollIntoView` would also scroll the page that hosts an embed. */
 function reveal(list: HTMLElement | null, selector: string | undefined): void {
   const row = selector === undefined ? undefined : list?.querySelector<HTMLElement>(selector);
-  if (!row || list === null) return;
+  if (!row?.offsetHeight || list === null) return;
   list.scrollTop = Math.min(
     row.offsetTop - 4,
     Math.max(list.scrollTop, row.offsetTop + row.offsetHeight + 4 - list.clientHeight),
