@@ -1,4 +1,5 @@
 // Runs that lose, overwrite or bring back data, and what the checks say about them (rules 28, 31, 33).
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../../base/testing/fixtures';
