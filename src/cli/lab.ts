@@ -123,7 +123,9 @@ export const run: SubcommandMain = async (args, { usage }) => {
     );
   else
     for (const line of [
-      ...(story?.map(({ at, text }) => `${(at / 1e6).toFixed(3).padStart(8)} s  ${text}`) ?? lines),
+      ...(story?.flatMap(({ at, text, detail }) =>
+        [text, detail ?? []].flat().map((line) => `${(at / 1e6).toFixed(3).padStart(8)} s  ${line}`),
+      ) ?? lines),
       ...loads.flatMap(loadLines),
       ...end,
     ])
@@ -141,7 +143,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
 const storyOf = (lab: Pick<Lab, 'events'>) =>
   beatsOf(lab.events(), { view: 'storage' })
     .filter(({ kind }) => kind !== 'log-appended')
-    .map(({ at, kind, text, nodes, key, request }) => ({ at, kind, text, nodes, key, request }));
+    .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 
 /** Loads a file, or the lesson encoded in a link. */
 async function loadInput(path: string, options: DataOptions): Promise<DetectedFile> {

@@ -1,6 +1,5 @@
 // What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
-import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
@@ -67,11 +66,8 @@ export function fateOfVersion(view: FactView, key: string, id: string, asOf?: La
 
 /** Lists the acknowledged writes that are lost or discarded, oldest first. It scans `keys`, so cache the result. */
 export function lostWrites(view: FactView, keys: Iterable<string> = view.versions.keys()): readonly WriteFate[] {
-  const hints = new Map<string, HintView[]>();
-  for (const hint of view.hints.held.values()) getOrInsert(hints, hint.key, () => []).push(hint);
   const lost: WriteFate[] = [];
-  for (const key of keys) {
-    const fates = new KeyFates(view, key, hints.get(key) ?? []);
+  for (const fates of KeyFates.ofKeys(view, keys)) {
     for (const version of fates.versions) {
       const fate = version.acknowledged && fates.of(version);
       if (isLoss(fate) && !fates.hasSurvivingDuplicate(version)) lost.push(fate);
@@ -109,7 +105,7 @@ export class KeyFates {
 
   constructor(
     private readonly view: FactView,
-    private readonly name: string,
+    readonly name: string,
     hints?: readonly HintView[],
     asOf = Number.POSITIVE_INFINITY,
   ) {
@@ -117,6 +113,13 @@ export class KeyFates {
     this.hints = hints ?? [...view.hints.held.values()].filter(({ key }) => key === name);
     this.state = keyStateOf(view, name, undefined, this.hints);
     this.versions = [...(this.key?.versions.values() ?? [])].filter(({ mintedAt }) => mintedAt <= asOf);
+  }
+
+  /** Like constructing one for each key, but scans the hints only once. */
+  static *ofKeys(view: FactView, keys: Iterable<string>): Iterable<KeyFates> {
+    const hints = new Map<string, HintView[]>([...keys].map((key) => [key, []]));
+    for (const hint of hints.size === 0 ? [] : view.hints.held.values()) hints.get(hint.key)?.push(hint);
+    for (const [key, ofKey] of hints) yield new KeyFates(view, key, ofKey);
   }
 
   /** Undefined if the trace does not show it, as between the creation of a version and its first VersionStored. */
@@ -229,6 +232,8 @@ export class KeyFates {
   private asMissing(version: VersionNode, gone: readonly NodeId[]): Finding | undefined {
     const own = this.lossOf(version, gone);
     if (own !== undefined && own.loss.how !== 'not-kept') return { kind: 'lost', ...own };
+    const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
+    if (own === undefined && !isSeenByAReplica && version === this.versions.at(-1)) return undefined; // not stored yet
     const rivals = this.versions.filter((other) => this.outranks(other, version));
     const rival = rivals.find((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
     if (rival !== undefined) return this.asOutranked(version, rival, own?.proof);
@@ -238,7 +243,6 @@ export class KeyFates {
       if (fate?.kind === 'lost') return { kind: 'lost', loss: fate.loss, proof: fate.proof };
     }
     if (own !== undefined) return { kind: 'lost', ...own };
-    const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
     const isFullyTraced = this.versions.every(({ request }) => request !== undefined);
     return isSeenByAReplica && isFullyTraced ? { kind: 'lost', loss: undefined, proof: [] } : undefined;
   }

@@ -6,7 +6,8 @@ import type { Beat, BeatTopic } from './beat';
 import type { NodeEvent } from './cluster-facts';
 import { firstThatFits } from './wording';
 
-export interface Draft extends Pick<Beat, 'kind' | 'topic' | 'nodes' | 'key' | 'request' | 'onlyIn'> {
+export interface Draft
+  extends Pick<Beat, 'kind' | 'topic' | 'nodes' | 'key' | 'request' | 'version' | 'detail' | 'onlyIn'> {
   /** A sentence, or several wordings from the fullest to the shortest. */
   readonly text: string | readonly string[];
   readonly tone?: Beat['tone'];

@@ -33,6 +33,10 @@ export interface Beat {
   readonly messages: readonly MessageId[];
   readonly key?: string | undefined;
   readonly request?: RequestId | undefined;
+  /** The id of the version whose fate the beat states, such as `n1:2`. */
+  readonly version?: string | undefined;
+  /** A second sentence for readers who want the vector clocks: a new version's clock, and what it replaced. */
+  readonly detail?: string | undefined;
   /** Routine background work, which is narrated only while the stage shows this view. */
   readonly onlyIn?: 'gossip' | 'merkle' | 'storage' | undefined;
 }

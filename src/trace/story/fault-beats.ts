@@ -1,6 +1,7 @@
 // Beats for injected faults, their repair, and the life cycle of nodes and loads.
 import type { NodeId } from '../../base/ids';
 import type { EventOf } from '../events/event';
+import { isCut } from '../facts/faults';
 import { describeEvent } from '../text/describe-event';
 import { MESSAGE_NAMES } from '../text/message-names';
 import { countText } from '../text/units';
@@ -137,8 +138,8 @@ export class FaultBeats {
 
   private changeLink(event: EventOf<'LinkCut' | 'LinkHealed'>): void {
     const { from, to } = event;
-    const isCut = event.kind === 'LinkCut';
-    const kind = isCut ? 'link-cut' : 'link-healed';
+    const cuts = event.kind === 'LinkCut';
+    const kind = cuts ? 'link-cut' : 'link-healed';
     const beat = this.list.current(({ topic }) => topic === 'fault');
     const earlier = beat?.kind === kind ? beat : undefined;
     if (earlier === undefined) this.links = { changed: new Set(), pairs: 0 };
@@ -149,24 +150,37 @@ export class FaultBeats {
     const { pairs } = this.links;
     const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
     const links = pairs === 1 ? `The link ${which} is` : `${pairs} links are`;
-    const sides = isCut ? this.sides() : undefined;
+    const sides = cuts ? this.sides() : undefined;
     const whole =
-      !isCut && pairs > 1 && this.facts.cut.size === 0 ? ['The network heals: no link is cut any more.'] : [];
+      !cuts && pairs > 1 && this.facts.view.links.cut.size === 0 ? ['The network heals: no link is cut any more.'] : [];
     const split = sides ? [`The network splits: ${nodesText(sides[0])} cannot reach ${nodesText(sides[1])}.`] : [];
     this.list.extend(earlier, {
       kind,
       topic: 'fault',
-      tone: isCut ? 'failure' : 'success',
+      tone: cuts ? 'failure' : 'success',
       nodes: pairs === 1 ? [from, to] : [],
-      text: [...split, ...whole, `${links} ${isCut ? 'cut' : 'healed'}.`],
+      text: [...split, ...whole, ...(cuts ? this.oneWayText() : []), `${links} ${cuts ? 'cut' : 'healed'}.`],
     });
+  }
+
+  /** Names the latest beat's links if they lead from some nodes to others, and their opposite directions work. */
+  private oneWayText(): readonly string[] {
+    const { changed } = this.links;
+    if (changed.size < 2 || changed.size > MAX_NODES_WITH_SIDES) return [];
+    const links = [...changed].map((link) => link.split('>') as [NodeId, NodeId]);
+    const [from, to] = [[...new Set(links.map(([node]) => node))], [...new Set(links.map(([, node]) => node))]];
+    if (from.length * to.length !== links.length || links.some(([a, b]) => isCut(this.facts.view, b, a))) return [];
+    return [`The links from ${nodesText(from)} to ${nodesText(to)} are cut, in that direction only.`];
   }
 
   /** Returns the two sides, the smaller first, if exactly the links between them are cut. */
   private sides(): readonly [readonly NodeId[], readonly NodeId[]] | undefined {
-    const { nodes, cut } = this.facts;
+    const {
+      nodes,
+      links: { cut },
+    } = this.facts.view;
     if (nodes.size > MAX_NODES_WITH_SIDES) return undefined;
-    const all = [...nodes];
+    const all = [...nodes.keys()];
     const far = all.filter((node) => cut.has(`${all[0]}>${node}`));
     const near = all.filter((node) => !far.includes(node));
     const isSplit = all.every((a) => all.every((b) => cut.has(`${a}>${b}`) === (far.includes(a) !== far.includes(b))));

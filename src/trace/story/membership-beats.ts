@@ -1,6 +1,7 @@
 // Beats for failure detection, and a sample of the gossip that it relies on. Every node reaches the same conclusions,
 // so only the first to reach each one is narrated.
 import type { NodeId } from '../../base/ids';
+import { isDown, isGone, obstacleBetween } from '../facts/faults';
 import { timeSpanText } from '../text/units';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -67,6 +68,16 @@ export class MembershipBeats {
         return;
       }
       case 'NodeSeenUp':
+        if (isDown(this.facts.view, event.of)) {
+          if (isGone(this.facts.view, event.of) || !this.verdicts.delete(event.of)) return;
+          say(
+            'seen-up',
+            'waiting',
+            `An old heartbeat of ${event.of} reaches ${node}, which marks it as up although it is down.`,
+            event.of,
+          );
+          return;
+        }
         if (!this.verdicts.delete(event.of) || at - this.recoveredAt < EPISODE_US) return;
         this.recoveredAt = at;
         say(
@@ -91,13 +102,13 @@ export class MembershipBeats {
       nodes,
       onlyIn: 'gossip',
     });
-    const { down, cut } = this.facts;
+    const { view } = this.facts;
     if (event.kind === 'HeartbeatRaised') {
       const gap = GOSSIP_GAP_US[this.facts.isHealthy ? 'healthy' : 'faulty'];
       if (gossip === undefined || at - gossip.at >= gap) this.gossip = { from: node, heartbeat: event.heartbeat, at };
     } else if (event.kind === 'MessageSent' && event.type === 'Gossip') {
       if (gossip?.from !== node || gossip.at !== at) return;
-      if (!down.has(event.to) && !cut.has(`${node}>${event.to}`)) gossip.to ??= event.to;
+      if (obstacleBetween(view, node, event.to) === undefined) gossip.to ??= event.to;
       const earlier = this.list.current(({ kind, nodes }) => kind === 'gossip-sent' && nodes[0] === node);
       const nodes = [...new Set([node, ...(earlier?.nodes ?? []), event.to])];
       const text = `${node} raises its heartbeat to ${gossip.heartbeat} and sends its table to ${nodesText(nodes.slice(1))}.`;
@@ -105,7 +116,9 @@ export class MembershipBeats {
     } else if (event.kind === 'MembershipMerged' && gossip?.to === node && gossip.from === event.from) {
       this.gossip = { ...gossip, from: node }; // keeps the time of the sample, and matches no further message
       const risen = event.rose.map(([each]) => each);
-      const silent = [...down].filter((each) => !risen.includes(each));
+      const silent = [...view.nodes.keys()].filter(
+        (each) => isDown(view, each) && !isGone(view, each) && !risen.includes(each),
+      );
       const copied =
         risen.length === 0
           ? `${event.from}’s table has nothing newer than ${node}’s.`

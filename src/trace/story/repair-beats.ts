@@ -3,13 +3,14 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { SiblingSummary } from '../events/event';
+import { obstacleBetween } from '../facts/faults';
 import { countText, sizeText } from '../text/units';
 import { setBounded } from '../views/bounded';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { RequestBeats } from './request-beats';
 import { explainSiblings } from './response-text';
-import { agree, keyText, nodesText, quoted, versionsText } from './wording';
+import { agree, nodesText } from './wording';
 
 const MAX_REMEMBERED = 2_000;
 /** The Merkle view narrates at most one round without a difference in this much lab time. */
@@ -34,7 +35,7 @@ export class RepairBeats {
   /** The followed read repairs, as `n1 cart`. */
   private readonly repairs = new Map<string, true>();
   /** The replicas that the latest read repair beat lists. */
-  private stale: readonly NodeId[] = [];
+  private stale: readonly NodeEvent<'ReadRepairSent'>[] = [];
   private round: { readonly id: string; readonly nodes: readonly NodeId[]; readonly at: number } | undefined;
   /** The number of hashes that differ on the followed round's latest level; 0 once its keys have had their beat. */
   private differingHashes = 0;
@@ -50,23 +51,15 @@ export class RepairBeats {
 
   /** REQUIRES: the facts do not include the event yet. */
   add(event: NodeEvent): void {
-    if (!this.facts.isHealthy) this.faultyAt = event.at;
+    const endsFault =
+      event.kind === 'LinkHealed' ||
+      event.kind === 'NodeResumed' ||
+      (event.kind === 'NodeStarted' && event.incarnation > 1);
+    if (endsFault || ('round' in event && !this.facts.isHealthy)) this.faultyAt = event.at;
     if (event.kind.startsWith('Hint')) this.handOff(event);
     else if ('round' in event) this.compare(event);
     else if (event.kind === 'VersionStored') this.store(event);
     else if (event.kind === 'ReadRepairSent') this.sendRepair(event);
-    else if (event.kind === 'WriteOverruled') this.overrule(event);
-    else if (event.kind === 'KeyResurrected' && this.isNewConflict(`back ${event.dots.map(versionId)}`, event.key)) {
-      const text = `The deleted ${keyText(event.key)} returns on ${event.node}, because its tombstone was purged.`;
-      this.list.add({
-        kind: 'key-resurrected',
-        topic: 'anti-entropy',
-        tone: 'failure',
-        text,
-        nodes: [event.node],
-        key: event.key,
-      });
-    }
   }
 
   private handOff(event: NodeEvent): void {
@@ -88,18 +81,23 @@ export class RepairBeats {
         say(
           'hint-stored',
           'waiting',
-          [keeps(versionsText(event.siblings)), keeps('the write')],
+          [keeps(this.facts.versionsText(key, event.siblings)), keeps('the write')],
           request.received.request,
         );
         return;
       }
       case 'HintSent': {
-        const { down, cut } = this.facts;
-        const obstacle = down.has(owner)
-          ? `${owner} is down`
-          : cut.has(`${node}>${owner}`)
+        const { view } = this.facts;
+        const fault = obstacleBetween(view, node, owner);
+        const isFull = view.nodes.get(owner)?.full !== undefined;
+        const obstacle =
+          fault === 'cut'
             ? 'the link is cut'
-            : undefined;
+            : fault
+              ? `${owner} is ${fault}`
+              : isFull
+                ? `${owner}’s disk is full`
+                : undefined;
         const delivery = obstacle === undefined ? 'sent' : 'failed';
         if (hint?.delivery === delivery) return;
         setBounded(this.hints, id, { siblings: hint?.siblings, delivery }, MAX_REMEMBERED);
@@ -114,8 +112,10 @@ export class RepairBeats {
         }
         const sends = (what: string) => `${node} can reach ${owner}, so it hands over ${what}.`;
         const value =
-          hint?.siblings === undefined ? [] : [sends(`the hint that it kept: ${versionsText(hint.siblings)}`)];
-        say('hint-sent', 'neutral', [...value, sends(`its hint for ${keyText(key)}`)]);
+          hint?.siblings === undefined
+            ? []
+            : [sends(`the hint that it kept: ${this.facts.versionsText(key, hint.siblings)}`)];
+        say('hint-sent', 'neutral', [...value, sends(`its hint for ${this.facts.keyText(key)}`)]);
         return;
       }
       case 'HintDeleted':
@@ -135,25 +135,39 @@ export class RepairBeats {
         this.hints.delete(id);
         const why = event.kind === 'HintLost' ? 'it is unreadable' : 'it has expired';
         if (this.list.follows('dropped hints', key))
-          say('hint-dropped', 'failure', `${node} drops its hint of ${keyText(key)} for ${owner}, because ${why}.`);
+          say(
+            'hint-dropped',
+            'failure',
+            `${node} drops its hint of ${this.facts.keyText(key)} for ${owner}, because ${why}.`,
+          );
         return;
       }
       default:
     }
   }
 
-  private sendRepair({ node, to, key, request, had }: NodeEvent<'ReadRepairSent'>): void {
+  private sendRepair(event: NodeEvent<'ReadRepairSent'>): void {
+    const { node, to, key, request, had } = event;
     const read = this.requests.followed.find(({ received }) => received.request === request);
     if (read === undefined) return;
     setBounded(this.repairs, `${to} ${key}`, true, MAX_REMEMBERED);
     const earlier = this.list.current((each) => each.kind === 'read-repair-sent' && each.request === request);
-    const stale = [...(earlier === undefined ? [] : this.stale), to];
-    this.stale = stale;
-    const held = had === 'nothing' ? 'no value' : had === 'older' ? read.returned.get(to) : undefined;
+    this.stale = [...(earlier === undefined ? [] : this.stale), event];
+    const stale = this.stale.map((each) => each.to);
+    const areEmpty = this.stale.every((each) => each.had === 'nothing');
+    const held = had === 'older' ? read.returned.get(to) : undefined;
+    const what = areEmpty
+      ? 'what it read'
+      : this.facts.settings?.conflicts === 'last-write-wins'
+        ? 'the winning version'
+        : 'the newest version';
     const repairs =
-      stale.length === 1 && to === node ? 'updates itself' : `sends ${agree(stale, 'it', 'them')} the newest version`;
+      stale.length === 1 && to === node ? 'updates itself' : `sends ${agree(stale, 'it', 'them')} ${what}`;
     const repair = `so ${node} ${repairs} (read repair).`;
     const text = [
+      ...(areEmpty
+        ? [`The read found that ${nodesText(stale)} ${agree(stale, 'has', 'have')} no value, ${repair}`]
+        : []),
       ...(stale.length === 1 && held !== undefined
         ? [`The read found that ${to} is stale, with only ${held}, ${repair}`]
         : []),
@@ -188,44 +202,49 @@ export class RepairBeats {
                 this.requests.followed.some((each) => each.received.key === key && !each.isClosed),
               ] as const);
     if (!isFollowed) return;
+    const ids = siblings.map(({ dot }) => versionId(dot));
     const isConflict = siblings.length > 1 && siblings.length > (before?.length ?? 0);
-    if (isConflict && this.isNewConflict(siblings.map(({ dot }) => versionId(dot)).join(), key, source === undefined)) {
+    if (isConflict && this.isNewConflict(ids.join(), key, source === undefined)) {
       const has = (what: string) =>
         `${node} now has ${what}. It keeps ${siblings.length > 2 ? 'them all' : 'both as siblings'}.`;
-      const text = [has(versionsText(siblings)), has(`${siblings.length} versions`)];
+      const text = [has(this.facts.versionsText(key, siblings)), has(`${siblings.length} versions`)];
       this.list.add({ kind: 'siblings-stored', topic, tone: 'waiting', text, nodes: [node], key });
       for (const why of explainSiblings(key, siblings, this.facts, [node])) this.list.add({ ...why, topic, key });
+    } else if (
+      source !== undefined &&
+      before?.length === siblings.length &&
+      before.every(({ id }) => ids.includes(id))
+    ) {
+      const text = [this.facts.versionsText(key, siblings), 'what it has'].map(
+        (what) => `${node} keeps ${what}: nothing from ${source} replaces it.`,
+      );
+      this.list.add({ kind: `${cause}-stored`, topic, text, nodes: [node], key });
     } else if (source !== undefined) {
-      const now = `From ${source}, ${node} now has ${versionsText(siblings)}`;
+      const now = `From ${source}, ${node} now has ${this.facts.versionsText(key, siblings)}`;
       const isReplaced =
-        before !== undefined && versionsText(before) !== versionsText(siblings) && siblings.length === 1;
+        before !== undefined &&
+        this.facts.versionsText(key, before) !== this.facts.versionsText(key, siblings) &&
+        siblings.length === 1;
       const write = isReplaced && siblings[0] ? this.facts.write(key, siblings[0].dot) : undefined;
       const isMissed = cause === 'anti-entropy' && write && before?.every(({ dot }) => covers(write.context, dot));
-      const why = write?.unreachable?.get(node);
-      const missed = [...(why === undefined ? [] : [`was ${why} and missed the`]), 'had missed the later'];
+      const why = write && this.facts.obstacleTo(node, key, write);
+      const missed = [
+        ...(why === undefined ? [] : [`was ${why === 'cut' ? 'cut off' : why} and missed the`]),
+        'had missed the later',
+      ];
       const text = [
         ...(isMissed && before
           ? missed.map(
-              (how) => `${node} ${how} write of ${versionsText(siblings)}, which now replaces ${versionsText(before)}.`,
+              (how) =>
+                `${node} ${how} write of ${this.facts.versionsText(key, siblings)}, which now replaces ${this.facts.versionsText(key, before)}.`,
             )
           : []),
-        ...(isReplaced ? [`${now} in place of ${versionsText(before)}.`] : []),
+        ...(isReplaced ? [`${now} in place of ${this.facts.versionsText(key, before)}.`] : []),
         `${now}.`,
-        `From ${source}, ${node} updates ${keyText(key)}.`,
+        `From ${source}, ${node} updates ${this.facts.keyText(key)}.`,
       ];
       this.list.add({ kind: `${cause}-stored`, topic, tone: 'success', text, nodes: [node], key });
     }
-  }
-
-  private overrule({ node, key, winner, losers }: NodeEvent<'WriteOverruled'>): void {
-    const [kept, lost] = [winner, ...losers].map(({ dot }) => this.facts.write(key, dot));
-    if (kept === undefined || lost === undefined || this.requests.open.size > 2) return;
-    if (!this.isNewConflict(`lost ${versionId(lost.dot)}`, key)) return;
-    const text = [
-      `${node} keeps ${quoted(kept.value)} and discards the concurrent ${quoted(lost.value)}, because the later timestamp wins.`,
-      `${node} discards a concurrent write of ${keyText(key)}, because the later timestamp wins.`,
-    ];
-    this.list.add({ kind: 'write-discarded', topic: 'request', tone: 'failure', text, nodes: [node], key });
   }
 
   /** A conflict that a write meets at its own coordinator is explained with the response, and not again here. */
@@ -279,9 +298,9 @@ export class RepairBeats {
       if (first === undefined) return;
       const what =
         this.differingHashes > 1
-          ? `several keys differ, such as ${keyText(first.key)}, so they exchange just those`
+          ? `several keys differ, such as ${this.facts.keyText(first.key)}, so they exchange just those`
           : event.differing.length === 1
-            ? `only ${keyText(first.key)} differs, so they exchange just that key`
+            ? `only ${this.facts.keyText(first.key)} differs, so they exchange just that key`
             : `${event.differing.length} keys differ, so they exchange just those`;
       this.differingHashes = 0;
       say('merkle-keys-found', 'waiting', `${both()} find that ${what}.`);

@@ -1,15 +1,19 @@
 // Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
 import type { NodeId, RequestId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import { versionId } from '../events/causality';
 import { LAB } from '../events/event';
+import { isCut, obstacleBetween } from '../facts/faults';
+import { outranks, responseStatus } from '../facts/replicas';
+import { clockText } from '../text/shared-text';
 import { countText, timeSpanText } from '../text/units';
-import { type Acknowledged, dropObsoleteWrites, recordAcknowledgedWrite } from '../views/acknowledged-writes';
 import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { describeResponse, describeRoutineRequest } from './response-text';
-import { entryNodes, operationText, type StoryRequest } from './story-request';
-import { agree, keyText, nodesText, quoted, versionsText } from './wording';
+import { entryNodes, operationText, quorumText, type StoryRequest } from './story-request';
+import { agree, clientText, nodesText } from './wording';
 
 /** At most this many unanswered requests are followed at once. */
 const MAX_FOLLOWED = 2;
@@ -18,13 +22,12 @@ const MAX_KEPT = 16;
 const MAX_OPEN = 50_000;
 const TIMES_IN_FULL = 2;
 
-type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes'>;
+type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes' | 'detail'>;
 
 export class RequestBeats {
   /** The unanswered requests. */
   readonly open = new Map<RequestId, StoryRequest>();
   readonly followed: StoryRequest[] = [];
-  private readonly acknowledged: Acknowledged = new Map();
   private readonly timesSeen = new Map<string, number>();
   private latest: NodeEvent<'RequestReceived'> | undefined;
   /** The followed request of each message in flight. */
@@ -40,7 +43,6 @@ export class RequestBeats {
   ) {}
 
   add(event: NodeEvent): void {
-    dropObsoleteWrites(this.acknowledged, event);
     if (event.kind === 'LabOpened') {
       this.open.clear();
       this.followed.length = 0;
@@ -57,6 +59,12 @@ export class RequestBeats {
     }
   }
 
+  /** Gives the rest of a followed request all its beats, because another beat is about to refer to it. */
+  narrateInFull(id: RequestId | undefined): void {
+    const request = this.followed.find(({ received }) => received.request === id);
+    if (request !== undefined) markUnusual(request);
+  }
+
   private receive(received: NodeEvent<'RequestReceived'>): void {
     const { key } = received;
     if (this.open.has(received.request)) return;
@@ -67,8 +75,7 @@ export class RequestBeats {
     const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
     const request: StoryRequest = {
       received,
-      client: received.client === undefined ? 'the client' : keyText(received.client),
-      expected: this.acknowledged.get(key) ?? [],
+      client: clientText(received.client),
       opening: undefined,
       detail: isFamiliar ? 'brief' : 'full',
       isRoutine: true,
@@ -78,7 +85,9 @@ export class RequestBeats {
       replacements: new Set(),
       responders: [],
       returned: new Map(),
+      counted: 0,
       write: undefined,
+      merge: undefined,
       refusal: undefined,
       lostAt: undefined,
       isDecided: false,
@@ -90,7 +99,7 @@ export class RequestBeats {
     if (!isFollowed) return;
     pushBounded(this.followed, request, MAX_KEPT);
     const nodes = entryNodes(request);
-    const text = `${request.client} ${nodes.length === 0 ? 'tries' : `asks ${nodes[0]}`} to ${operationText(request)}.`;
+    const text = `${request.client} ${nodes.length === 0 ? 'tries' : `asks ${nodes[0]}`} to ${operationText(request, this.facts)}.`;
     request.opening = this.list.add(draftOf(request, { kind: 'request-sent', text, nodes }));
   }
 
@@ -100,16 +109,48 @@ export class RequestBeats {
       request.coordinator = event.node;
       request.needed = event.needed;
       request.responders = [];
+      request.counted = 0;
       request.targets.push(...event.targets);
-    } else if (event.kind === 'StorePhaseStarted') request.responders = [...event.held];
-    else if (event.kind === 'ReplicaAnswered' && !request.isDecided) request.responders.push(event.replica);
+    } else if (event.kind === 'StorePhaseStarted') {
+      request.responders = [...event.held];
+      request.counted = event.held.length;
+    } else if (event.kind === 'ReplicaAnswered' && !request.isDecided) request.responders.push(event.replica);
     else if (event.kind === 'RequestAnswered') request.isDecided = true;
     else if ((event.kind === 'ReplicaTimedOut' || event.kind === 'ReplicaRefused') && event.replacement !== undefined) {
       request.targets.push({ node: event.replacement, standsInFor: event.replica });
       request.replacements.add(event.replacement);
-    } else if (event.kind === 'VersionMinted') request.write = this.facts.recordWrite(event, request.client);
+    } else if (event.kind === 'VersionMinted') request.write = request.opening && this.describeVersion(event);
+    else if (event.kind === 'SiblingsMerged') request.merge = event;
     else if (event.kind === 'RequestRefused') request.refusal = event;
     else if (event.kind === 'RequestClosed') request.isClosed ||= event.node === (request.coordinator ?? event.node);
+  }
+
+  private describeVersion({
+    node,
+    key,
+    dot,
+    value,
+    clock,
+    replaced,
+  }: NodeEvent<'VersionMinted'>): StoryRequest['write'] {
+    const { facts } = this;
+    const created = facts.write(key, dot);
+    const isFallback = !facts.view.requests.recent.get(created?.request as RequestId)?.preference.includes(node);
+    const hinted = isFallback ? responseStatus(facts.view, key, node).holds : undefined;
+    const own =
+      hinted?.flatMap((id) => facts.view.versions.get(key)?.versions.get(id) ?? []) ?? facts.stored(node, key);
+    const winner =
+      replaced.length === 0 ? own?.find((held) => created && outranks(held, created, facts.settings)) : undefined;
+    const old = replaced.map((each) => {
+      const version = facts.view.versions.get(key)?.versions.get(versionId(each));
+      return version === undefined
+        ? versionId(each)
+        : `${facts.quoted(key, version.value)} ${clockText(version.clock)}`;
+    });
+    const name = facts.quoted(key, value);
+    const what = old.length > 3 ? `${old.length} siblings` : joinWithAnd(old) || 'nothing';
+    const detail = `${value === undefined ? 'The tombstone' : name} has the clock ${clockText(clock)} and replaces ${what} on ${node}.`;
+    return { value: name, keeps: winner && facts.quoted(key, winner.value), detail };
   }
 
   private narrate(request: StoryRequest, event: NodeEvent): void {
@@ -121,8 +162,14 @@ export class RequestBeats {
         return;
       }
       case 'VersionMinted': {
-        const text = `${node} stores ${quoted(event.value)}.`;
-        this.step(request, { kind: 'write-stored', text, nodes: [node] });
+        const { write } = request;
+        if (write === undefined) return;
+        if (write.keeps !== undefined) markUnusual(request);
+        const text =
+          write.keeps === undefined
+            ? `${node} stores ${write.value}.`
+            : `${node} keeps ${write.keeps}, which has a later timestamp than ${write.value}.`;
+        this.step(request, { kind: 'write-stored', text, nodes: [node], detail: write.detail });
         return;
       }
       case 'MessageSent':
@@ -174,34 +221,32 @@ export class RequestBeats {
     );
     const nodes = [...new Set([node, ...(earlier?.nodes ?? []), to])];
     const others = nodesText(nodes.slice(1));
-    const { write, received } = request;
-    const key = keyText(received.key);
+    const key = this.facts.keyText(request.received.key);
     const text =
       type === 'ReadReplica'
         ? [`${node} asks ${others} for ${agree(nodes.slice(1), 'its value', 'their values')} of ${key}.`]
-        : write === undefined
-          ? [`${node} sends the newest version of ${key} to ${others} before it responds.`]
-          : [
-              `${node} stores ${quoted(write.value)} and sends it to ${others}. It needs W=${request.needed} ${agree({ length: request.needed }, 'copy', 'copies')} stored.`,
-              `${node} stores ${quoted(write.value)} and sends it to ${others}.`,
-              `${node} stores the write and sends it to ${others}.`,
-            ];
+        : replicationText(request, node, others, key);
     this.list.extend(earlier, draftOf(request, { kind, text, nodes }));
   }
 
   private recordRead({ returned, targets, received }: StoryRequest, node: NodeId): void {
     const isFallback = targets.some((target) => target.node === node && target.standsInFor !== undefined);
     const stored = isFallback ? undefined : this.facts.stored(node, received.key); // a fallback also reads its hints
-    if (stored !== undefined && !returned.has(node)) returned.set(node, versionsText(stored));
+    if (stored !== undefined && !returned.has(node)) returned.set(node, this.facts.versionsText(received.key, stored));
   }
 
   private countResponse(request: StoryRequest, event: NodeEvent<'ReplicaAnswered'>): void {
     const { node, replica, answered, needed, found } = event;
     const { all = false } = request.received;
+    const counts = answered > request.counted;
+    request.counted = answered;
     if (request.isDecided || (answered > needed && !all) || (replica === node && found === undefined)) return;
     const nodes = [...new Set([replica, node])];
+    const dc = this.facts.view.nodes.get(replica)?.dc;
+    const who = dc === undefined ? replica : `${replica} in ${dc}`;
+    const surplus = counts || all ? undefined : surplusText(request, replica, dc);
     if (found === undefined) {
-      const text = `${replica} acknowledges the write: ${answered} of the ${needed} that ${node} needs.`;
+      const text = `${who} acknowledges the write${surplus ?? `: ${answered} of the ${needed} that ${node} needs`}.`;
       this.step(request, { kind: 'write-acknowledged', text, tone: 'success', nodes });
       return;
     }
@@ -209,7 +254,9 @@ export class RequestBeats {
     const held = found ? (request.returned.get(replica) ?? 'a version') : 'no value';
     const count = all ? 'this read waits for every node' : `response ${answered} of the ${needed} needed`;
     const verb = replica === node ? 'itself has' : 'responds with';
-    const text = [`${replica} ${verb} ${held}: ${count}.`, `${replica} responds: ${count}.`];
+    const text = [`${who} ${verb} ${held}`, `${replica} responds`].map(
+      (start) => `${start}${surplus ?? `: ${count}`}.`,
+    );
     this.step(request, { kind: 'read-answered', text, nodes });
   }
 
@@ -223,9 +270,8 @@ export class RequestBeats {
 
   private timeOut(request: StoryRequest, { node, replica, replacement, afterUs }: NodeEvent<'ReplicaTimedOut'>): void {
     const isFallback = request.targets.some((target) => target.node === replica && target.standsInFor !== undefined);
-
-    const { down, cut } = this.facts;
-    const isFutile = replacement !== undefined && (down.has(replacement) || cut.has(`${node}>${replacement}`));
+    const obstacle = replacement && obstacleBetween(this.facts.view, node, replacement);
+    const isFutile = obstacle === 'down' || obstacle === 'cut';
     // After the user has moved on to another request, only a write's hint is worth a beat.
     const isOver = request.isAnswered && this.followed.at(-1) !== request;
     if (isOver && (isFutile || replacement === undefined || request.received.op === 'get')) return;
@@ -234,6 +280,9 @@ export class RequestBeats {
       const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
       const isNeeded = !(request.isAnswered && request.received.op === 'get');
       if (fallbacks.length === 0 && !isNeeded) return `${waited}, but the read already has its result.`;
+      const { consistency = 'ap', hintedHandoff = true } = this.facts.settings ?? {};
+      if (consistency !== 'ap') return `${waited}, and ${consistency} mode never uses fallbacks.`;
+      if (!hintedHandoff) return `${waited}, and no fallback is used without hinted handoff.`;
       if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
       const tries = `${waited}, so ${node} tries ${nodesText(fallbacks)} instead.`;
       if (request.received.op === 'get') return tries;
@@ -264,16 +313,17 @@ export class RequestBeats {
 
   private loseMessage({ id, from, to, type, because, at }: NodeEvent<'MessageLost'>): void {
     const request = this.messages.get(id);
-    if (request === undefined || because === 'hand' || (request.lostAt ?? at) !== at) return;
+    const isMissedAck = type === 'AcknowledgePut' && request?.isDecided === false;
+    if (request === undefined || because === 'hand' || ((request.lostAt ?? at) !== at && !isMissedAck)) return;
     request.lostAt = at;
     markUnusual(request);
-    const isCut = because === 'cut';
+    const wasCut = because === 'cut';
     const earlier = this.list.current(
       (each) => each.kind === 'message-lost' && each.request === request.received.request && each.nodes[0] === from,
     );
     if (
       earlier !== undefined &&
-      !(isCut && earlier.nodes.slice(1).every((node) => this.facts.cut.has(`${from}>${node}`)))
+      !(wasCut && earlier.nodes.slice(1).every((node) => isCut(this.facts.view, from, node)))
     )
       return;
     const targets = [...new Set([...(earlier?.nodes.slice(1) ?? []), to])];
@@ -282,13 +332,18 @@ export class RequestBeats {
         ? 'read request'
         : type === 'ReplicatePut' || type === 'CoordinateWrite'
           ? 'write'
-          : 'message';
-    const why = isCut
+          : type === 'ReturnReplica'
+            ? 'response'
+            : 'message';
+    const why = wasCut
       ? agree(targets, 'the link is cut', 'the links are cut')
       : because === 'dead'
         ? `${to} is down`
         : 'the network drops it';
-    const text = `${from}’s ${what} does not reach ${nodesText(targets)}, because ${why}.`;
+    const stored = this.facts.settings?.conflicts === 'last-write-wins' ? 'received' : 'stored';
+    const subject =
+      type === 'AcknowledgePut' ? `${from} has ${stored} the write, but its acknowledgement` : `${from}’s ${what}`;
+    const text = `${subject} does not reach ${nodesText(targets)}, because ${why}.`;
     this.list.extend(
       earlier,
       draftOf(request, { kind: 'message-lost', text, tone: 'failure', nodes: [from, ...targets] }),
@@ -301,14 +356,6 @@ export class RequestBeats {
     request.isAnswered = true;
     request.isClosed ||= event.node === LAB || request.coordinator === undefined;
     this.open.delete(received.request);
-    if (event.outcome === 'ok' && write !== undefined) {
-      write.acknowledged = { by: request.responders, needed: event.needed };
-      recordAcknowledgedWrite(this.acknowledged, received.key, {
-        request: received.request,
-        dot: write.dot,
-        at: event.at,
-      });
-    }
     if (opening === undefined) {
       this.summarise(event);
       return;
@@ -318,7 +365,10 @@ export class RequestBeats {
     if (request.isRoutine) this.timesSeen.set(kindOf(received), (this.timesSeen.get(kindOf(received)) ?? 0) + 1);
     if (request.detail === 'brief') {
       this.list.remove(opening);
-      this.list.add(draftOf(request, describeRoutineRequest(request, event)), opening.events);
+      this.list.add(
+        draftOf(request, { ...describeRoutineRequest(request, event, this.facts), detail: write?.detail }),
+        opening.events,
+      );
       return;
     }
     // The reply that completes the quorum is part of the response's beat, unless it brought a different value.
@@ -347,6 +397,40 @@ export class RequestBeats {
     markUnusual(request);
     this.step(request, { tone: 'waiting', ...sentence });
   }
+}
+
+function replicationText(request: StoryRequest, node: NodeId, others: string, key: string): readonly string[] {
+  const { write, needed } = request;
+  if (write === undefined)
+    return request.counted >= needed
+      ? [`${node} also sends the newest version of ${key} to ${others}, without waiting: a majority already has it.`]
+      : [`${node} sends the newest version of ${key} to ${others} before it responds.`];
+  if (write.keeps !== undefined)
+    return [
+      `${node} keeps ${write.keeps}, which has a later timestamp than ${write.value}, and sends that to ${others}.`,
+      `${node} keeps its own version, which has a later timestamp, and sends that to ${others}.`,
+    ];
+  const { w, pw } = request.received.quorum ?? {};
+  const need =
+    w === 'each_quorum' || w === 'local_quorum'
+      ? `a majority in ${w === 'each_quorum' ? 'every' : 'the local'} datacenter`
+      : `${quorumText(request, needed)}${pw ? '' : ` ${agree({ length: needed }, 'copy', 'copies')} stored`}`;
+  const sends = `${node} stores ${write.value} and sends it to ${others}.`;
+  return [`${sends} It needs ${need}.`, sends, `${node} stores the write and sends it to ${others}.`];
+}
+
+/** Ends the sentence for a response that brings the request no closer to its quorum. */
+function surplusText(
+  { received: { op, quorum }, targets }: StoryRequest,
+  replica: NodeId,
+  dc: string | undefined,
+): string {
+  const [name, any, home] = op === 'get' ? ['R', quorum?.r, quorum?.pr] : ['W', quorum?.w, quorum?.pw];
+  if (home && targets.some(({ node, standsInFor }) => node === replica && standsInFor !== undefined))
+    return `, but a fallback does not count towards P${name}`;
+  if (!home && any === 'each_quorum') return `, but ${dc} already has its majority`;
+  if (!home && any === 'local_quorum') return ', but only the local datacenter counts';
+  return ', but the quorum needs other replicas';
 }
 
 const kindOf = ({ op, quorum, all }: NodeEvent<'RequestReceived'>): string => JSON.stringify([op, quorum, all]);

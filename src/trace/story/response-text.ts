@@ -1,13 +1,20 @@
 // The sentences for a request's response: its outcome, and why it was stale, made siblings or did not succeed.
 import type { NodeId } from '../../base/ids';
+import type { UnmetCondition } from '../../base/reasons';
+import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
-
-import { newestMissedWrite } from '../views/acknowledged-writes';
+import { diagnoseRead, type ReadDiagnosis } from '../facts/read-diagnosis';
+import { fateOfVersion } from '../facts/write-fate';
+import type { VersionNode } from '../views/views';
 import type { Draft } from './beat-list';
-import type { ClusterFacts, NodeEvent, Write } from './cluster-facts';
-import { entryNodes, operationText, type StoryRequest } from './story-request';
-import { agree, keyText, nodesText, quoted, shortReason, versionsText } from './wording';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { undoneText } from './fate-text';
+import { entryNodes, operationText, quorumText, type StoryRequest } from './story-request';
+import { agree, clientText, nodesText, shortReason } from './wording';
+
+/** A merged value gets more room than others, because what it contains is the news. */
+const MERGED_CHARACTERS = 48;
 
 type Response = NodeEvent<'RequestAnswered'>;
 type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes'>;
@@ -18,21 +25,26 @@ export function describeResponse(
   response: Response,
   facts: ClusterFacts,
 ): readonly [Sentence, ...Sentence[]] {
-  if (response.outcome !== 'ok') return [describeFailure(request, response)];
+  if (response.outcome !== 'ok') return [describeFailure(request, response), ...explainFailure(request, response)];
   return response.op === 'get' ? describeRead(request, response, facts) : describeWrite(request, response, facts);
 }
 
-export function describeRoutineRequest(request: StoryRequest, response: Response): Sentence {
+export function describeRoutineRequest(request: StoryRequest, response: Response, facts: ClusterFacts): Sentence {
   const { client, responders } = request;
   const nodes = nodesOf(request);
   const by = nodesText(responders);
   if (response.op === 'get') {
-    const read = `${client} gets ${keyText(response.key)} from ${by}`;
-    return { kind: 'read-returned', tone: 'success', nodes, text: [`${read}: ${returnedText(response)}.`, `${read}.`] };
+    const read = `${client} gets ${facts.keyText(response.key)} from ${by}`;
+    return {
+      kind: 'read-returned',
+      tone: 'success',
+      nodes,
+      text: [`${read}: ${returnedText(response, facts)}.`, `${read}.`],
+    };
   }
   const acknowledged = `${by} ${agree(responders, 'acknowledges', 'acknowledge')}`;
   const text = [
-    `${acknowledged} ${client}’s ${operationText(request)}.`,
+    `${acknowledged} ${client}’s ${operationText(request, facts)}.`,
     `${acknowledged} ${client}’s ${response.op}.`,
   ];
   return { kind: 'write-succeeded', tone: 'success', nodes, text };
@@ -45,29 +57,44 @@ const nodesOf = ({ received, responders }: StoryRequest): readonly NodeId[] => [
 const valuesOf = ({ siblings = [] }: Response): readonly SiblingSummary[] =>
   siblings.filter(({ value }) => value !== undefined);
 
-function returnedText(response: Response): string {
-  if (response.merged?.value !== undefined) return quoted(response.merged.value);
-  const values = response.merged === undefined ? valuesOf(response) : [];
-  return values.length === 0 ? 'no value' : versionsText(values);
+function returnedText(response: Response, facts: ClusterFacts): string {
+  const { key, merged } = response;
+  if (merged?.value !== undefined) return facts.quoted(key, merged.value, MERGED_CHARACTERS);
+  const values = merged === undefined ? valuesOf(response) : [];
+  return values.length === 0 ? 'no value' : facts.versionsText(key, values);
 }
 
 function describeRead(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
-  const { client, expected } = request;
+  const { client } = request;
   const { node, key, siblings = [], merged, needed } = response;
   const nodes = nodesOf(request);
-  const returned = returnedText(response);
-  const missed = newestMissedWrite(response.context, expected);
-  if (missed !== undefined) {
-    const write = facts.write(key, missed.dot);
-    const newer = write === undefined ? 'a newer write' : write.value === undefined ? 'a delete' : quoted(write.value);
-    const text = [
-      `With R=${needed}, ${node} returns ${returned} to ${client}. That is stale: ${newer} was already acknowledged.`,
-      `${node}’s response to ${client} is stale: it lacks a write that had already been acknowledged.`,
-    ];
-    return [{ kind: 'read-stale', tone: 'waiting', nodes, text }, ...explainStaleRead(request, response, write)];
+  const returned = returnedText(response, facts);
+  const read = facts.view.requests.recent.get(response.request);
+  const diagnosis = read && diagnoseRead(facts.view, read);
+  if (diagnosis !== undefined) {
+    const { missed, cause } = diagnosis;
+    const newer =
+      missed === undefined
+        ? 'a newer write'
+        : missed.value === undefined
+          ? 'a delete'
+          : facts.quoted(key, missed.value);
+    const text =
+      cause?.kind === 'lost'
+        ? [
+            `${node} returns ${returned} to ${client}. No quorum can return ${newer}, which was acknowledged but is lost.`,
+            `${node}’s response to ${client} lacks an acknowledged write, which is lost.`,
+          ]
+        : [
+            `With ${quorumText(request, needed)}, ${node} returns ${returned} to ${client}. That is stale: ${newer} was already acknowledged.`,
+            `${node}’s response to ${client} is stale: it lacks a write that had already been acknowledged.`,
+          ];
+    const tone = cause?.kind === 'lost' ? 'failure' : 'waiting';
+    return [{ kind: 'read-stale', tone, nodes, text }, ...explainStaleRead(request, response, diagnosis)];
   }
   if (merged !== undefined && siblings.length > 1) {
-    const text = `${node} merges ${siblings.length} siblings and returns ${returned} to ${client}.`;
+    const merges = `${node} merges ${siblings.length} siblings and returns`;
+    const text = [`${merges} ${returned} to ${client}.`, `${merges} the result to ${client}.`];
     return [{ kind: 'read-merged', tone: 'success', nodes, text }, ...explainSiblings(key, siblings, facts, nodes)];
   }
   if (valuesOf(response).length > 1) {
@@ -75,28 +102,70 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     const short = `${node} returns ${count} siblings to ${client}, which must merge them.`;
     const text =
       count > 2 ? short : [`${node} returns both ${returned} to ${client}, which must merge these siblings.`, short];
-    return [{ kind: 'read-siblings', tone: 'waiting', nodes, text }, ...explainSiblings(key, siblings, facts, nodes)];
+    const causes = [...explainSiblings(key, siblings, facts, nodes), ...explainFailedMerge(request)];
+    return [{ kind: 'read-siblings', tone: 'waiting', nodes, text }, ...causes];
   }
-  const differ = new Set(request.responders.map((each) => request.returned.get(each) ?? '')).size > 1;
-  const quorum = `${nodesText(request.responders)} ${agree(request.responders, 'has', 'have')} responded (R=${needed}), so ${node} returns`;
-  const newest =
-    differ && returned !== 'no value' ? [`${node} returns the newest of these values, ${returned}, to ${client}.`] : [];
+  const [only] = valuesOf(response);
+  const fate = only && fateOfVersion(facts.view, key, versionId(only.dot));
+  if ((fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes !== undefined) {
+    const deleted = (what: string) =>
+      `${node} returns ${what} to ${client}, although it was deleted: ${undoneText(fate.undoes as VersionNode)}.`;
+    return [{ kind: 'read-returned', tone: 'waiting', nodes, text: [deleted(returned), deleted('a value')] }];
+  }
+  const differ = new Set(request.responders.flatMap((each) => request.returned.get(each) ?? [])).size > 1;
+  const quorum = `${nodesText(request.responders)} ${agree(request.responders, 'has', 'have')} responded (${quorumText(request, needed)}), so ${node} returns`;
+  const best =
+    facts.settings?.conflicts === 'last-write-wins'
+      ? 'the value with the latest timestamp'
+      : 'the newest of these values';
+  const newest = differ && returned !== 'no value' ? [`${node} returns ${best}, ${returned}, to ${client}.`] : [];
   const text = [...newest, `${quorum} ${returned} to ${client}.`, `${node} returns ${returned} to ${client}.`];
   return [{ kind: 'read-returned', tone: 'success', nodes, text }];
 }
 
-function explainStaleRead({ responders }: StoryRequest, { needed }: Response, write: Write | undefined): Sentence[] {
-  if (write?.acknowledged === undefined) return [];
-  const { by, needed: w } = write.acknowledged;
-  const shared = responders.filter((node) => by.includes(node));
-  const text =
-    shared.length > 0
-      ? `${nodesText(shared)} had acknowledged that write, but did not return it.`
-      : [
-          `That write waited only for ${nodesText(by)} (W=${w}) and this read only for ${nodesText(responders)} (R=${needed}): no overlap.`,
-          `That write (W=${w}) and this read (R=${needed}) waited for different replicas, so they did not overlap.`,
-        ];
-  return [{ kind: 'stale-read-explained', tone: 'waiting', nodes: [...new Set([...responders, ...by])], text }];
+function explainStaleRead(
+  { responders }: StoryRequest,
+  { needed }: Response,
+  { missed, cause }: ReadDiagnosis,
+): Sentence[] {
+  if (missed?.acknowledged === undefined || cause === undefined || cause.kind === 'lost') return [];
+  const { by, needed: w } = missed.acknowledged;
+  const say = (...text: string[]): Sentence[] => [
+    { kind: 'stale-read-explained', tone: 'waiting', nodes: [...new Set([...responders, ...by])], text },
+  ];
+  switch (cause.kind) {
+    case 'forgotten':
+      return say(`${nodesText(cause.nodes)} had acknowledged that write, but did not return it.`);
+    case 'silent':
+      return say(`The read asked every node, but ${nodesText(cause.nodes)} did not respond.`);
+    case 'ring-changed':
+      return say(`The key has had other home replicas since ${nodesText(by)} acknowledged that write.`);
+    case 'read-fallback':
+    case 'write-fallback': {
+      const fallbacks = cause.fallbacks.map(({ node }) => node);
+      const stood = `${nodesText(fallbacks)} stood in as ${agree(fallbacks, 'a fallback', 'fallbacks')}`;
+      const request = cause.kind === 'read-fallback' ? 'this read' : 'that write';
+      return say(`${stood} for ${request}, so the quorums (W=${w}, R=${needed}) did not overlap.`);
+    }
+    default:
+      return say(
+        `That write waited only for ${nodesText(by)} (W=${w}) and this read only for ${nodesText(responders)} (R=${needed}): no overlap.`,
+        `That write (W=${w}) and this read (R=${needed}) waited for different replicas, so they did not overlap.`,
+      );
+  }
+}
+
+function explainFailedMerge({ merge }: StoryRequest): Sentence[] {
+  if (merge === undefined || merge.outcome === 'merged') return [];
+  const paths = merge.conflicts.slice(0, 3).map(({ path }) => path || 'the whole value');
+  const why = {
+    conflict: `both changed ${joinWithAnd(paths) || 'the same field'} differently`,
+    'no-ancestor': 'their common ancestor is not available',
+    'too-many': 'there are too many',
+    failed: 'the merge function failed',
+  }[merge.outcome];
+  const text = [`${merge.node} cannot merge the siblings, because ${why}.`, `${merge.node} cannot merge the siblings.`];
+  return [{ kind: 'merge-failed', tone: 'waiting', nodes: [merge.node], text }];
 }
 
 /** Names the latest sibling whose writer had not seen another one. Empty if the trace lacks such a pair of writes. */
@@ -108,35 +177,52 @@ export function explainSiblings(
 ): Sentence[] {
   const [later, ...earlier] = siblings
     .flatMap(({ dot }) => facts.write(key, dot) ?? [])
-    .sort((a, b) => b.order - a.order);
-  const unseen = later && earlier.find(({ dot }) => !covers(later.context, dot));
+    .sort((a, b) => b.mintedAt - a.mintedAt);
+  const concurrent = earlier.filter(({ dot }) => later !== undefined && !covers(later.context, dot));
+  const unseen = concurrent.find(({ request }) => request !== later?.request) ?? concurrent[0];
   if (later === undefined || unseen === undefined) return [];
-  const wrote = later.value === undefined ? `deleted ${keyText(key)}` : `wrote ${quoted(later.value)}`;
-  const other = unseen.value === undefined ? 'the delete' : quoted(unseen.value);
+  const client = clientText(later.client);
+  if (unseen.request === later.request) {
+    const text = `These siblings are one write by ${client}, which a retry made ${unseen.coordinator} and ${later.coordinator} both coordinate.`;
+    return [{ kind: 'siblings-explained', tone: 'waiting', nodes, text }];
+  }
+  const wrote = later.value === undefined ? `deleted ${facts.keyText(key)}` : `wrote ${facts.quoted(key, later.value)}`;
+  const other = unseen.value === undefined ? 'the delete' : facts.quoted(key, unseen.value);
   const cause = later.context.length === 0 ? 'without a context' : `without having read ${other}`;
   const result = later.context.length === 0 ? `it does not replace ${other}` : 'neither replaces the other';
   const text = [
-    `${later.client} ${wrote} ${cause}, so ${result}.`,
-    `${later.client}’s write had not seen the other version, so neither replaces the other.`,
+    `${client} ${wrote} ${cause}, so ${result}.`,
+    `${client}’s write had not seen the other version, so neither replaces the other.`,
   ];
   return [{ kind: 'siblings-explained', tone: 'waiting', nodes, text }];
 }
 
 function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
-  const { client, responders, write } = request;
+  const { client, responders } = request;
   const { node, op, key, needed, siblings = [] } = response;
   const nodes = nodesOf(request);
   const reports = `${node} tells ${client} that the ${op} succeeded`;
-  const stored = `${nodesText(responders)} ${agree(responders, 'has', 'have')} acknowledged (W=${needed}), so ${reports}.`;
+  const stored = `${nodesText(responders)} ${agree(responders, 'has', 'have')} acknowledged (${quorumText(request, needed)}), so ${reports}.`;
   const text = [...(responders.length === 0 ? [] : [stored]), `${reports}.`];
   const success: Sentence = { kind: 'write-succeeded', tone: 'success', nodes, text };
-  const isKept = write === undefined || siblings.some(({ dot }) => versionId(dot) === versionId(write.dot));
-  if (!isKept && facts.settings?.conflicts === 'last-write-wins' && siblings.length > 0) {
-    const lost = `Last-write-wins has already discarded this ${op}: ${versionsText(siblings)} has a later timestamp.`;
-    return [success, { kind: 'write-discarded', tone: 'failure', nodes: [node], text: lost }];
-  }
   const hasSiblings = valuesOf(response).length > (op === 'put' ? 1 : 0) && siblings.length > 1;
   return [success, ...(hasSiblings ? explainSiblings(key, siblings, facts, [node]) : [])];
+}
+
+/** The conditions of a per-request quorum that were not met, those on home replicas first. */
+function unmetConditionsOf({ reasonData }: Response): readonly UnmetCondition[] {
+  const hasConditions = reasonData?.code === 'unavailable-quorum' || reasonData?.code === 'request-quorum-not-met';
+  const unmet = (hasConditions ? reasonData.args.at(-1) : []) as readonly UnmetCondition[];
+  return unmet.toSorted(
+    (a, b) => Number(b.isHomeOnly) - Number(a.isHomeOnly) || a.count - a.needed - (b.count - b.needed),
+  );
+}
+
+function explainFailure(request: StoryRequest, response: Response): Sentence[] {
+  const [unmet] = unmetConditionsOf(response);
+  if (unmet?.isHomeOnly !== true) return [];
+  const text = `Fallbacks do not count towards ${unmet.option.toUpperCase()}: only the key’s home replicas do.`;
+  return [{ kind: 'quorum-explained', tone: 'waiting', nodes: entryNodes(request), text }];
 }
 
 function describeFailure(request: StoryRequest, response: Response): Sentence {
@@ -150,7 +236,14 @@ function describeFailure(request: StoryRequest, response: Response): Sentence {
   const code = reasonData?.code;
   const result = outcome === 'unknown' ? `${own} may or may not take effect` : `${own} fails`;
   const wordings = [`${result}: ${shortReason(reason)}.`, `${result}.`];
-  if (refusal !== undefined && refusal.reached.length < refusal.needed)
+  const [unmet] = unmetConditionsOf(response);
+  if (unmet !== undefined) {
+    const { dc, count, isHomeOnly, option } = unmet;
+    const share = `${count} of the ${unmet.needed} ${isHomeOnly ? 'home ' : ''}replicas`;
+    const state = code === 'unavailable-quorum' ? `${count === 1 ? 'is' : 'are'} reachable` : 'responded';
+    const lack = dc === null ? `Only ${share} for ${option.toUpperCase()} ${state}` : `${dc} has ${share} needed`;
+    wordings.unshift(`${lack}, so ${result}.`);
+  } else if (refusal !== undefined && refusal.reached.length < refusal.needed)
     wordings.unshift(
       `${refusal.node} can reach ${refusal.reached.length} of the ${refusal.needed} replicas that it needs, so it rejects ${own}.`,
     );

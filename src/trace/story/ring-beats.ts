@@ -2,11 +2,13 @@
 import { type NodeId, usFromMs } from '../../base/ids';
 
 import type { RingChange } from '../events/event';
-import { countText } from '../text/units';
+import { obstacleBetween } from '../facts/faults';
+import { MAX_KEYS } from '../projections/versions';
+import { countText, percentText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { agree, keyText, nodesText, shortReason } from './wording';
+import { agree, nodesText, shortReason } from './wording';
 
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
 const MAX_COUNTED_KEYS = 200_000;
@@ -28,6 +30,9 @@ export class RingBeats {
   /** A change has been asked for, and has been neither begun nor rejected. */
   private isRequested = false;
   private hasAddedRack = false;
+  private readonly abandoned = new Set<NodeId>();
+  /** The nodes that leave without handing off all their data. */
+  private readonly discarding = new Set<NodeId>();
 
   /** The reasons for waiting that have been narrated for the current change. */
   private readonly waits = new Set<string>();
@@ -77,7 +82,33 @@ export class RingBeats {
         );
         return;
       case 'RingChangeWaits':
-        this.newWait = { ...event, index };
+        if (!this.isSeedReachable(event)) this.newWait = { ...event, index };
+        return;
+      case 'ClaimantAppointed': {
+        const why =
+          event.because === 'abandoned' ? 'without the abandoned nodes' : 'because too few nodes can still vote';
+        const text = `${event.subject} is appointed claimant, to lead ring changes ${why}.`;
+        const earlier = this.list.current(({ kind }) => kind === 'claimant-appointed');
+        this.list.extend(earlier, {
+          kind: 'claimant-appointed',
+          topic: 'ring',
+          tone: 'waiting',
+          text,
+          nodes: [event.subject],
+        });
+        return;
+      }
+      case 'CopiesLeftBehind':
+        this.discarding.add(node);
+        this.say(
+          'data-left-behind',
+          [
+            `${node} does not hand off its data: ${shortReason(event.reason)}.`,
+            `${node} leaves without handing off all its data.`,
+          ],
+          [node],
+          'failure',
+        );
         return;
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
@@ -95,6 +126,7 @@ export class RingBeats {
         if (event.cause === 'streamed') this.copyKey(event);
         return;
       case 'RingAdopted':
+        this.abandon(event.extras?.abandoned ?? []);
         if (progress !== undefined && event.changes.some((done) => isSameChange(done, progress.change)))
           this.finish(progress);
         return;
@@ -102,10 +134,31 @@ export class RingBeats {
         if (event.hintFor === undefined && this.list.follows('handed off', `${node} ${event.key}`)) this.dropKey(event);
         return;
       case 'NodeLeft':
-        this.say('node-left', `${event.subject} has finished its handoffs and shuts down.`, [event.subject]);
+        this.say(
+          'node-left',
+          `${event.subject} ${this.discarding.delete(event.subject) ? '' : 'has finished its handoffs and '}shuts down.`,
+          [event.subject],
+        );
         return;
       default:
     }
+  }
+
+  /** A joining node blames its seed node for any delay, even if the change waits for something else. */
+  private isSeedReachable({ node, reasonData }: NodeEvent<'RingChangeWaits'>): boolean {
+    if (reasonData?.code !== 'awaiting-contact') return false;
+    const seed = reasonData.args[1] as NodeId;
+    return (obstacleBetween(this.facts.view, node, seed) ?? obstacleBetween(this.facts.view, seed, node)) === undefined;
+  }
+
+  private abandon(all: readonly NodeId[]): void {
+    const fresh = all.filter((node) => !this.abandoned.has(node));
+    if (fresh.length === 0) return;
+    for (const node of fresh) this.abandoned.add(node);
+    const earlier = this.list.current(({ kind }) => kind === 'node-abandoned');
+    const nodes = [...(earlier?.nodes ?? []), ...fresh];
+    const text = `${nodesText(nodes)} ${agree(nodes, 'is', 'are')} abandoned: ring changes stop waiting for ${agree(nodes, 'its vote and its', 'their votes and their')} data.`;
+    this.list.extend(earlier, { kind: 'node-abandoned', topic: 'ring', tone: 'failure', text, nodes });
   }
 
   private sayIfStillWaiting({ kind, node, at }: NodeEvent): void {
@@ -125,16 +178,18 @@ export class RingBeats {
     ]);
   }
 
-  private begin({ node, change, gains }: NodeEvent<'RingChangeBegun'>): void {
+  private begin({ node, change, gains, ownedShare }: NodeEvent<'RingChangeBegun'>): void {
     this.progress = { change, keys: new Set(), hasStreams: false, sources: new Set() };
     this.hasAddedRack ||= change.kind !== 'remove' && change.member.rack !== undefined;
     this.waits.clear();
     const gainers = gains.map((gain) => gain.node);
     const subject = subjectOf(change);
     const text =
-      change.kind === 'remove'
-        ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-        : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some of the other nodes’' : `${change.node}’s`} ranges of key hashes.`;
+      this.facts.settings?.placement === 'modulo' && change.kind !== 'replace'
+        ? `${node} announces a ring ${change.kind === 'add' ? 'with' : 'without'} ${subject}. With modulo placement, ${percentText(ownedShare)} of all key hashes change owner.`
+        : change.kind === 'remove'
+          ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
+          : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some of the other nodes’' : `${change.node}’s`} ranges of key hashes.`;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
     this.say('ring-change-begun', text, [node, subject, ...others]);
   }
@@ -153,7 +208,13 @@ export class RingBeats {
     if (keys === undefined || keys.has(key) || keys.size > MAX_COUNTED_KEYS) return;
     keys.add(key);
     if (!this.list.isSelected(key)) return; // the ring chooses a few other keys to draw
-    this.say('key-copied', `${node} now stores ${keyText(key)}, which lies in its new ranges.`, [node], 'neutral', key);
+    this.say(
+      'key-copied',
+      `${node} now stores ${this.facts.keyText(key)}, which lies in its new ranges.`,
+      [node],
+      'neutral',
+      key,
+    );
   }
 
   private dropKey({ node, key, to }: NodeEvent<'KeyHandedOff'>): void {
@@ -168,10 +229,12 @@ export class RingBeats {
     const deletes = `so ${node} deletes its copy.`;
     const text = [
       ...(isClockwise && to.length > 1
-        ? [`${keyText(key)} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, ${deletes}`]
+        ? [
+            `${this.facts.keyText(key)} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, ${deletes}`,
+          ]
         : []),
-      `The new ring puts ${keyText(key)} on ${nodesText(to)}, ${deletes}`,
-      `${node} is no longer a replica of ${keyText(key)}, so it deletes its copy.`,
+      `The new ring puts ${this.facts.keyText(key)} on ${nodesText(to)}, ${deletes}`,
+      `${node} is no longer a replica of ${this.facts.keyText(key)}, so it deletes its copy.`,
     ];
     this.say('key-handed-off', text, [node], 'neutral', key);
   }
@@ -187,7 +250,14 @@ export class RingBeats {
     };
     const total =
       keys.size > MAX_COUNTED_KEYS ? '' : ` In all, ${countText(keys.size, 'key was', 'keys were')} copied.`;
-    this.say('ring-changed', `${subject} ${done[change.kind]}.${total}`, [subject], 'success');
+    const known = this.facts.view.versions.size;
+    const isModulo =
+      this.facts.settings?.placement === 'modulo' && change.kind !== 'replace' && this.facts.isFullyTraced;
+    const text =
+      isModulo && keys.size > 0 && keys.size <= known && known < MAX_KEYS
+        ? `${subject} has ${change.kind === 'add' ? 'joined' : 'left'} the ring. Modulo placement moved ${keys.size} of the ${countText(known, 'key')}.`
+        : `${subject} ${done[change.kind]}.${total}`;
+    this.say('ring-changed', text, [subject], 'success');
   }
 
   private say(

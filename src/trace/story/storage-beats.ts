@@ -1,11 +1,10 @@
 // Beats for one node's storage engine: writes, flushes, compactions, a crash and the recovery from it.
 import { countText } from '../text/units';
 import type { BeatList, Draft } from './beat-list';
-import type { NodeEvent } from './cluster-facts';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { RequestBeats } from './request-beats';
-import { versionsText } from './wording';
 
-export function addStorageBeat(event: NodeEvent, list: BeatList, requests: RequestBeats): void {
+export function addStorageBeat(event: NodeEvent, list: BeatList, requests: RequestBeats, facts: ClusterFacts): void {
   const node = 'subject' in event ? event.subject : event.node;
   const say = (kind: string, text: Draft['text'], more: Partial<Draft> = {}) =>
     void list.add({ kind, topic: 'storage', text, nodes: [node], onlyIn: 'storage', ...more });
@@ -17,7 +16,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       if (cause !== 'coordinated' && cause !== 'replicated') return;
       const stores = (what: string) =>
         `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`;
-      say('log-appended', [stores(versionsText(siblings)), stores('the write')], { key });
+      say('log-appended', [stores(facts.versionsText(key, siblings)), stores('the write')], { key });
       return;
     }
     case 'MemtableRotated':

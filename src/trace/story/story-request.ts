@@ -1,16 +1,12 @@
 // What the story knows about one request while it is in progress.
 import type { LabTime, NodeId } from '../../base/ids';
 import { LAB, type Target } from '../events/event';
-import type { AcknowledgedWrite } from '../views/acknowledged-writes';
 import type { Beat } from './beat';
-import type { NodeEvent, Write } from './cluster-facts';
-import { keyText, quoted } from './wording';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
 
 export interface StoryRequest {
   readonly received: NodeEvent<'RequestReceived'>;
   readonly client: string;
-  /** The acknowledged writes that a read must return in order not to be stale. */
-  readonly expected: readonly AcknowledgedWrite[];
   /** The first beat. Undefined if the request is only counted in a summary. */
   opening: Beat | undefined;
   /** `brief`: the user has seen such a request twice, so it gets more beats only if something unusual happens. */
@@ -25,7 +21,11 @@ export interface StoryRequest {
   responders: NodeId[];
   /** What each replica held when it responded to a read. */
   readonly returned: Map<NodeId, string>;
-  write: Write | undefined;
+  /** How many of the responses have counted towards the quorum. */
+  counted: number;
+  /** `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one. */
+  write: { readonly value: string; readonly keeps: string | undefined; readonly detail: string } | undefined;
+  merge: NodeEvent<'SiblingsMerged'> | undefined;
   refusal: NodeEvent<'RequestRefused'> | undefined;
   /** When the first message was lost. Later losses are left to the timeouts that they cause. */
   lostAt: LabTime | undefined;
@@ -40,6 +40,13 @@ export const entryNodes = ({ received: { node } }: StoryRequest): readonly NodeI
   String(node) === LAB ? [] : [node];
 
 /** Describes the operation, as in `put cart = “pen”`. */
-export function operationText({ received: { op, key, value } }: StoryRequest): string {
-  return op === 'put' ? `put ${keyText(key)} = ${quoted(value)}` : `${op} ${keyText(key)}`;
+export function operationText({ received: { op, key, value } }: StoryRequest, facts: ClusterFacts): string {
+  return `${op} ${facts.keyText(key)}${op === 'put' ? ` = ${facts.quoted(key, value)}` : ''}`;
+}
+
+/** Names the quorum that the request waits for: `W=2`, `PR=2` or `W=each_quorum`. */
+export function quorumText({ received: { op, quorum } }: StoryRequest, needed: number): string {
+  const [name, any, home] = op === 'get' ? ['R', quorum?.r, quorum?.pr] : ['W', quorum?.w, quorum?.pw];
+  if (any === 'local_quorum' || any === 'each_quorum') return `${name}=${any}`;
+  return `${name}=${needed}${home ? `, P${name}=${home}` : ''}`;
 }

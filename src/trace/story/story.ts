@@ -4,6 +4,7 @@ import type { LabEvent } from '../events/event';
 import type { Beat } from './beat';
 import { BeatList } from './beat-list';
 import { ClusterFacts, type NodeEvent } from './cluster-facts';
+import { FateBeats } from './fate-beats';
 import { FaultBeats } from './fault-beats';
 import { MembershipBeats } from './membership-beats';
 import { RepairBeats } from './repair-beats';
@@ -24,6 +25,7 @@ export class Story {
   private readonly facts = new ClusterFacts();
   private readonly requests: RequestBeats;
   private readonly faults: FaultBeats;
+  private readonly fates: FateBeats;
   private readonly repairs: RepairBeats;
   private readonly membership: MembershipBeats;
   private readonly ring: RingBeats;
@@ -36,6 +38,7 @@ export class Story {
     this.list = new BeatList(key, limit);
     this.requests = new RequestBeats(this.list, facts);
     this.faults = new FaultBeats(this.list, facts);
+    this.fates = new FateBeats(this.list, facts, this.requests);
     this.repairs = new RepairBeats(this.list, facts, this.requests);
     this.membership = new MembershipBeats(this.list, facts);
     this.ring = new RingBeats(this.list, facts);
@@ -83,13 +86,15 @@ export class Story {
     list.moveTo(event.at, index);
     const isNews = this.isNews(event);
     if (isNews) this.repairs.add(event);
+    this.fates.prepare(event);
     this.facts.apply(event);
     this.requests.add(event);
     this.membership.add(event);
     if (!isNews) return;
     this.faults.add(event);
     this.ring.add(event, index);
-    addStorageBeat(event, list, this.requests);
+    addStorageBeat(event, list, this.requests, this.facts);
+    this.fates.add(event);
     if (event.kind === 'MessageSent') list.attach(event);
   }
 

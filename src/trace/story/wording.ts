@@ -19,19 +19,21 @@ export function firstThatFits(wordings: readonly string[]): string {
   return text.replace(/^(?=(the client|a tombstone)\b)./, (letter) => letter.toUpperCase());
 }
 
-export const keyText = (key: string): string => truncateMiddle(key.replace(/\s+/g, ' '), MAX_CHARACTERS);
+export const clientText = (client: string | undefined): string =>
+  client === undefined ? 'the client' : truncateMiddle(client.replace(/\s+/g, ' '), MAX_CHARACTERS);
 
 /** `others` are the key's other values, from which the short form distinguishes this one. */
-export function quoted(value: ValueSummary | undefined, others: OtherValues = []): string {
+export function quoted(value: ValueSummary | undefined, others: OtherValues, characters = MAX_CHARACTERS): string {
   if (value === undefined) return 'a tombstone';
-  const text = shortValueText(value, MAX_CHARACTERS, others);
+  const text = shortValueText(value, characters, others);
   return `“${/^"\s*"$/.test(text) ? text.slice(1, -1) : text}”`;
 }
 
 /** Names up to two versions, and counts more. */
-export function versionsText(siblings: readonly SiblingSummary[]): string {
+export function versionsText(siblings: readonly SiblingSummary[], others: OtherValues): string {
   if (siblings.length > 2) return `${siblings.length} siblings`;
-  return siblings.length === 0 ? 'nothing' : joinWithAnd(siblings.map(({ value }) => quoted(value)));
+  const values = siblings.map(({ value }) => value);
+  return values.length === 0 ? 'nothing' : joinWithAnd(values.map((value) => quoted(value, [...others, ...values])));
 }
 
 export const nodesText = (nodes: readonly NodeId[]): string =>

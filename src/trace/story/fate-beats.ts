@@ -1,0 +1,263 @@
+// Beats for what happens to data after its request has ended: losses, discards, purges and resurrections.
+import type { NodeId } from '../../base/ids';
+import { versionId } from '../events/causality';
+import { isResponsive } from '../facts/faults';
+import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
+import { countText } from '../text/units';
+import { setBounded } from '../views/bounded';
+import type { HintView, VersionNode } from '../views/views';
+import type { BeatList, Draft } from './beat-list';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { lossText, skewText, undoneText } from './fate-text';
+import type { RequestBeats } from './request-beats';
+import { agree, clientText, nodesText } from './wording';
+
+const MAX_KEYS = 10_000;
+const MAX_VERSIONS = 400;
+/** Within this much lab time, only the first few changes of fate get a beat of their own. */
+const BURST = { us: 1_000_000, beats: 5 };
+
+/** What the story last said of a version. `settled`: an acknowledged write has replaced it, which is final. */
+type Said = 'lost' | 'resurrected' | 'settled';
+
+export class FateBeats {
+  private readonly said = new Map<string, Map<string, Said>>();
+  /** The keys that have lost a copy or a tombstone. Only on these can a routine event change a fate for the worse. */
+  private readonly damaged = new Map<string, true>();
+  /** The keys and hints of the nodes that the current event affects, as they were before it. */
+  private affected: { keys: readonly string[]; hints: readonly HintView[] } | undefined;
+  private removedCount = 0;
+  private burst = { since: Number.NEGATIVE_INFINITY, beats: 0 };
+
+  constructor(
+    private readonly list: BeatList,
+    private readonly facts: ClusterFacts,
+    private readonly requests: RequestBeats,
+  ) {}
+
+  /** REQUIRES: the facts do not include the event yet. */
+  prepare(event: NodeEvent): void {
+    const { kind } = event;
+    const node =
+      kind === 'DiskWiped' ||
+      kind === 'NodeLeft' ||
+      kind === 'NodeResumed' ||
+      (kind === 'NodeStarted' && event.freshDisk)
+        ? event.subject
+        : kind === 'HintsRecovered'
+          ? event.node
+          : (kind === 'NodeKilled' || kind === 'NodeCrashed') && this.facts.view.ring.removed.has(event.subject)
+            ? event.subject
+            : undefined;
+    this.affected = node && this.heldBy([node]);
+  }
+
+  /** REQUIRES: `prepare` has been called, and the facts include the event. */
+  add(event: NodeEvent): void {
+    const { removed } = this.facts.view.ring;
+    if (event.kind === 'RingAdopted' && removed.size !== this.removedCount) {
+      this.removedCount = removed.size;
+      this.affected = this.heldBy([...removed.keys()]);
+    }
+    if (this.affected !== undefined) {
+      const { keys, hints } = this.affected;
+      if (event.kind === 'DiskWiped') this.destroyHints(event.subject, hints);
+      const recovered = event.kind === 'HintsRecovered' ? event.hints : [];
+      this.review(event, new Set([...keys, ...[...hints, ...recovered].map(({ key }) => key)]), true);
+      return;
+    }
+    switch (event.kind) {
+      case 'VersionMinted':
+        this.duplicate(event);
+        return;
+      case 'TombstoneReaped':
+        this.purge(event);
+        this.review(event, [event.key], true);
+        return;
+      case 'RecordUnreadable':
+      case 'HintLost':
+      case 'HintExpired':
+      case 'KeyHandedOff':
+      case 'KeyResurrected':
+        this.review(event, [event.key], true);
+        return;
+      case 'WriteOverruled':
+        this.review(event, [event.key]);
+        return;
+      case 'RequestAnswered': {
+        const mayBeDiscarded = this.facts.settings?.conflicts === 'last-write-wins' || this.damaged.has(event.key);
+        if (event.op !== 'get' && event.outcome === 'ok' && mayBeDiscarded) this.review(event, [event.key]);
+        return;
+      }
+      case 'VersionStored':
+      case 'HintStored':
+      case 'HintDeleted':
+        // What a restarting node has recovered is complete only at its HintsRecovered event.
+        if (this.damaged.has(event.key) && !(event.kind === 'VersionStored' && event.cause === 'recovered'))
+          this.review(event, [event.key]);
+        return;
+      default:
+    }
+  }
+
+  private heldBy(nodes: readonly NodeId[]) {
+    const { versions, hints } = this.facts.view;
+    return {
+      keys: [...versions.values()].flatMap(({ key, holders }) => (nodes.some((node) => holders.has(node)) ? key : [])),
+      hints: [...hints.held.values()].filter(({ holder }) => nodes.includes(holder)),
+    };
+  }
+
+  /** Narrates the fates that have changed on these keys. */
+  private review(event: NodeEvent, keys: Iterable<string>, isDamage = false): void {
+    for (const fates of KeyFates.ofKeys(this.facts.view, keys)) {
+      const { name: key } = fates;
+      if (isDamage) setBounded(this.damaged, key, true, MAX_KEYS);
+      const said = this.said.get(key) ?? new Map<string, Said>();
+      for (const version of fates.versions) {
+        const before = said.get(version.id);
+        const isCurrent = fates.state.siblings.includes(version);
+        if (!isCurrent && (before === 'settled' || version.acknowledged === undefined)) continue;
+        const fate = fates.of(version);
+        const now = fate && this.narrate(event, fate, before, fates);
+        if (now !== undefined) setBounded(said, version.id, now, MAX_VERSIONS);
+        else said.delete(version.id);
+      }
+      if (said.size > 0) setBounded(this.said, key, said, MAX_KEYS);
+    }
+  }
+
+  private narrate(event: NodeEvent, fate: WriteFate, before: Said | undefined, fates: KeyFates): Said | undefined {
+    const { version } = fate;
+    if (isLoss(fate)) {
+      if (before === 'lost' || fates.hasSurvivingDuplicate(version)) return before;
+      if (this.hasRoom(event, fate.key, 'losses-summarised')) this.lose(event, fate);
+      return 'lost';
+    }
+    if (fate.kind === 'replaced') return fate.hadSeen && fate.by.acknowledged && before !== 'lost' ? 'settled' : before;
+    if (fate.kind === 'purged' || fate.kind === 'unreachable' || (fate.kind === 'sibling' && fate.isLosing))
+      return before;
+    const on = nodesText(fate.holders.filter((node) => isResponsive(this.facts.view, node)));
+    const name = this.nameOf(fate.key, version);
+    if (fate.undoes !== undefined) {
+      const why = undoneText(fate.undoes);
+      const key = this.facts.keyText(fate.key);
+      if (before !== 'resurrected' && this.hasRoom(event, fate.key, 'resurrections-summarised'))
+        this.say(fate, 'key-resurrected', 'failure', fate.holders, [
+          `The deleted ${name} returns as the value of ${key}: ${on} still had it, and ${why}.`,
+          `The deleted ${key} returns, because ${why}.`,
+        ]);
+      return 'resurrected';
+    }
+    if (before === 'lost' && this.hasRoom(event, fate.key, 'recoveries-summarised'))
+      this.say(fate, 'write-recovered', 'success', fate.holders, [`A copy on ${on} brings back ${name} after all.`]);
+    return undefined;
+  }
+
+  private lose({ node }: NodeEvent, fate: WriteFate & { kind: 'lost' | 'discarded' }): void {
+    const { key, version } = fate;
+    const name = this.nameOf(key, version);
+    const short = `${version.value === undefined ? 'delete' : 'put'} of ${this.facts.keyText(key)}`;
+    const own = `${clientText(version.client)}’s acknowledged ${version.value === undefined ? short : name}`;
+    if (fate.kind === 'lost') {
+      const why = lossText(fate.loss);
+      const text = [`${own} is lost: ${why}.`, `An acknowledged write is lost: ${why}.`, `${own} is lost.`];
+      this.say(fate, 'write-lost', 'failure', fate.loss?.nodes ?? [], text);
+      return;
+    }
+    const { by, skewed } = fate;
+    for (const each of [version, by]) this.requests.narrateInFull(each?.request);
+    const winner = by === undefined ? 'another write' : this.nameOf(key, by);
+    const rule = this.facts.settings?.consistency === 'cp' ? 'cp' : 'Last-write-wins';
+    const nodes = [version.overruled?.node ?? node].filter((each): each is NodeId => each !== 'lab');
+    this.say(fate, 'write-discarded', 'failure', nodes, [
+      `${rule} discards ${own}, because ${winner} has a later timestamp.`,
+      `${rule} discards an acknowledged ${short}, because another write has a later timestamp.`,
+    ]);
+    if (skewed === undefined) return;
+    this.say(
+      fate,
+      'discard-explained',
+      'failure',
+      [skewed.coordinator],
+      [
+        `In fact ${name} was written after ${winner}, but ${skewText(skewed)}.`,
+        `In fact the discarded write was the later one, but ${skewText(skewed)}.`,
+      ],
+    );
+  }
+
+  /** Whether this change gets a beat of its own. If not, it is counted in a summary. */
+  private hasRoom({ at }: NodeEvent, key: string, summary: keyof typeof SUMMARIES): boolean {
+    if (at - this.burst.since >= BURST.us) this.burst = { since: at, beats: 0 };
+    if (this.burst.beats++ < BURST.beats || this.list.isSelected(key)) return true;
+    const [one, many] = SUMMARIES[summary];
+    const isBad = summary === 'losses-summarised' || summary === 'resurrections-summarised';
+    this.list.summarise(summary, 'fault', (count) => `${countText(count, one, many)}.`, isBad);
+    return false;
+  }
+
+  private duplicate({ request, key, dot, node, value }: NodeEvent<'VersionMinted'>): void {
+    const { requests, versions } = this.facts.view;
+    if (!requests.recent.get(request)?.silent.length) return;
+    const first = [...(versions.get(key)?.versions.values() ?? [])].find(
+      (version) => version.request === request && version.id !== versionId(dot),
+    );
+    if (first === undefined || !this.list.follows('duplicates', key)) return;
+    const write = `${clientText(first.client)}’s ${value === undefined ? 'delete' : 'put'}`;
+    const text = `The retry has duplicated ${write}: ${first.coordinator} and ${node} have each made a version of it.`;
+    const nodes = [...new Set([node, first.coordinator])];
+    this.list.add({ kind: 'write-duplicated', topic: 'request', tone: 'waiting', text, nodes, key, request });
+  }
+
+  private purge(event: NodeEvent<'TombstoneReaped'>): void {
+    const { node, key, because, dots } = event;
+    const known = this.facts.view.versions.get(key);
+    const isFirst = dots.some((dot) => known?.versions.get(versionId(dot))?.purge === event);
+    if (!isFirst || !this.hasRoom(event, key, 'purges-summarised')) return;
+    const behind = [...(known?.holders ?? [])].flatMap(([holder, { hasValue }]) => (hasValue ? holder : []));
+    const purges = `${node} purges the tombstone of ${this.facts.keyText(key)}`;
+    const isRisky = because === 'grace-only' && behind.length > 0;
+    const text =
+      because === 'confirmed'
+        ? `${purges}: its grace period is over and every replica has confirmed it.`
+        : `${purges} after its grace period${isRisky ? `, although ${nodesText(behind)} still ${agree(behind, 'has', 'have')} a value` : ''}.`;
+    const tone = isRisky ? 'waiting' : 'neutral';
+    this.list.add({ kind: 'tombstone-purged', topic: 'fault', tone, text: [text, `${purges}.`], nodes: [node], key });
+  }
+
+  private destroyHints(node: NodeId, hints: readonly HintView[]): void {
+    const [first] = hints;
+    if (first === undefined) return;
+    const owners = [...new Set(hints.map(({ owner }) => owner))];
+    const what = hints.length === 1 ? `hint of ${this.facts.keyText(first.key)}` : countText(hints.length, 'hint');
+    const destroys = `The wipe destroys ${node}’s ${what} for ${nodesText(owners)}`;
+    const text = [`${destroys}, so ${node} can never deliver ${agree(hints, 'it', 'them')}.`, `${destroys}.`];
+    const key = hints.length === 1 ? first.key : undefined;
+    this.list.add({ kind: 'hint-destroyed', topic: 'fault', tone: 'failure', text, nodes: [node, ...owners], key });
+  }
+
+  private nameOf(key: string, { value }: VersionNode): string {
+    return value === undefined ? 'the delete' : this.facts.quoted(key, value);
+  }
+
+  private say(
+    { key, version }: WriteFate,
+    kind: string,
+    tone: NonNullable<Draft['tone']>,
+    nodes: readonly NodeId[],
+    text: Draft['text'],
+  ): void {
+    this.list.add({ kind, topic: 'fault', tone, text, nodes, key, version: version.id });
+  }
+}
+
+const SUMMARIES = {
+  'losses-summarised': [
+    'other acknowledged write is lost or discarded',
+    'other acknowledged writes are lost or discarded',
+  ],
+  'resurrections-summarised': ['other deleted value returns', 'other deleted values return'],
+  'recoveries-summarised': ['other lost write is back', 'other lost writes are back'],
+  'purges-summarised': ['other tombstone is purged', 'other tombstones are purged'],
+} as const;
