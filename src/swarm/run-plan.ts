@@ -32,6 +32,8 @@ export interface PlanOutcome {
   readonly replies: ReadonlyMap<RequestId, ClientReply>;
   /** Requests that were never sent, because the lab rejected their quorum. */
   readonly rejected: ReadonlySet<RequestId>;
+  /** Gives access to the nodes' disks as the run left them. */
+  readonly executor: InProcessExecutor;
   /** Violations detected during the run. */
   readonly findings: readonly Finding[];
 }
@@ -64,6 +66,7 @@ class PlanRun implements PlanOutcome {
   readonly replies = new Map<RequestId, ClientReply>();
   readonly findings: Finding[] = [];
   readonly rejected = new Set<RequestId>();
+  readonly executor: InProcessExecutor;
   readonly #plan: Plan;
   readonly #run: ClusterRun;
   readonly #membership = new MembershipMonitor();
@@ -85,6 +88,7 @@ class PlanRun implements PlanOutcome {
       boot: (spec) => prepareBoot({ ...spec, limits: plan.limits }),
       diskOf: (node) => this.#diskOf(node),
     });
+    this.executor = executor;
     this.#backups = new Backups(executor);
     this.#run = new ClusterRun(newClusterOptions(this.settings, plan.seed, false), executor);
   }

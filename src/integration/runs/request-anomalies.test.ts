@@ -3,10 +3,11 @@ import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { anomalyOf } from '../../trace/story/anomaly-text';
+import { byLabel } from '../../trace/story/fate-text';
 
 const anomalies = (lab: ObservableLab) => {
   const view = lab.trace.latest();
-  return [...view.requests.recent.values()].map((request) => anomalyOf(request, view));
+  return [...view.requests.recent.values()].map((request) => anomalyOf(request, view, byLabel));
 };
 
 describe('anomaly detection for successful requests', () => {
@@ -55,6 +56,23 @@ describe('anomaly detection for successful requests', () => {
       explanation: `D2 was discarded: D1 has a later timestamp, because ${coordinator}’s clock was 60 s behind`,
     });
     expect(anomalies(lab)[0]).toBeUndefined();
+    await lab.close();
+  });
+
+  it('says that a read misses a lost write, and does not blame fallbacks', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.put('cart', 'pen');
+    await lab.runFor(100);
+    const home = ['n1', 'n2', 'n5'];
+    for (const node of home) await lab.kill(node);
+    for (const node of home) await lab.wipe(node);
+    for (const node of home) await lab.start(node);
+    await lab.get('cart');
+    const loss = 'is lost: its last copy was on n5, whose disk was wiped';
+    expect(anomalies(lab)).toMatchObject([
+      { label: 'ok, but lost', explanation: `D1 ${loss}` },
+      { label: 'misses a lost write', explanation: expect.stringContaining(loss) },
+    ]);
     await lab.close();
   });
 

@@ -1,12 +1,116 @@
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { it } from 'vitest';
+// Runs that end badly: the story of each must state its main fact, and none of the wrong sentences that it once had.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import { beatsOf } from '../../trace/story/story';
-const D = new URL('../fixtures/cases/ada1fe61/story/', import.meta.url);
-it('dumps', async () => { let out='';
- for (const f of readdirSync(D)) { const { script } = parseScript(readFileSync(new URL(f, D), 'utf8'));
-  const lab = await create(script.config, { seed: 1 }); await runScript(lab, script);
-  out += `## ${f}\n` + beatsOf(lab.events()).filter(b=>!/^(read-sent|suspicion-conf|log-repl)/.test(b.kind)).map(b=>`${(b.at/1e6).toFixed(2)} ${b.text}\n`).join(''); await lab.close(); }
- writeFileSync('/tmp/facts/dump.txt', out);
-}, 100000);
+
+/** The story must contain `says`, in this order, and must not match `never`. */
+const CASES: Readonly<Record<string, { readonly says: readonly string[]; readonly never: RegExp }>> = {
+  'w1-lost': {
+    says: [
+      '“ink” has the clock [n2:2] and replaces “pen” [n2:1] on n2.',
+      'ann’s acknowledged “ink” is lost: its last copy was on n2, whose disk was wiped.',
+      'No quorum can return “ink”',
+    ],
+    never: /stale|overlap/,
+  },
+  abandon: {
+    says: [
+      'needs a majority',
+      'is appointed claimant',
+      'n1, n2 and n5 are abandoned',
+      '“pen” is lost',
+      'removed while down',
+    ],
+    never: /overlap|marks n1 as up|seed node/,
+  },
+  'lww-skew': {
+    says: ['n1 keeps “old”', 'discards bob’s acknowledged “new”', 'n2’s clock was 60 s ahead'],
+    never: /stores “new”|concurrent/,
+  },
+  'lww-skew-partition': {
+    says: [
+      'discards bob’s acknowledged “new”',
+      'n2’s clock was 60 s ahead',
+      'n2 keeps “old”',
+      'latest timestamp, “old”',
+    ],
+    never: /newest|n2 now has “old”/,
+  },
+  'lww-overwrite': { says: ['n1 stores “three”', 'discards ann’s acknowledged “two”'], never: /clock was/ },
+  'paused-coordinator': {
+    says: ['The retry has duplicated ann’s put', 'one write by ann'],
+    never: /without a context/,
+  },
+  paused: { says: ['but n5 is paused', 'n5 resumes'], never: /can reach n5[\s\S]*n5 resumes/ },
+  'replace-dead': { says: ['n6 has taken its place'], never: /marks n1 as up|is lost/ },
+  resurrection: {
+    says: ['purges the tombstone of cart', 'The deleted “pen” returns', 'although it was deleted'],
+    never: /newest|stale/,
+  },
+  modulo: { says: ['83.3 % of all key hashes change owner', 'moved 5 of the 6 keys'], never: /takes over some/ },
+  'cp-conflict': { says: ['a majority already has it', 'bob’s put is rejected'], never: /before it responds/ },
+  'cp-minority': { says: ['cp mode never uses fallbacks'], never: /no fallback to try/ },
+  pw: {
+    says: ['1 of the 2 home replicas for PW responded', 'Fallbacks do not count towards PW', 'for PW is reachable'],
+    never: /: P?W=2\./,
+  },
+  'dc-each-quorum': {
+    says: ['east already has its majority', 'west has 1 of the 2 replicas needed, so ann’s put fails.'],
+    never: /each_quorum/,
+  },
+  'one-way-cut': {
+    says: [
+      'The links from n1 and n5 to n2 are cut, in that direction only.',
+      'n5 has stored the write',
+      'n1 has stored the write',
+    ],
+    never: /2 links/,
+  },
+  'hint-holder-dies': { says: ['The wipe destroys n3’s hint of cart for n5'], never: /is lost/ },
+  'wipe-one': { says: ['The read found that n2 has no value'], never: /only no value|is lost/ },
+  merge: {
+    says: ['returns “{"items":["pen","cup","ink"],"note":"a"}”', 'both changed note'],
+    never: /wrote (“.*”) without having read \1/,
+  },
+  'long-keys': { says: ['bruno'], never: /put (\S+) =[\s\S]*to get \1\./ },
+  'cp-abandoned-returns': {
+    says: [
+      'ann’s acknowledged “OLD” is lost',
+      'n2 restarts.',
+      'n2 does not hand off its data',
+      'n3 returns “NEW” to bob.',
+    ],
+    never: /stale|No quorum|returns “OLD”|brings back|finished its handoffs/,
+  },
+  'purge-drops-write': {
+    says: ['purges the tombstone', 'n3 keeps “NEW” as a hint', 'n1 returns “NEW” to ann'],
+    never: /overlap|discards|deleted/,
+  },
+  'lww-resurrection': {
+    says: ['“ZOMBIE” is lost', 'purges the tombstone of cart', 'n2 restarts.', 'n1 returns no value to ann.'],
+    never: /newest of these|returns “ZOMBIE”|brings back/,
+  },
+};
+
+it.each(Object.entries(CASES))(
+  'states the main fact of %s',
+  async (name, { says, never }) => {
+    const file = new URL(`../fixtures/cases/ada1fe61/story/${name}.json`, import.meta.url);
+    const { script } = parseScript(readFileSync(file, 'utf8'));
+    const lab = await create(script.config, { seed: 1 });
+    await runScript(lab, script);
+    const story = beatsOf(lab.events())
+      .flatMap(({ text, detail }) => [text, detail ?? []].flat())
+      .join('\n');
+    await lab.close();
+    let position = 0;
+    for (const sentence of says) {
+      expect(story.slice(position)).toContain(sentence);
+      position = story.indexOf(sentence, position);
+    }
+    expect(story).not.toMatch(never);
+  },
+  30_000,
+);

@@ -41,11 +41,14 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
 
   // These sentences also refer to earlier events, which the specific checks below cover.
   const refersBack = ['stale-read-explained', 'link-cut', 'gossip-merged'].includes(kind);
-  const involved = matches(JSON.stringify([own, ofRequest]), NODE);
+  // A fate rests on the earlier events of its key, and a destroyed hint on the event that stored it.
+  const isFate = beat.version !== undefined || kind === 'tombstone-purged';
+  const hints = kind === 'hint-destroyed' ? before.filter((event) => event.kind === 'HintStored' || event.kind === 'HintsRecovered') : [];
+  const involved = matches(JSON.stringify([own, ofRequest, isFate ? ofKey : hints]), NODE);
   check(refersBack || matches(text, NODE).every((node) => involved.includes(node)), 'nodes');
 
   const values = matches(text, /“([^”]*)”/g);
-  const recalls = /explained|stored|discarded|hint-sent|read-(stale|answered|repair)/.test(kind);
+  const recalls = isFate || /explained|stored|discarded|hint-sent|read-(stale|answered|repair)/.test(kind);
   const known = previewsOf(recalls ? ofKey : [own, ofRequest]);
   check(
     values.every((value) => known.includes(value)),
@@ -56,7 +59,7 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
     Number,
   );
   const isCounted =
-    /summarised|ring-changed|link-|merkle-(level|repaired)|stale-read-explained|gossip-sent|read-siblings|read-merged/.test(
+    /summarised|hint-destroyed|ring-changed|link-|merkle-(level|repaired)|stale-read-explained|gossip-sent|read-siblings|read-merged/.test(
       kind,
     );
   check(isCounted || counts.every((count) => numbersOf([own, ofRequest]).includes(count)), 'counts');
@@ -106,6 +109,10 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
       'overlap',
     );
   }
+  if (kind === 'hint-destroyed' && last.kind === 'DiskWiped') {
+    const held = lab.trace.atIndex(beat.index - 1).nodes.get(last.subject)?.hintsHeld;
+    check((counts[0] ?? 1) === held, 'destroyed hints');
+  }
   if (kind === 'link-cut' && text.includes('splits')) {
     const [near = [], far = []] = text.split('cannot reach').map((half) => matches(half, NODE));
     const { cut } = lab.trace.atIndex(beat.index).links;
@@ -114,7 +121,9 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
       'sides',
     );
   }
-  if (kind.endsWith('summarised')) check(counts[0] === own.length, 'summary');
+  // One event, such as a wipe, can change the fates of many writes.
+  if (/^(losses|resurrections|recoveries)-summarised/.test(kind)) check((counts[0] ?? 0) >= own.length, 'summary');
+  else if (kind.endsWith('summarised')) check(counts[0] === own.length, 'summary');
   return errors;
 }
 

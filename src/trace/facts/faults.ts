@@ -38,9 +38,9 @@ export function activeFaults(view: Cluster): readonly ActiveFault[] {
 
 export const isDown = ({ nodes }: Pick<Cluster, 'nodes'>, node: NodeId): boolean => nodes.get(node)?.state !== 'live';
 
-/** Whether the node is down and no longer in the ring. What its disk holds does not count as stored. */
+/** Whether the node is no longer in the ring, and is down or will discard its data. Its disk does not count. */
 export const isGone = (view: Pick<Cluster, 'nodes' | 'ring'>, node: NodeId): boolean =>
-  view.ring.removed.has(node) && isDown(view, node);
+  view.ring.removed.has(node) && (isDown(view, node) || view.ring.discarding.has(node));
 
 /** Whether the node is live and not paused. */
 export const isResponsive = (view: Pick<Cluster, 'nodes'>, node: NodeId): boolean =>

@@ -7,7 +7,7 @@ import { fateOfVersion, type WriteFate } from './write-fate';
 
 type Cause =
   /** No node had the write any more, so no quorum could have returned it. */
-  | { readonly kind: 'lost'; readonly fate: WriteFate & { readonly kind: 'lost' } }
+  | { readonly kind: 'lost'; readonly fate: WriteFate }
   /** These nodes had acknowledged the write, and responded without it. */
   | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[] }
   /** The read waited for every node, but these did not respond. */
@@ -41,7 +41,10 @@ export const respondersOf = (request: RequestView): readonly ReplicaView[] =>
 
 function findCause(view: FactView, read: RequestView, missed: VersionNode): Cause | undefined {
   const fate = fateOfVersion(view, read.key, missed.id, read.answeredAt);
-  if (fate?.kind === 'lost' && (fate.loss?.at ?? 0) <= (read.answeredAt ?? 0)) return { kind: 'lost', fate };
+  const isBeforeRead = (at: number | undefined) => at !== undefined && at <= (read.answeredAt ?? 0);
+  if (fate?.kind === 'lost' && isBeforeRead(fate.loss?.at ?? 0)) return { kind: 'lost', fate };
+  if (fate?.kind === 'discarded' && fate.holders.length === 0 && isBeforeRead(missed.removal?.at))
+    return { kind: 'lost', fate };
   const responders = respondersOf(read);
   const forgotten = responders.map(({ node }) => node).filter((node) => missed.acknowledged?.by.includes(node));
   if (forgotten.length > 0) return { kind: 'forgotten', nodes: forgotten };

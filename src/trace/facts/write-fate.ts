@@ -235,7 +235,8 @@ export class KeyFates {
     const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
     if (own === undefined && !isSeenByAReplica && version === this.versions.at(-1)) return undefined; // not stored yet
     const rivals = this.versions.filter((other) => this.outranks(other, version));
-    const rival = rivals.find((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
+    const survivors = rivals.filter((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
+    const rival = survivors.findLast(({ mintedAt }) => mintedAt <= version.mintedAt) ?? survivors[0];
     if (rival !== undefined) return this.asOutranked(version, rival, own?.proof);
     // The version may have been overwritten by an unacknowledged write that was then lost.
     for (const other of [...rivals, ...this.versions.filter((each) => this.succeeds(each, version))]) {

@@ -10,7 +10,7 @@ import {
   recordAcknowledgedWrite,
 } from '../views/acknowledged-writes';
 import { setBounded } from '../views/bounded';
-import type { ReplicaView, RequestView } from '../views/views';
+import type { ClusterView, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
 import type { Projection } from './projection';
 
@@ -33,7 +33,7 @@ export const requestsProjection: Projection<RequestsState> = {
     known: new Map(known),
   }),
   weight: ({ recent, acknowledged, expected, known }) => recent.size + acknowledged.size + expected.size + known.size,
-  apply(state: RequestsState, event: LabEvent): void {
+  apply(state: RequestsState, event: LabEvent, { cluster }: ClusterView): void {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) beginRequest(state, started);
@@ -43,7 +43,10 @@ export const requestsProjection: Projection<RequestsState> = {
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
     const advanced = applyRequestEvent(view, event);
-    const next = event.kind === 'RequestAnswered' && advanced !== view ? trackStaleness(state, advanced) : advanced;
+    const next =
+      event.kind === 'RequestAnswered' && advanced !== view
+        ? trackStaleness(state, advanced, cluster.settings?.consistency === 'cp')
+        : advanced;
     if (next !== view) state.recent.set(view.request, next);
     if (event.kind === 'RequestAnswered' && event.siblings !== undefined && isResponseToClient(view, event))
       recordResponse(state.known, next);
@@ -68,7 +71,11 @@ function abandonOpenRequests({ recent, expected }: RequestsState, at: LabTime): 
 }
 
 /** Records a successful write as acknowledged, or checks a successful read for staleness. */
-function trackStaleness({ acknowledged, expected }: RequestsState, view: RequestView): RequestView {
+function trackStaleness(
+  { acknowledged, expected }: RequestsState,
+  view: RequestView,
+  isRegister: boolean,
+): RequestView {
   const { request, op, key, outcome, minted, answeredAt, context } = view;
   const before = expected.get(request) ?? [];
   expected.delete(request);
@@ -77,6 +84,9 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
     const missed = newestMissedWrite(context, before);
     return missed === undefined ? view : { ...view, missed };
   }
+  // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
+  if (isRegister && acknowledged.has(key))
+    acknowledged.set(key, acknowledged.get(key)?.filter(({ at }) => at > view.startedAt) ?? []);
   if (minted !== undefined && view.overruledBy === undefined)
     recordAcknowledgedWrite(acknowledged, key, { request, dot: minted, at: answeredAt });
   return view;

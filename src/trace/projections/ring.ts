@@ -3,7 +3,7 @@
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
-import type { AddedHost, RingView } from '../views/views';
+import type { AddedHost, ClusterView, RingView } from '../views/views';
 import type { Projection } from './projection';
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -20,6 +20,7 @@ export const ringProjection: Projection<RingState> = {
     added: [],
     left: [],
     removed: new Map(),
+    discarding: new Set(),
     term: 0,
     epoch: 0,
     claimant: undefined,
@@ -36,7 +37,7 @@ export const ringProjection: Projection<RingState> = {
   }),
   copy: (state) => ({ ...state, followed: new Map(state.followed) }),
   weight: (state) => state.followed.size + 12,
-  apply(state: RingState, event: LabEvent): void {
+  apply(state: RingState, event: LabEvent, { cluster }: ClusterView): void {
     switch (event.kind) {
       case 'LabOpened':
         applyLabOpened(state, event);
@@ -56,7 +57,7 @@ export const ringProjection: Projection<RingState> = {
         state.followed.delete(event.subject);
         return;
       case 'RingAdopted':
-        applyRingAdopted(state, event);
+        applyRingAdopted(state, event, cluster.settings?.consistency === 'cp');
         return;
       case 'RingChangeProposed':
         markLeaving(state, leavingNodeOf(event.change));
@@ -110,7 +111,7 @@ function applyLabOpened(state: RingState, { settings }: EventOf<'LabOpened'>): v
   state.joining = joiningNodes(state);
 }
 
-function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void {
+function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>, isCp: boolean): void {
   const { term, epoch, claimant, changes, change, queue } = event;
   if (event.node !== 'lab') state.followed.set(event.node, `${term}.${epoch}`);
   if (term < state.term || (term === state.term && epoch <= state.epoch)) return;
@@ -128,6 +129,8 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>): void
   });
   state.joining = joiningNodes(state);
   const removed = nodesRemovedBy(changes);
+  const { expired = 0, abandoned = [] } = event.extras ?? {};
+  state.discarding = new Set([...nodesRemovedBy(changes.slice(0, expired)), ...(isCp ? abandoned : [])]);
   const stamp = { at: event.at, node: event.node as NodeId };
   state.removed = new Map([...removed].map((node) => [node, state.removed.get(node) ?? stamp]));
   state.leaving = state.leaving.filter((node) => !removed.has(node));

@@ -5,7 +5,7 @@ import type { FactView } from '../facts/fact-tracker';
 import { diagnoseRead, type ReadDiagnosis, respondersOf } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import type { RequestView } from '../views/views';
-import { byLabel, fateText, lossText } from './fate-text';
+import { byValue, fateText, lossText, type Namer } from './fate-text';
 
 export interface Anomaly {
   readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
@@ -14,12 +14,12 @@ export interface Anomaly {
   readonly explanation: string;
 }
 
-/** Returns undefined if the request did not succeed or has no anomaly. */
-export function anomalyOf(request: RequestView, view: FactView): Anomaly | undefined {
+/** Returns undefined if the request did not succeed or has no anomaly. By default, versions are named by value. */
+export function anomalyOf(request: RequestView, view: FactView, name?: Namer): Anomaly | undefined {
   if (request.outcome !== 'ok') return undefined;
   const diagnosis = diagnoseRead(view, request);
   if (diagnosis !== undefined) {
-    const explanation = explainMiss(request, diagnosis);
+    const explanation = explainMiss(request, diagnosis, name ?? byValue(view, request.key));
     return diagnosis.cause?.kind === 'lost'
       ? { kind: 'lost', label: 'misses a lost write', explanation }
       : { kind: 'stale', label: 'stale', explanation };
@@ -27,7 +27,7 @@ export function anomalyOf(request: RequestView, view: FactView): Anomaly | undef
   const fate = request.op === 'get' ? undefined : fateOfWrite(view, request.key, request.request);
   if (isLoss(fate)) {
     const isLww = fate.kind === 'discarded' && view.cluster.settings?.conflicts === 'last-write-wins';
-    const explanation = fateText(fate, byLabel).slice(0, -1);
+    const explanation = fateText(fate, name ?? byValue(view, request.key)).slice(0, -1);
     return { kind: 'lost', label: isLww ? 'ok, but lost to last-write-wins' : 'ok, but lost', explanation };
   }
   const values = request.siblings?.filter(({ value }) => value !== undefined).length ?? 0;
@@ -52,8 +52,8 @@ export function anomalyOf(request: RequestView, view: FactView): Anomaly | undef
 
 const CONCURRENT_WRITE = 'This write was concurrent with another';
 
-function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis): string {
-  const version = missed?.label ?? 'a write';
+function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: Namer): string {
+  const version = missed === undefined ? 'a write' : name(missed);
   const acknowledged = `${version}, acknowledged at ${(Math.floor((read.missed?.at ?? 0) / 1000) / 1000).toFixed(3)} s`;
   const names = respondersOf(read).map(({ node }) => node);
   const notReceived = `${names.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
@@ -61,7 +61,7 @@ function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis): strin
     case undefined:
       return `The response lacks ${acknowledged}`;
     case 'lost':
-      return `${acknowledged}, is lost: ${lossText(cause.fate.loss)}`;
+      return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(cause.fate.kind === 'lost' ? cause.fate.loss : undefined)}`;
     case 'forgotten':
       return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but no longer had it`;
     case 'silent':

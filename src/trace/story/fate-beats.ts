@@ -135,8 +135,7 @@ export class FateBeats {
       return 'lost';
     }
     if (fate.kind === 'replaced') return fate.hadSeen && fate.by.acknowledged && before !== 'lost' ? 'settled' : before;
-    if (fate.kind === 'purged' || fate.kind === 'unreachable' || (fate.kind === 'sibling' && fate.isLosing))
-      return before;
+    if (fate.kind !== 'current' && (fate.kind !== 'sibling' || fate.isLosing)) return before;
     const on = nodesText(fate.holders.filter((node) => isResponsive(this.facts.view, node)));
     const name = this.nameOf(fate.key, version);
     if (fate.undoes !== undefined) {
@@ -144,7 +143,7 @@ export class FateBeats {
       const key = this.facts.keyText(fate.key);
       if (before !== 'resurrected' && this.hasRoom(event, fate.key, 'resurrections-summarised'))
         this.say(fate, 'key-resurrected', 'failure', fate.holders, [
-          `The deleted ${name} returns as the value of ${key}: ${on} still had it, and ${why}.`,
+          `The deleted ${name} returns as the value of ${key} on ${on}, because ${why}.`,
           `The deleted ${key} returns, because ${why}.`,
         ]);
       return 'resurrected';

@@ -7,7 +7,7 @@ import { timeSpanText } from '../text/units';
 import type { VersionNode } from '../views/views';
 import { agree, nodesText, quoted } from './wording';
 
-type Namer = (version: VersionNode) => string;
+export type Namer = (version: VersionNode) => string;
 
 /** Names the versions of a key by their shortened values. */
 export function byValue(view: FactView, key: string): Namer {
@@ -75,7 +75,7 @@ export function lossText(loss: Loss | undefined): string {
     'not-recovered': `${where} had the last copy and restarted without it`,
     left: `${where} left without handing off the last copy`,
     'not-kept': `${where} handed off the last copy, and no replica kept it`,
-    removed: `only ${where} had it, and ${agree(nodes, 'was', 'were')} removed while down`,
+    removed: `its last ${agree(nodes, 'copy was', 'copies were')} on ${where}, which ${agree(nodes, 'was', 'were')} removed while down`,
   };
   return causes[how];
 }

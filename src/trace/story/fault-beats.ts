@@ -138,8 +138,8 @@ export class FaultBeats {
 
   private changeLink(event: EventOf<'LinkCut' | 'LinkHealed'>): void {
     const { from, to } = event;
-    const cuts = event.kind === 'LinkCut';
-    const kind = cuts ? 'link-cut' : 'link-healed';
+    const isCutting = event.kind === 'LinkCut';
+    const kind = isCutting ? 'link-cut' : 'link-healed';
     const beat = this.list.current(({ topic }) => topic === 'fault');
     const earlier = beat?.kind === kind ? beat : undefined;
     if (earlier === undefined) this.links = { changed: new Set(), pairs: 0 };
@@ -150,16 +150,18 @@ export class FaultBeats {
     const { pairs } = this.links;
     const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
     const links = pairs === 1 ? `The link ${which} is` : `${pairs} links are`;
-    const sides = cuts ? this.sides() : undefined;
+    const sides = isCutting ? this.sides() : undefined;
     const whole =
-      !cuts && pairs > 1 && this.facts.view.links.cut.size === 0 ? ['The network heals: no link is cut any more.'] : [];
+      !isCutting && pairs > 1 && this.facts.view.links.cut.size === 0
+        ? ['The network heals: no link is cut any more.']
+        : [];
     const split = sides ? [`The network splits: ${nodesText(sides[0])} cannot reach ${nodesText(sides[1])}.`] : [];
     this.list.extend(earlier, {
       kind,
       topic: 'fault',
-      tone: cuts ? 'failure' : 'success',
+      tone: isCutting ? 'failure' : 'success',
       nodes: pairs === 1 ? [from, to] : [],
-      text: [...split, ...whole, ...(cuts ? this.oneWayText() : []), `${links} ${cuts ? 'cut' : 'healed'}.`],
+      text: [...split, ...whole, ...(isCutting ? this.oneWayText() : []), `${links} ${isCutting ? 'cut' : 'healed'}.`],
     });
   }
 

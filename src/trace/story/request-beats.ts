@@ -1,7 +1,7 @@
 // Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
 import type { NodeId, RequestId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
-import { versionId } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
 import { isCut, obstacleBetween } from '../facts/faults';
 import { outranks, responseStatus } from '../facts/replicas';
@@ -164,7 +164,10 @@ export class RequestBeats {
       case 'VersionMinted': {
         const { write } = request;
         if (write === undefined) return;
-        if (write.keeps !== undefined) markUnusual(request);
+        const discards =
+          this.facts.settings?.conflicts === 'last-write-wins' &&
+          event.replaced.some((dot) => !covers(event.context, dot));
+        if (discards || write.keeps !== undefined) markUnusual(request);
         const text =
           write.keeps === undefined
             ? `${node} stores ${write.value}.`

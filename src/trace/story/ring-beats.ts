@@ -32,7 +32,7 @@ export class RingBeats {
   private hasAddedRack = false;
   private readonly abandoned = new Set<NodeId>();
   /** The nodes that leave without handing off all their data. */
-  private readonly discarding = new Set<NodeId>();
+  private readonly leftBehind = new Set<NodeId>();
 
   /** The reasons for waiting that have been narrated for the current change. */
   private readonly waits = new Set<string>();
@@ -99,11 +99,12 @@ export class RingBeats {
         return;
       }
       case 'CopiesLeftBehind':
-        this.discarding.add(node);
+        this.leftBehind.add(node);
         this.say(
           'data-left-behind',
           [
             `${node} does not hand off its data: ${shortReason(event.reason)}.`,
+`${node} does not hand off its data: ${event.reason.split(',')[0]}.`,
             `${node} leaves without handing off all its data.`,
           ],
           [node],
@@ -136,7 +137,7 @@ export class RingBeats {
       case 'NodeLeft':
         this.say(
           'node-left',
-          `${event.subject} ${this.discarding.delete(event.subject) ? '' : 'has finished its handoffs and '}shuts down.`,
+          `${event.subject} ${this.leftBehind.delete(event.subject) ? '' : 'has finished its handoffs and '}shuts down.`,
           [event.subject],
         );
         return;

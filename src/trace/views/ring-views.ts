@@ -21,6 +21,8 @@ export interface RingView {
   readonly left: readonly NodeId[];
   /** When each removed or replaced node stopped being a member, and which node first adopted that ring. */
   readonly removed: ReadonlyMap<NodeId, { readonly at: LabTime; readonly node: NodeId }>;
+  /** Nodes that discard their data if they restart: those whose removal has expired and, in `cp`, the abandoned. */
+  readonly discarding: ReadonlySet<NodeId>;
   /** Nodes that were added but are not yet members. */
   readonly joining: readonly NodeId[];
   /** Nodes whose removal or replacement is requested and not complete. */

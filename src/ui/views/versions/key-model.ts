@@ -11,6 +11,7 @@ import type { RingChange, Settings } from '../../../trace/events/event';
 import { diagnoseRead, respondersOf } from '../../../trace/facts/read-diagnosis';
 import { KeyFates, type WriteFate } from '../../../trace/facts/write-fate';
 import { anomalyOf } from '../../../trace/story/anomaly-text';
+import { byLabel } from '../../../trace/story/fate-text';
 import type { ClusterView, KeyView, RequestView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { type KeySummary, summarizeKey } from '../../selectors/key-summary';
@@ -34,7 +35,7 @@ interface MissedVersion {
   readonly at: LabTime;
   readonly explanation: string;
   /** Set if no node had the version any more. The read is then not stale: no quorum could have returned it. */
-  readonly lost?: (WriteFate & { readonly kind: 'lost' }) | undefined;
+  readonly lost?: WriteFate | undefined;
 }
 
 /** One column of the replica lanes diagram: the key's state after a write, a repair, a fault or a read. */
@@ -186,7 +187,7 @@ function buildRead(request: RequestView, at: LabTime, earlier: readonly Read[], 
 function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): MissedVersion | undefined {
   const { missed } = request;
   if (missed === undefined) return undefined;
-  const explanation = anomalyOf(request, view)?.explanation ?? '';
+  const explanation = anomalyOf(request, view, byLabel)?.explanation ?? '';
   const cause = diagnoseRead(view, request)?.cause;
   const lost = cause?.kind === 'lost' ? cause.fate : undefined;
   return {

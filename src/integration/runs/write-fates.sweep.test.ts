@@ -1,0 +1,163 @@
+// Compares the fate of every write in the swarm's runs with the nodes' real disks, and with the story.
+import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../base/ids';
+import { LabError } from '../../base/lab-error';
+import { expectSync } from '../../base/maybe-promise';
+import { sweep } from '../../base/testing/sweep';
+import type { SettingsInput } from '../../protocol/settings';
+import { EMPTY_SET, type VersionSet } from '../../protocol/versions/version-set';
+import { versioningOf } from '../../protocol/versions/versioning';
+import { generatePlan } from '../../swarm/generate-plan';
+import { type PlanOutcome, runPlan } from '../../swarm/run-plan';
+import { versionId } from '../../trace/events/causality';
+import { FactTracker, type FactView } from '../../trace/facts/fact-tracker';
+import { isGone } from '../../trace/facts/faults';
+import { responseStatus } from '../../trace/facts/replicas';
+import { KeyFates, lostWrites } from '../../trace/facts/write-fate';
+import { beatsOf } from '../../trace/story/story';
+
+const idsOf = ({ siblings }: VersionSet) => siblings.map(({ dot }) => versionId(dot));
+
+/** Reads the key's replica and hints from every disk that counts. Undefined if one of them is corrupt. */
+function readDisks({ executor, settings }: PlanOutcome, view: FactView, key: string) {
+  const disks = new Map<NodeId, readonly VersionSet[]>();
+  try {
+    for (const node of view.nodes.keys()) {
+      if (isGone(view, node)) continue;
+      const { replica, hints } = expectSync(executor.inspect(node, settings, { kind: 'Records', key }));
+      disks.set(node, [...(replica === undefined ? [] : [replica]), ...hints.map(({ set }) => set)]);
+    }
+  } catch (thrown) {
+    if (thrown instanceof LabError) return undefined;
+    throw thrown;
+  }
+  return disks;
+}
+
+function compareWithDisks(outcome: PlanOutcome, view: FactView, seen: Set<string>): string[] {
+  const errors: string[] = [];
+  const { merge } = versioningOf(outcome.settings);
+  for (const fates of KeyFates.ofKeys(view, view.versions.keys())) {
+    const disks = readDisks(outcome, view, fates.name);
+    if (disks === undefined) continue;
+    const survivors = idsOf([...disks.values()].flat().reduce(merge, EMPTY_SET));
+    const current = fates.state.siblings.map(({ id }) => id);
+    for (const version of fates.versions) {
+      const fate = fates.of(version);
+      const check = (holds: boolean, what: string) =>
+        holds || errors.push(`${fates.name} ${version.id} is ${fate?.kind}, but ${what}`);
+      check(fate !== undefined || version.acknowledged === undefined, 'it was acknowledged');
+      if (fate === undefined) continue;
+      seen.add(fate.kind);
+      const holders = [...disks].flatMap(([node, sets]) => (sets.flatMap(idsOf).includes(version.id) ? node : []));
+      check(String(fate.holders.toSorted()) === String(holders.toSorted()), `it is on the disks of [${holders}]`);
+      if (fate.kind === 'lost' || fate.kind === 'purged') check(holders.length === 0, 'a disk has it');
+      if (current.includes(version.id)) check(survivors.includes(version.id), 'a merge of all disks drops it');
+      if (fate.kind === 'discarded') check(!survivors.includes(version.id), 'a merge of all disks keeps it');
+      const isTraced = ({ kind, at, node }: (typeof fate.proof)[number]) =>
+        kind === 'HintStored' ||
+        outcome.events.some((event) => event.at === at && event.kind === kind && event.node === node);
+      if (fate.kind !== 'replaced')
+        check(fate.proof.length > 0 && fate.proof.every(isTraced), 'the trace lacks its proof');
+    }
+    // The ring, Messages and Versions all take staleness from this function.
+    for (const [node, sets] of disks) {
+      const hasCurrent = sets.flatMap(idsOf).some((id) => current.includes(id));
+      const { status } = responseStatus(view, fates.name, node);
+      if (status !== 'empty' && (status === 'stale') === hasCurrent)
+        errors.push(`${node} is not ${status} for ${fates.name}`);
+    }
+  }
+  return errors;
+}
+
+/** Replays the trace, and collects the writes that were lost or resurrected at any of a sample of times. */
+function replay({ events }: PlanOutcome) {
+  const tracker = new FactTracker();
+  const { view } = tracker;
+  const mishaps = new Map<string, { key: string; id: string; kinds: readonly string[]; at: number }>();
+  let due = 0;
+  for (const [index, event] of events.entries()) {
+    tracker.apply(event);
+    const { at } = event;
+    if (events[index + 1]?.at === at || (index < due && index < events.length - 1)) continue;
+    due = index + 500;
+    const note = (key: string, id: string, ...kinds: string[]) => {
+      if (!mishaps.has(`${kinds} ${id} ${key}`)) mishaps.set(`${kinds} ${id} ${key}`, { key, id, kinds, at });
+    };
+    for (const { key, version } of lostWrites(view)) note(key, version.id, 'write-lost', 'write-discarded');
+    for (const fates of KeyFates.ofKeys(view, view.versions.keys()))
+      for (const fate of fates.state.siblings.map((version) => fates.of(version)))
+        if (fate !== undefined && 'undoes' in fate && fate.undoes) note(fate.key, fate.version.id, 'key-resurrected');
+  }
+  return { view, mishaps: [...mishaps.values()] };
+}
+
+function compareWithStory({ events }: PlanOutcome, mishaps: ReturnType<typeof replay>['mishaps']): string[] {
+  // A burst of losses is summarised except for the selected key, so the story is read for each of the first few keys.
+  const keys = [...new Set(mishaps.map(({ key }) => key))].slice(0, 3);
+  return (keys.length === 0 ? [undefined] : keys).flatMap((selected) => {
+    const beats = beatsOf(events, { key: selected });
+    const unsaid = mishaps.filter(
+      ({ key, id, kinds, at }) =>
+        key === selected &&
+        !beats.some((beat) => beat.key === key && beat.version === id && kinds.includes(beat.kind) && beat.at <= at),
+    );
+    const falseStores = beats.filter(({ kind, text, nodes, at, request, index }) => {
+      if (kind !== 'write-stored' || !text.startsWith(`${nodes[0]} stores `)) return false;
+      const own = events
+        .slice(Math.max(0, index - 200), index + 200)
+        .filter((event) => event.at === at && event.node === nodes[0]);
+      const minted = own.find((event) => event.kind === 'VersionMinted' && event.request === request);
+      if (minted?.kind !== 'VersionMinted') return true;
+      return !own.some(
+        (event) =>
+          (event.kind === 'VersionStored' || event.kind === 'HintStored') &&
+          event.key === minted.key &&
+          event.siblings.some(({ dot }) => versionId(dot) === versionId(minted.dot)),
+      );
+    });
+    return [
+      ...unsaid.map((mishap) => `no beat: ${JSON.stringify(mishap)}`),
+      ...falseStores.map(({ at, text }) => `false at ${at}: ${text}`),
+    ];
+  });
+}
+
+const MODES: Readonly<Record<string, SettingsInput>> = {
+  siblings: { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted' },
+  'W = 1': { consistency: 'ap', conflicts: 'siblings', versioning: 'dotted', w: 1 },
+  'grace-only purges': {
+    consistency: 'ap',
+    conflicts: 'siblings',
+    versioning: 'dotted',
+    tombstoneReap: 'grace-only',
+    tombstoneGraceMs: 500,
+  },
+  'plain clocks': { consistency: 'ap', conflicts: 'siblings', versioning: 'plain' },
+  'last-write-wins': { consistency: 'ap', conflicts: 'last-write-wins', versioning: 'dotted' },
+  merge: { consistency: 'ap', conflicts: 'merge', versioning: 'dotted' },
+  cp: { consistency: 'cp', conflicts: 'siblings', versioning: 'dotted' },
+  ca: { consistency: 'ca', conflicts: 'siblings', versioning: 'dotted' },
+};
+
+describe('the fates of the writes in a swarm run', () => {
+  it.each(Object.entries(MODES))(
+    'agree with the disks and the story: %s',
+    (_, config) => {
+      const seen = new Set<string>();
+      const errors: string[] = [];
+      for (const seed of sweep({ whole: 24, sample: 1 })) {
+        const outcome = runPlan(
+          generatePlan(seed, { operations: 60, config, scenario: seed % 3 === 0 ? 'all' : undefined }),
+        );
+        const { view, mishaps } = replay(outcome);
+        const found = [...compareWithDisks(outcome, view, seen), ...compareWithStory(outcome, mishaps)];
+        errors.push(...found.slice(0, 2).map((error) => `seed ${seed}: ${error}`));
+      }
+      expect(errors).toEqual([]);
+      expect(seen.size).toBeGreaterThan(0);
+    },
+    240_000,
+  );
+});
