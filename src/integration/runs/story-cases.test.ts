@@ -1,4 +1,5 @@
 // Runs that end badly: the story of each must state its main fact, and none of the wrong sentences that it once had.
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';

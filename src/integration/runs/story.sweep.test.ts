@@ -43,7 +43,10 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
   const refersBack = ['stale-read-explained', 'link-cut', 'gossip-merged'].includes(kind);
   // A fate rests on the earlier events of its key, and a destroyed hint on the event that stored it.
   const isFate = beat.version !== undefined || kind === 'tombstone-purged';
-  const hints = kind === 'hint-destroyed' ? before.filter((event) => event.kind === 'HintStored' || event.kind === 'HintsRecovered') : [];
+  const hints =
+    kind === 'hint-destroyed'
+      ? before.filter((event) => event.kind === 'HintStored' || event.kind === 'HintsRecovered')
+      : [];
   const involved = matches(JSON.stringify([own, ofRequest, isFate ? ofKey : hints]), NODE);
   check(refersBack || matches(text, NODE).every((node) => involved.includes(node)), 'nodes');
 

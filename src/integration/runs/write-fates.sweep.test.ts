@@ -1,4 +1,5 @@
 // Compares the fate of every write in the swarm's runs with the nodes' real disks, and with the story.
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';

@@ -104,7 +104,7 @@ export class RingBeats {
           'data-left-behind',
           [
             `${node} does not hand off its data: ${shortReason(event.reason)}.`,
-`${node} does not hand off its data: ${event.reason.split(',')[0]}.`,
+            `${node} does not hand off its data: ${event.reason.split(',')[0]}.`,
             `${node} leaves without handing off all its data.`,
           ],
           [node],

@@ -23,9 +23,9 @@ it('a hint is stored on its request’s line, and delivered on a line of its own
     await lab.start('n5');
     await lab.runFor(3000);
   });
-  expect(lines.map(([name]) => name)).toEqual(['node-crashed', 'put', 'node-restarted', 'Hinted handoff']);
+  expect(lines.map(([name]) => name)).toEqual(['node-crashed', 'put', 'node-restarted', 'Storage', 'Hinted handoff']);
   expect(lines[1]?.[1]).toContain('hint-stored');
-  expect(lines[3]?.[1]).toContain('hint-deleted');
+  expect(lines[4]?.[1]).toContain('hint-deleted');
 });
 
 it('a fault and a request of the same instant keep their order', async () => {

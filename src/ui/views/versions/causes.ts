@@ -71,7 +71,7 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
   const reasons =
     lost === undefined
       ? responders.slice(0, 3).map((node) => version && findWhyReplicaLackedVersion(version, node, read, model))
-      : [lost.loss && { at: lost.loss.at, text: fateText(lost, byLabel) }];
+      : [lost.kind === 'lost' && lost.loss ? { at: lost.loss.at, text: fateText(lost, byLabel) } : undefined];
   return buildExplanation(lost === undefined ? 'Why the read was stale' : `Why the read missed ${label}`, [
     version && describeWriteAsCause(version, model, undefined),
     ...reasons,
