@@ -65,7 +65,7 @@ test('the “What if”, “Add a node” and “Rerun” dialogs work with a cl
   await page.getByLabel('W: write quorum').fill('2');
   await click(page, 'Rerun');
   await expect(page.getByRole('banner')).toContainText('N8R5W2');
-  await expect(page.getByText('rerun with W = 2').first()).toBeVisible();
+  await expect(page.getByLabel('Name of this run')).toHaveValue('rerun with W = 2');
 });
 
 test('the load generator form explains an invalid quorum and accepts a valid one', async ({ page }) => {

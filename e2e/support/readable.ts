@@ -90,6 +90,7 @@ export const watchCanvases = (page: Page): Promise<unknown> =>
       Object.assign(this.canvas, { written });
       const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 0);
       written.set(text, size);
+      if (text === '?' || text === '!') return fillText.call(this, text, ...where); // the symbols of two message types
       const ink = this.measureText(text);
       const at = this.getTransform().transformPoint({ x: where[0], y: where[1] });
       const [x, y] = [at.x / devicePixelRatio, at.y / devicePixelRatio];

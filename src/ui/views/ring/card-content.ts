@@ -83,7 +83,7 @@ export function cardValues(
 export function cardNotes(
   view: ClusterView,
   config: Settings,
-  { sides, departed, ring }: Pick<RingFrame, 'sides' | 'departed' | 'ring'>,
+  { sides, departed, ring, cards }: RingFrame,
   scene: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
   node: NodeId,
   hint: HintAnnotation | undefined,
@@ -95,11 +95,12 @@ export function cardNotes(
   const hidesBeliefs = hidden.includes('gossip');
   const { isPlain, label } = nodeStatus(node, view, sides, hidesBeliefs);
   const summary = isPlain ? undefined : summarizeNode(view, node);
+  const isBrief = hidesBeliefs || (cards?.kind === 'rows' && shown.state === 'live');
   const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const remainder = ring.slotOf === undefined ? -1 : ring.tokens.findIndex((slot) => slot.node === node);
   const notes: readonly (CardNote | false | undefined)[] = [
-    summary && { text: hidesBeliefs ? label : summary.text, tone: summary.tone === 'bad' ? 'bad' : 'warn' },
+    summary && { text: isBrief ? label : summary.text, tone: summary.tone === 'bad' ? 'bad' : 'warn' },
     role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
     hint && { text: hintText(hint), tone: 'warn', part: 'hint' },
     remainder >= 0 &&

@@ -8,7 +8,7 @@ const nodesOf = (count: number) => Array.from({ length: count }, (_, i) => nodeI
 
 function arrange(width: number, height: number, count: number) {
   const nodes = nodesOf(count);
-  const content = { hasBand: true, places: count, nodeCards: count, clientCards: 1, toolbarWidth: 300 };
+  const content = { hasBand: true, places: count, nodeCards: count, nodesOnLeft: (count - 1) >> 1, clientCards: 1, toolbarWidth: 300 };
   const { layout, cards } = layoutStage({ width, height }, content);
   if (cards === undefined) throw new Error(`no cards at ${width}×${height}`);
   const slots = placeCards(cards, layout, nodesWithCards(nodes, nodes, cards.capacity), nodePoints(layout, nodes));

@@ -28,6 +28,8 @@ export interface StageContent extends RingStyle {
   /** The number of places on the circle, for which the nodes are sized. */
   readonly places: number;
   readonly nodeCards: number;
+  /** The number of nodes on the left half of the ring. */
+  readonly nodesOnLeft: number;
   readonly clientCards: number;
   /** 0 if there is no toolbar. */
   readonly toolbarWidth: number;
@@ -38,6 +40,8 @@ const CARD = { minWidth: 180, maxWidth: 256, heading: 30, line: 25, row: 26 } as
 const MAX_LINES = 3;
 const MAX_SLOTS_PER_COLUMN = 7;
 const MAX_ROWS = 9;
+/** The rows of a cluster that would need more than `MAX_ROWS`. */
+const ROWS_FOR_SOME = 6;
 const MAX_PHONE_WIDTH = 440;
 const GAP = 8;
 const TOOLBAR = { height: 44, column: 84 };
@@ -60,7 +64,7 @@ export function layoutStage(
 }
 
 function layoutColumns({ width, height }: Size, content: StageContent) {
-  const { nodeCards, clientCards, toolbarWidth, nodeScale = 1 } = content;
+  const { nodeCards, nodesOnLeft, clientCards, toolbarWidth, nodeScale = 1 } = content;
   const scale = Math.min(nodeScale, Math.max(1, width / 820));
   const margin = 1.5 * GAP;
   const spare = (width - Math.min(height, 600 * scale)) / 2 - 2 * margin;
@@ -79,8 +83,11 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   const column = height - top - 2 * GAP;
   const pitchFor = (lines: number) => (CARD.heading + lines * CARD.line + 4) * scale + GAP;
   const slotsFor = (lines: number) => Math.min(MAX_SLOTS_PER_COLUMN, Math.floor(column / pitchFor(lines)));
-  // If not all nodes can have a card, fewer and fuller cards say more.
-  const lines = [MAX_LINES, 2, 1].find((count) => 2 * slotsFor(count) >= nodeCards + clientCards) ?? 2;
+  // Best is each card on its node's side. If not all nodes can have a card, fewer and fuller cards say more.
+  const lines =
+    [MAX_LINES, 2].find((count) => slotsFor(count) >= Math.max(nodesOnLeft + clientCards, nodeCards - nodesOnLeft)) ??
+    [2, 1].find((count) => 2 * slotsFor(count) >= nodeCards + clientCards) ??
+    2;
   const [pitch, slotsPerColumn] = [pitchFor(lines), slotsFor(lines)];
   if (slotsPerColumn < 2) return undefined;
   const x = Math.max(margin, Math.round((width - side) / 2 - cardWidth - 4 * margin));
@@ -110,7 +117,7 @@ function layoutRows({ width, height }: Size, content: StageContent) {
   // Cards without buttons can share a row, which leaves the ring more room.
   const perRow = gutter === 0 && height - (nodeCards + clientCards) * row < goodSide ? 2 : 1;
   const needed = Math.ceil(nodeCards / perRow) + clientCards;
-  const count = Math.min(needed, MAX_ROWS, Math.floor((height - MIN_RING[hasBand ? 'above' : 'withoutBand']) / row));
+  const count = Math.min(needed > MAX_ROWS ? ROWS_FOR_SOME : needed, Math.floor((height - MIN_RING[hasBand ? 'above' : 'withoutBand']) / row));
   if (count < Math.min(needed, clientCards + 2) || width < 300) return undefined;
   const pitch = Math.floor(clamp((height - goodSide) / count, row, 1.4 * row));
   const bottom = height - count * pitch;

@@ -76,7 +76,7 @@ describe("the selected key's label", () => {
         }));
         const { badges, angle } = layoutKeyMarks(layout, { start, stops });
         const boxes = badges.map(({ at }) => boxAround(at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS));
-        const candidates = boxesNearBand(layout, angle, { width: 120, height: 15 });
+        const candidates = [false, true].flatMap((isFar) => boxesNearBand(layout, angle, { width: 120, height: 15 }, isFar));
         const box = firstFreeBox(candidates, { boxes, discs: [], band: layout }, layout);
         if (box === undefined) throw new Error(`no place at ${width}×${height}, ${i}/48`);
         expect(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);

@@ -123,8 +123,8 @@ export const boxesNear = (at: Point, { width, height }: Size, reach: number): re
     boxAround(pointAtAngle(at, 8 * Math.floor(i / 24), (i * TURN) / 24), width, height),
   );
 
-/** Returns boxes beside the token band near `angle`: first outside the ring, then inside it, then further along. */
-export function boxesNearBand({ centre, inner, outer }: RingLayout, angle: number, { width, height }: Size): Box[] {
+/** Returns boxes beside the token band: outside it and close to `angle` or, if `isFar`, inside it and further along. */
+export function boxesNearBand({ centre, inner, outer }: RingLayout, angle: number, { width, height }: Size, isFar: boolean): Box[] {
   const boxesAt = (turns: readonly number[], gaps: readonly number[]) =>
     gaps.flatMap((gap) =>
       turns.map((turn) => {
@@ -133,9 +133,7 @@ export function boxesNearBand({ centre, inner, outer }: RingLayout, angle: numbe
         return boxAround(pointAtAngle(centre, radius, angle + turn), width, height);
       }),
     );
-  return [
-    ...boxesAt([0, -0.07, 0.07, -0.14, 0.14, -0.21], [8, 17, 27]),
-    ...boxesAt([0, -0.1, 0.1], [-12, -22]),
-    ...boxesAt([-0.3, 0.3, -0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [8, 27]),
-  ];
+  return isFar
+    ? [...boxesAt([-0.3, 0.3], [4, 17]), ...boxesAt([0, -0.1, 0.1], [-12, -22]), ...boxesAt([-0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [8, 27])]
+    : boxesAt([0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21], [8, 17, 27, 4]);
 }

@@ -51,6 +51,8 @@ interface RingLabelsProps {
 }
 
 const LINE_PX = 15;
+/** Where a label may stand, in order of preference: near its point, beside the band, or further along the band. */
+const ZONES = ['point', 'band', 'far'] as const;
 
 export function RingLabels(props: RingLabelsProps) {
   const { frame, scene, annotations, hidden, isLesson, scale } = props;
@@ -105,9 +107,9 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
   const radius = layout.nodeRadius + (layout.size === 'dot' ? 26 : 4);
   const discs = [...points.values()].map((centre) => ({ centre, radius }));
   const obstacles = { boxes, discs, band: frame.hasBand ? layout : undefined };
-  const place = ({ near, within, angle }: Label, size: Size, isFallback: boolean) => {
-    if (isFallback)
-      return angle === undefined ? undefined : firstFreeBox(boxesNearBand(layout, angle, size), obstacles, layout);
+  const place = ({ near, within, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
+    if (zone !== 'point')
+      return angle === undefined ? undefined : firstFreeBox(boxesNearBand(layout, angle, size, zone === 'far'), obstacles, layout);
     const isAllowed = ({ x, y, width, height }: Box) =>
       within === undefined ||
       [x - 6, x + width + 6].every((left) =>
@@ -116,10 +118,10 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
     return near && firstFreeBox(boxesNear(near, size, layout.inner).filter(isAllowed), obstacles, layout);
   };
   const draw = (label: Label) => {
-    for (const isFallback of [false, true])
+    for (const zone of ZONES)
       for (const lines of label.forms) {
         const width = Math.max(...lines.map(({ text, weight = 600 }) => textWidth(text, weight))) + 4;
-        const box = place(label, { width: width * scale, height: lines.length * LINE_PX * scale }, isFallback);
+        const box = place(label, { width: width * scale, height: lines.length * LINE_PX * scale }, zone);
         if (box === undefined) continue;
         boxes.push(box);
         return (

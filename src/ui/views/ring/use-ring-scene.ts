@@ -123,6 +123,7 @@ export interface RingScene {
 const MAX_KEY_DOTS = 400;
 /** Nodes drawn at their tokens are unevenly spaced, so they are sized for a cluster this many times larger. */
 const PLACES_PER_TOKEN = 1.5;
+const MAX_FALLBACK_BADGES = 3;
 const MAX_TRANSFER_ARROWS = 6;
 const TOOLBAR_WIDTH = { plain: 300, withMenu: 410 };
 /** A cluster of more nodes may need the toolbar's menu of all nodes. */
@@ -184,17 +185,21 @@ export function useRingFrame(
     if (size === undefined) return undefined;
     const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
+    const nodesOnLeft = isAtTokens
+      ? facts.ring.tokens.filter(({ token }) => angleOf(token) > Math.PI).length
+      : Math.floor((nodes.length - 1) / 2);
     const style = { hasBand, nodeScale: scale, isCompact: compact };
     const { layout, cards } = layoutStage(size, {
       ...style,
       places,
-      nodeCards: hosts.length,
+      nodeCards: hosts.length, nodesOnLeft,
       clientCards,
       toolbarWidth,
     });
+    const datacenterOf = (node: NodeId) => datacenters.findIndex((group) => group.nodes.includes(node));
     const angles = isAtTokens
       ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
-      : evenAngles(orderByGroup(orderByGroup(nodes, datacenters), sides));
+      : evenAngles(orderByGroup(nodes.toSorted((a, b) => datacenterOf(a) - datacenterOf(b)), sides));
     const groups = sides.length > 0 ? sides : datacenters;
     const points = nodePoints(layout, nodes, angles);
     const paths = createMessagePaths(points, layout.nodeRadius);
@@ -359,7 +364,7 @@ function selectedKeyScene(
   const stops =
     isOpen && frame.hasBand && !view.versions.has(name)
       ? 0
-      : Math.max(frame.copies, Math.min(farthest, frame.copies + 6));
+      : Math.max(frame.copies, Math.min(farthest, frame.copies + MAX_FALLBACK_BADGES));
   const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
   const hidden = (lesson && currentScene(lesson).hide) ?? [];
   return {
