@@ -70,7 +70,8 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await expect(disks).not.toContainText('too full');
   await page.goto('/#chapter=1/2');
   await expect(page.getByRole('img', { name: /^One server/ })).toBeVisible();
-  await expect(page.getByRole('img', { name: 'Key price. On n1: price = 10.' })).toBeVisible();
+  await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key “price”');
+  await expect(page.locator('[data-replica=n1]')).toHaveText('price = 10');
   await page.goto('/#chapter=8/2');
   await expect(page.getByRole('img', { name: /Side A: X\. Side B: Y\.$/ })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Versions on X' })).toContainText(/pen, ink.*timestamp 0\.\d+ s/);

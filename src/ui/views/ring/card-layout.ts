@@ -113,7 +113,7 @@ function layoutRows({ width, height }: Size, content: StageContent) {
   const scale = Math.min(nodeScale, Math.max(1, width / 400));
   const row = CARD.row * scale;
   const gutter = toolbarWidth > 0 ? TOOLBAR.column * nodeScale : 0;
-  const goodSide = Math.min(width - gutter, hasBand ? 440 : 220);
+  const goodSide = Math.min(width - gutter, hasBand ? 460 : 220);
   // Cards without buttons can share a row, which leaves the ring more room.
   const perRow = gutter === 0 && height - (nodeCards + clientCards) * row < goodSide ? 2 : 1;
   const needed = Math.ceil(nodeCards / perRow) + clientCards;

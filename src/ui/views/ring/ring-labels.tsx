@@ -67,6 +67,7 @@ export function RingLabels(props: RingLabelsProps) {
     ...quorumLabels(frame, scene, hidden.includes('quorum')),
   ];
   const description = [
+    scene.selectedKey?.isNamed ? `Key ${scene.selectedKey.name}.` : '',
     describeAnnotations(frame, annotations),
     ...scene.quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
     ranges.length === 0 ? '' : `Ranges: ${[...new Set(ranges.map(({ text }) => text))].join(', ')}.`,
