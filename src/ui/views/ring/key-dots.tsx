@@ -1,11 +1,5 @@
 // Draws a dot at each stored key's token and highlights keys with siblings.
-import type { Point } from './ring-geometry';
-
-export interface KeyDot {
-  readonly key: string;
-  readonly at: Point;
-  readonly siblings: boolean;
-}
+import type { KeyDot } from './use-ring-scene';
 
 interface KeyDotsProps {
   readonly dots: readonly KeyDot[];

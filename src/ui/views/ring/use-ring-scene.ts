@@ -19,7 +19,6 @@ import { useTeaching } from '../../state/teaching';
 import { useUiStore } from '../../state/ui-store';
 import { type CardArea, layoutStage, nodesWithCards, placeCards } from './card-layout';
 import { computeHeatSlices, type HeatSlice } from './heat';
-import type { KeyDot } from './key-dots';
 import { type KeyMarks, layoutKeyMarks } from './key-marks';
 import { shortToken, walkPreferenceList } from './key-walk';
 import { listStoredKeys } from './keys-held';
@@ -80,6 +79,12 @@ export interface RingFrame {
   readonly paths: MessagePaths;
   /** The replication factor N. */
   readonly copies: number;
+}
+
+export interface KeyDot {
+  readonly key: string;
+  readonly at: Point;
+  readonly siblings: boolean;
 }
 
 export interface SelectedKeyScene {
