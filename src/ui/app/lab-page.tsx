@@ -14,7 +14,7 @@ import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { useScreen } from '../state/use-screen';
-import { AccessibleNodeList } from '../views/ring/accessible-node-list';
+import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';
 import { StagePanel } from './layout/stage-panel';

@@ -28,7 +28,7 @@ import { useAreSettingsHidden } from '../state/exercise-state';
 import { useGuidedLesson } from '../state/lesson-player';
 import { comparedRunIds, shownRun, useInCourse, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
-import { AccessibleNodeList } from '../views/ring/accessible-node-list';
+import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';

@@ -18,7 +18,7 @@ import { useIsFirstScreen } from '../../context/use-first-screen';
 import { KEY_INPUT_ID } from '../../state/clients';
 import { useShownExercise } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
-import { partitionSides } from '../../views/ring/partition-sides';
+import { partitionSides } from '../../views/ring/scene/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
 

@@ -9,7 +9,7 @@ import { useLab, useViewSelector } from '../../context/lab-context';
 import { useActiveClientForm } from '../../state/clients';
 import { COURSE_ROUTE, DEMO_ROUTE } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
-import { MAX_NODES_WITH_LINKS } from '../../views/ring/ring-geometry';
+import { MAX_NODES_WITH_LINKS } from '../../views/ring/geometry/ring-geometry';
 
 /** `compact` is for small screens, where the card goes above the ring. */
 export function WelcomeCard({ compact = false }: { readonly compact?: boolean }) {

@@ -13,7 +13,7 @@ import { isResponsive } from '../../selectors/node-conditions';
 import { leaveLesson } from '../../state/lesson-player';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
-import { partitionSides } from '../../views/ring/partition-sides';
+import { partitionSides } from '../../views/ring/scene/partition-sides';
 import { type LiveClass, useClass } from './class-store';
 import { emptyCartOncePerRoom } from './saved-class';
 

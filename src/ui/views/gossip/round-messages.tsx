@@ -4,7 +4,7 @@ import type { MessageId, NodeId } from '../../../base/ids';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
-import { textWidth } from '../ring/text-fit';
+import { textWidth } from '../ring/geometry/text-fit';
 import type { GossipState } from './gossip-focus';
 import { type Counter, countersOf, type Flight, type Round, suspectsOf } from './gossip-rounds';
 import { type LinkPath, linkPath, type NetworkLayout, type Point } from './network-layout';

@@ -6,7 +6,7 @@ import { frameClock, useFrame } from '../../browser/frame-clock';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { WholeValue } from '../../components/whole-value';
-import { textWidth, truncateToWidth } from '../ring/text-fit';
+import { textWidth, truncateToWidth } from '../ring/geometry/text-fit';
 import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
 import {
   AXIS_WIDTH,

@@ -3,12 +3,12 @@ import type { ClusterView } from '../../../trace/views/views';
 import { useLab } from '../../context/lab-context';
 import { useGuidedLesson, useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { useRequestSettings } from '../../state/request-quorum';
-import { annotationsOf, withoutUserText } from './annotations';
-import { RingCards } from './ring-cards';
-import { RingLabels } from './ring-labels';
-import { RingToolbar } from './ring-toolbar';
-import { type RingFrame, type RingScene, useLessonStepScene } from './use-ring-scene';
-import { useStableValue } from './use-stable-value';
+import { RingCards } from './cards/ring-cards';
+import { RingToolbar } from './controls/ring-toolbar';
+import { RingLabels } from './labels/ring-labels';
+import { annotationsOf, withoutUserText } from './scene/annotations';
+import { type RingFrame, type RingScene, useLessonStepScene } from './scene/use-ring-scene';
+import { useStableValue } from './scene/use-stable-value';
 
 interface RingAnnotationsProps {
   readonly frame: RingFrame;

@@ -15,17 +15,17 @@ import { useGuidedLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
-import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './message-sprites';
-import { nodeStatus } from './node-status';
+import { interpretStroke, type Stroke } from './controls/ring-stroke';
+import type { Target } from './controls/ring-targets';
+import { useRingGestures } from './controls/use-ring-gestures';
+import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './messages/message-sprites';
 import { RingDrawing } from './ring-drawing';
-import { interpretStroke, type Stroke } from './ring-stroke';
-import type { Target } from './ring-targets';
-import { useRingGestures } from './use-ring-gestures';
-import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRingScene } from './use-ring-scene';
+import { nodeStatus } from './scene/node-status';
+import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRingScene } from './scene/use-ring-scene';
 
-const MessageCanvas = prefetchedComponent(async () => (await import('./message-canvas')).MessageCanvas);
-const RingTooltip = prefetchedComponent(async () => (await import('./ring-tooltip')).RingTooltip);
-const NodeContextMenu = prefetchedComponent(async () => (await import('./node-context-menu')).NodeContextMenu);
+const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
+const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
+const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
 /** `compact` draws the small ring beside another view, without cards or labels. */

@@ -1,0 +1,64 @@
+// Draws token range ownership around the ring. Uses one path per node, so thousands of ranges stay cheap.
+import { memo, useId } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { nodeColour, nodePattern } from '../../../format/node-colours';
+import { bandPath } from '../geometry/band-path';
+import type { RangeArc, RingLayout } from '../geometry/ring-geometry';
+import { NodePatterns } from './node-patterns';
+
+interface RingBandProps {
+  readonly layout: RingLayout;
+  readonly arcs: readonly RangeArc[];
+  readonly nodes: readonly NodeId[];
+  readonly indexOf: (node: NodeId) => number;
+  /** Space-separated ids of the nodes that are down. */
+  readonly faded: string;
+  readonly highlighted: NodeId | undefined;
+  /** Draws the ranges in grey, to hide their owners. */
+  readonly isGrey?: boolean;
+}
+
+export const RingBand = memo(function RingBand({
+  layout,
+  arcs,
+  nodes,
+  indexOf,
+  faded,
+  highlighted,
+  isGrey,
+}: RingBandProps) {
+  const patterns = useId();
+  const paths = bandPaths(layout, arcs);
+  const fadedNodes = new Set(faded.split(' '));
+  const separator = arcs.length > 400 ? 0 : 1.2;
+  return (
+    <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
+      <NodePatterns id={patterns} />
+      {nodes.map((node) => {
+        const path = paths.get(node);
+        if (path === undefined) return null;
+        const fill = isGrey ? 'var(--line-strong)' : nodeColour(indexOf(node));
+        const pattern = isGrey ? 'solid' : nodePattern(indexOf(node));
+        const muted = fadedNodes.has(node);
+        const dimmed = highlighted !== undefined && highlighted !== node;
+        return (
+          <g key={node} opacity={dimmed ? 0.35 : 1} data-band={node}>
+            <path
+              d={path}
+              fill={muted ? `color-mix(in srgb, ${fill} 24%, var(--stage))` : fill}
+              stroke="var(--stage)"
+              strokeWidth={separator}
+            />
+            {pattern !== 'solid' && <path d={path} fill={`url(#${patterns}${pattern})`} />}
+          </g>
+        );
+      })}
+    </g>
+  );
+});
+
+function bandPaths({ inner, outer }: RingLayout, arcs: readonly RangeArc[]): ReadonlyMap<NodeId, string> {
+  const paths = new Map<NodeId, string>();
+  for (const range of arcs) paths.set(range.node, `${paths.get(range.node) ?? ''}${bandPath(inner, outer, range)}`);
+  return paths;
+}

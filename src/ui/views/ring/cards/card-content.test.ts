@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import { siblingValuesText } from '../scene/replica-labels';
+import { cardValues, type ValueOptions } from './card-content';
+
+/** Its home replicas are n1, n3 and n4, and its first fallback is n2. */
+const KEY = 'cart:alice';
+
+function shown(lab: ObservableLab, options: Partial<ValueOptions> = {}) {
+  return ['n1', 'n2', 'n3', 'n4'].flatMap((node) =>
+    cardValues(lab.trace.latest(), KEY, nodeId(node), node !== 'n2', {
+      lines: 3,
+      characters: 24,
+      naming: 'value',
+      ...options,
+    }).map(({ short, status }) => `${node} ${short.text} (${status})`),
+  );
+}
+
+it('a card says which value its replica holds and whether it is current, stale or a sibling', async () => {
+  const lab = await create({ hintedHandoff: false, antiEntropy: false, w: 1 }, { seed: 1 });
+  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  expect(shown(lab)).toEqual([]);
+
+  await lab.kill('n4');
+  await phone.put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(500);
+  expect(shown(lab)).toEqual(['n1 pen (current)', 'n3 pen (current)', 'n4 no value (stale)']);
+  expect(shown(lab, { naming: 'value only' }).slice(1)).toEqual([
+    'n3 cart:alice = pen (stored)',
+    'n4 no value (stored)',
+  ]);
+  expect(shown(lab, { naming: 'version' })[0]).toBe('n1 D1 (current)');
+
+  await lab.start('n4');
+  await lab.partition([['n1'], ['n3']]);
+  await phone.put(KEY, 'ink', { via: 'n1' });
+  await laptop.put(KEY, 'cup', { via: 'n4' });
+  expect(shown(lab)).toEqual(['n1 ink (sibling)', 'n3 pen (stale)', 'n4 cup (sibling)']);
+  await lab.close();
+});
+
+it('a card shows a hint’s value, and what differs between siblings on one line or two', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.kill('n3');
+  for (const qty of [2, 3]) await lab.client(`c${qty}`).put(KEY, { name: 'Alice', qty, city: 'Oslo' }, { via: 'n1' });
+  await lab.runFor(500);
+  expect(shown(lab).slice(0, 4)).toEqual([
+    'n1 qty: 2 (sibling)',
+    'n1 qty: 3 (sibling)',
+    'n2 qty: 2 (hint)',
+    'n2 qty: 3 (hint)',
+  ]);
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 qty: 2 | qty: 3 (sibling)');
+  await lab.close();
+});
+
+it('a long sibling is not shortened if a short one leaves room for it', async () => {
+  const lab = await create({});
+  for (const value of ['pen', 'book, pen, cup']) await lab.client(value).put(KEY, value);
+  const versions = [...(lab.trace.latest().versions.get(KEY)?.versions.values() ?? [])];
+  const others = versions.map(({ value }) => value);
+  expect(siblingValuesText(versions, others)).toBe('pen | book, pen, cup');
+  await lab.close();
+});

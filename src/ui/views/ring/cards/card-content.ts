@@ -1,0 +1,134 @@
+// What a node's card says: its role, state and hints, and its values of the selected key.
+import type { NodeId } from '../../../../base/ids';
+import type { Settings } from '../../../../trace/events/event';
+import { type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import type { ClusterView, VersionNode } from '../../../../trace/views/views';
+import { countText } from '../../../format/numbers';
+import { replicaStatus, summarizeKey } from '../../../selectors/key-summary';
+import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
+import { nodeListText, summarizeNode } from '../../../selectors/node-summary';
+import type { HintAnnotation } from '../scene/annotations';
+import { nodeStatus } from '../scene/node-status';
+import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+
+export interface CardNote {
+  readonly text: string;
+  readonly tone: 'plain' | 'warn' | 'bad';
+  /** The name by which a lesson highlights the note. */
+  readonly part?: 'hint' | 'remainder';
+  /** Left out if the card has no room for it. */
+  readonly isOptional?: boolean;
+}
+
+export interface CardValue {
+  /** `stored` is neutral: it does not say whether the version is current. */
+  readonly status: 'current' | 'sibling' | 'stale' | 'stored' | 'hint';
+  readonly short: ShortText;
+}
+
+export interface ValueOptions {
+  readonly lines: number;
+  readonly characters: number;
+  /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
+  readonly naming: 'version' | 'value' | 'value only';
+}
+
+const MAX_PAIR_CHARACTERS = 16;
+
+const plain = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
+
+/** Returns the versions of `key` in a node's replica and in its hints. */
+export function versionsHeld(view: ClusterView, key: string, node: NodeId) {
+  const summary = summarizeKey(view, key);
+  const { status, holds } = replicaStatus(summary, node);
+  const hinted = new Set(summary.hints.flatMap((hint) => (hint.holder === node ? hint.holds : [])));
+  const versionsOf = (ids: Iterable<string>) => [...ids].flatMap((id) => summary.key?.versions.get(id) ?? []);
+  return { status, stored: versionsOf(holds), hinted: versionsOf(hinted) };
+}
+
+/** Returns one entry per version. If they do not fit in `lines`, the replica's and the hints' each share an entry. */
+export function cardValues(
+  view: ClusterView,
+  key: string,
+  node: NodeId,
+  isHome: boolean,
+  { lines, characters, naming }: ValueOptions,
+): readonly CardValue[] {
+  const { status, stored, hinted } = versionsHeld(view, key, node);
+  if (status === 'empty') return [];
+  const others = valuesOfKey(view, key);
+  const shorten = ({ value, label }: VersionNode, room: number): ShortText => {
+    if (naming === 'version') return plain(label);
+    const short = shortValue(value, others, room);
+    const pair = `${key} = ${short.text}`;
+    const isPair = naming === 'value only' && value !== undefined && pair.length <= Math.min(room, MAX_PAIR_CHARACTERS);
+    return isPair ? { text: pair, parts: [...plain(`${key} = `).parts, ...short.parts] } : short;
+  };
+  const room = Math.floor(characters / (lines < 2 && stored.length > 0 && hinted.length > 0 ? 2 : 1));
+  const entries = (versions: readonly VersionNode[]): readonly ShortText[] => {
+    if (stored.length + hinted.length <= lines || versions.length < 2) return versions.map((one) => shorten(one, room));
+    const [a, b] = versions.map((one) => shorten(one, (room - 3) / 2));
+    if (!a || !b || versions.length > 2 || a.text.length + b.text.length + 3 > room)
+      return [plain(`${versions.length} siblings`)];
+    return [{ text: `${a.text} | ${b.text}`, parts: [...a.parts, ...plain(' | ').parts, ...b.parts] }];
+  };
+  const replica = isHome && stored.length === 0 ? [plain('no value')] : entries(stored);
+  return [
+    ...replica.map((short): CardValue => ({ status: naming === 'value only' ? 'stored' : status, short })),
+    ...entries(hinted).map((short): CardValue => ({ status: 'hint', short })),
+  ];
+}
+
+/** Returns the notes in order of importance. `hidden` lists the parts that a lesson step hides. */
+export function cardNotes(
+  view: ClusterView,
+  config: Settings,
+  { sides, departed, ring, cards }: RingFrame,
+  scene: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
+  node: NodeId,
+  hint: HintAnnotation | undefined,
+  hidden: readonly string[],
+): readonly CardNote[] {
+  const shown = view.nodes.get(node);
+  if (node === departed || shown === undefined)
+    return [{ text: node === departed ? 'removed' : 'starting', tone: 'plain' }];
+  const hidesBeliefs = hidden.includes('gossip');
+  const { isPlain, label } = nodeStatus(node, view, sides, hidesBeliefs);
+  const summary = isPlain ? undefined : summarizeNode(view, node);
+  const isBrief = hidesBeliefs || (cards?.kind === 'rows' && shown.state === 'live');
+  const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
+  const rack = config.nodes.find(({ id }) => id === node)?.rack;
+  const remainder = ring.slotOf === undefined ? -1 : ring.tokens.findIndex((slot) => slot.node === node);
+  const notes: readonly (CardNote | false | undefined)[] = [
+    summary && { text: isBrief ? label : summary.text, tone: summary.tone === 'bad' ? 'bad' : 'warn' },
+    role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
+    hint && { text: hintText(hint), tone: 'warn', part: 'hint' },
+    remainder >= 0 &&
+      !hidden.includes('remainder') && {
+        text: `hash mod ${ring.tokens.length} = ${remainder}`,
+        tone: 'plain',
+        part: 'remainder',
+      },
+    rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
+    isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
+    isPlain && !(hint && shown.keys === 0) && { text: keyCountText(shown), tone: 'plain', isOptional: true },
+    ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'warn' })),
+  ];
+  return notes.flatMap((note) => note || []);
+}
+
+function roleOf(
+  node: NodeId,
+  { replication }: Settings,
+  { selectedKey, request, parts }: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
+): string | undefined {
+  const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
+  if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';
+  if (request?.coordinator === node) return 'coordinator';
+  if (home.includes(node)) return 'replica';
+  const standsIn = request !== undefined && parts.get(node)?.standsInFor !== undefined;
+  return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
+}
+
+const hintText = ({ owners, count, areKept }: HintAnnotation): string =>
+  `◆ ${count === 1 ? 'hint' : countText(count, 'hint')} for ${nodeListText(owners)}${areKept ? ', kept past expiry' : ''}`;

@@ -1,0 +1,47 @@
+// Menu items for the actions on one node.
+import type { NodeId } from '../../../../base/ids';
+import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
+import { useActions, useView } from '../../../context/lab-context';
+import { type Dialog, openDialog, useUiStore } from '../../../state/ui-store';
+
+export function NodeMenuItems({ node }: { readonly node: NodeId }) {
+  const { view } = useView();
+  const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
+  const select = useUiStore((ui) => ui.select);
+  const openNodeDialog = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
+  const isLive = view.nodes.get(node)?.state === 'live';
+  const hasCuts = [...view.links.cut.values()].some(({ from, to }) => from === node || to === node);
+  return (
+    <>
+      <MenuItem onSelect={() => select({ selectedNode: node })}>Select {node}</MenuItem>
+      <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
+        {isLive ? 'Kill' : 'Start'}
+      </ClusterActionMenuItem>
+      {isLive && (
+        <ClusterActionMenuItem onSelect={() => void togglePause(node)}>
+          {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
+        </ClusterActionMenuItem>
+      )}
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ClusterActionMenuItem>
+      <hr className="my-1 border-line" />
+      <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>Isolate: cut all its links</ClusterActionMenuItem>
+      <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
+        Cut one link…
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
+        Partition with other nodes…
+      </ClusterActionMenuItem>
+      {hasCuts && (
+        <ClusterActionMenuItem onSelect={() => void rejoinNode(node)}>Heal all its links</ClusterActionMenuItem>
+      )}
+      <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>
+      <hr className="my-1 border-line" />
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('remove-node')}>
+        Remove from the ring…
+      </ClusterActionMenuItem>
+      <ClusterActionMenuItem onSelect={() => openNodeDialog('replace-node')}>
+        Replace with a new node…
+      </ClusterActionMenuItem>
+    </>
+  );
+}

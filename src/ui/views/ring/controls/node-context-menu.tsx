@@ -1,0 +1,118 @@
+// Action menu for a clicked node, placed so that it does not cover other nodes.
+import { useEffect, useRef } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { useActions } from '../../../context/lab-context';
+import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
+import type { Point, RingLayout } from '../geometry/ring-geometry';
+import type { NodeStatus } from '../scene/node-status';
+
+interface NodeContextMenuProps {
+  readonly node: NodeId;
+  readonly state: NodeStatus['state'];
+  readonly paused: boolean;
+  /** True if any of the node's links is cut. */
+  readonly cutOff: boolean;
+  readonly layout: RingLayout;
+  readonly points: ReadonlyMap<NodeId, Point>;
+  readonly scale: number;
+  readonly onClose: () => void;
+}
+
+const WIDTH = 118;
+const isTouch = matchMedia('(pointer: coarse)').matches;
+const ROW = isTouch ? 44 : 28;
+/** Column counts to try, in order. Touch screens always use two. */
+const COLUMNS = isTouch ? [2] : [1, 2];
+
+export function NodeContextMenu({ node, state, paused, cutOff, layout, points, scale, onClose }: NodeContextMenuProps) {
+  const actions = useActions();
+  const primary = useRef<HTMLButtonElement>(null);
+  const menuRef = useRef<HTMLDivElement>(null);
+  useEffect(() => primary.current?.focus({ preventScroll: true }), []);
+  useEffect(() => {
+    const onPress = (event: globalThis.PointerEvent) => {
+      if (event.target instanceof Node && menuRef.current?.contains(event.target) === true) return;
+      if (event.target instanceof Element && event.target.closest('[data-ring]') !== null) return;
+      onClose();
+    };
+    document.addEventListener('pointerdown', onPress);
+    return () => document.removeEventListener('pointerdown', onPress);
+  }, [onClose]);
+
+  const choices: readonly (readonly [string, () => Promise<void>])[] = [
+    state === 'live'
+      ? [`Kill ${node}`, () => actions.killNode(node)]
+      : [`Start ${node}`, () => actions.startNode(node)],
+    ...(state === 'live'
+      ? [[paused ? `Resume ${node}` : `Pause ${node}`, () => actions.togglePause(node)] as const]
+      : []),
+    cutOff ? ['Heal its links', () => actions.rejoinNode(node)] : ['Cut its links', () => actions.isolateNode(node)],
+    ['Wipe its disk', () => actions.wipeNode(node)],
+  ];
+  const at = points.get(node);
+  if (at === undefined) return null;
+  const { box, columns } = placeMenu(at, layout, points, (count) => ({
+    width: count * WIDTH * scale,
+    height: (Math.ceil(choices.length / count) * ROW + 10) * scale,
+  }));
+  return (
+    <div
+      ref={menuRef}
+      role="menu"
+      aria-label={`Actions for ${node}`}
+      className="absolute z-10 grid rounded-lg border border-line bg-panel p-1 shadow-raised"
+      style={{ left: box.x, top: box.y, width: box.width, gridTemplateColumns: `repeat(${columns}, 1fr)` }}
+    >
+      {choices.map(([label, act], i) => (
+        <button
+          key={label}
+          ref={i === 0 ? primary : undefined}
+          type="button"
+          role="menuitem"
+          className={`truncate rounded-md px-2 text-left hover:bg-raised focus-visible:outline-offset-0 ${i === 0 ? 'font-semibold text-ink' : 'text-ink-2 hover:text-ink'}`}
+          style={{ height: ROW * scale }}
+          onClick={() => {
+            onClose();
+            void act();
+          }}
+          onKeyDown={(event) => onMenuKeyDown(event, onClose)}
+        >
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function placeMenu(
+  at: Point,
+  layout: RingLayout,
+  points: NodeContextMenuProps['points'],
+  sizeOf: (columns: number) => { readonly width: number; readonly height: number },
+): { readonly box: Box; readonly columns: number } {
+  const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
+  const obstacles = { boxes: [], discs, band: undefined };
+  const candidates = COLUMNS.flatMap((columns) => {
+    const { width, height } = sizeOf(columns);
+    return candidateBoxesAround(at, layout.nodeRadius + 8, width, height).map(({ box }) => ({ box, columns }));
+  });
+  const found = choosePosition(candidates, obstacles, diagramBounds(layout));
+  if (found !== undefined) return found;
+  const [columns = 1] = COLUMNS;
+  const { width, height } = sizeOf(columns);
+  const [x, y] = [Math.max(2, layout.centre.x - width / 2), Math.max(2, layout.centre.y - height / 2)];
+  return { box: { x, y, width, height }, columns };
+}
+
+function onMenuKeyDown(event: React.KeyboardEvent<HTMLButtonElement>, onClose: () => void): void {
+  const { currentTarget, key } = event;
+  if (key === 'Escape') {
+    event.stopPropagation();
+    onClose();
+  }
+  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
+  event.preventDefault();
+  event.stopPropagation();
+  const sibling = key === 'ArrowDown' ? currentTarget.nextElementSibling : currentTarget.previousElementSibling;
+  if (sibling instanceof HTMLElement) sibling.focus();
+}

@@ -1,0 +1,108 @@
+// Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or encircles nodes.
+
+import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { pointerPosition } from '../../common/canvas';
+import type { Point } from '../geometry/ring-geometry';
+import type { Stroke } from './ring-stroke';
+import { isSameTarget, type Scene, type Target, targetAt } from './ring-targets';
+
+interface Press {
+  readonly pointer: number;
+  readonly from: Point;
+  readonly target: Target | undefined;
+  readonly lasso: boolean;
+  /** Whether this is the second press of a double click. */
+  again: boolean;
+}
+
+export type RingGestures = ReturnType<typeof useRingGestures>;
+
+type Hovered = { readonly target: Target; readonly at: Point } | undefined;
+
+export interface RingGestureActions {
+  readonly scene: Scene;
+  /** False while viewing history, which disables drag gestures. */
+  readonly canDraw: boolean;
+  click(target: Target | undefined): void;
+  hover(target: Target | undefined): void;
+  drawn(stroke: Stroke): void;
+}
+
+const DRAG_THRESHOLD_PX = 6;
+const STEP = 4;
+
+export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions) {
+  const [hovered, setHovered] = useState<Hovered>();
+  const [stroke, setStroke] = useState<Stroke>();
+  const press = useRef<Press | undefined>(undefined);
+  const drawing = stroke !== undefined;
+
+  const updateHover = (next: Hovered) => {
+    if (isSameTarget(hovered?.target, next?.target)) return;
+    setHovered(next);
+    hover(next?.target);
+  };
+
+  const endGesture = () => {
+    press.current = undefined;
+    setStroke(undefined);
+  };
+
+  useEffect(() => {
+    if (!drawing) return;
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      press.current = undefined;
+      setStroke(undefined);
+    };
+    window.addEventListener('keydown', onKey);
+    return () => window.removeEventListener('keydown', onKey);
+  }, [drawing]);
+
+  const hoverAt = (at: Point, event: PointerEvent<SVGSVGElement>) => {
+    const target = targetAt(scene, at, event.altKey || event.shiftKey);
+    updateHover(target && { target, at });
+  };
+
+  const extendStroke = (start: Press, at: Point, event: PointerEvent<SVGSVGElement>) => {
+    const last = stroke?.path.at(-1) ?? start.from;
+    const moved = Math.hypot(at.x - last.x, at.y - last.y);
+    if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canDraw)) return;
+    if (moved < STEP) return;
+    if (stroke === undefined) event.currentTarget.setPointerCapture(event.pointerId);
+    updateHover(undefined);
+    setStroke({ path: [...(stroke?.path ?? [start.from]), at], lasso: start.lasso });
+  };
+
+  return {
+    hovered,
+    stroke,
+    handlers: {
+      onPointerDown: (event: PointerEvent<SVGSVGElement>) => {
+        if (event.button !== 0 || press.current !== undefined) return;
+        const from = pointerPosition(event);
+        const target = targetAt(scene, from, event.altKey || event.shiftKey);
+        press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
+      },
+      onMouseDown: ({ detail }: MouseEvent<SVGSVGElement>) => {
+        if (press.current !== undefined) press.current.again = detail > 1;
+      },
+      onPointerMove: (event: PointerEvent<SVGSVGElement>) => {
+        const at = pointerPosition(event);
+        if (press.current === undefined) hoverAt(at, event);
+        else if (press.current.pointer === event.pointerId) extendStroke(press.current, at, event);
+      },
+      onPointerUp: (event: PointerEvent<SVGSVGElement>) => {
+        const start = press.current;
+        if (start === undefined || start.pointer !== event.pointerId) return;
+        if (stroke !== undefined) drawn(stroke);
+        // Ignore the second click of a double click on a link, because it would undo the cut.
+        else if (!start.again || start.target?.kind !== 'link') click(start.target);
+        endGesture();
+        updateHover(undefined);
+      },
+      onPointerLeave: () => updateHover(undefined),
+      onPointerCancel: endGesture,
+    },
+  };
+}

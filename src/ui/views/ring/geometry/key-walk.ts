@@ -1,0 +1,67 @@
+// Walks the ring clockwise from a key to the first token of each node in its preference list (rules 3 and 4).
+import type { NodeId } from '../../../../base/ids';
+import { angleOf, type Token, TURN } from './ring-geometry';
+
+export interface WalkStop {
+  readonly node: NodeId;
+  /** 1-based position in the preference list. */
+  readonly rank: number;
+  /** The angle of the node's token. It is never less than the key's angle, so it can exceed 2π. */
+  readonly angle: number;
+}
+
+export interface KeyWalk {
+  readonly start: number;
+  /** Sorted by angle. With rack awareness this may differ from rank order. */
+  readonly stops: readonly WalkStop[];
+}
+
+/** Finds, for each node of the preference list `order`, its first token clockwise from the key. */
+export function walkPreferenceList(tokens: readonly Token[], keyToken: bigint, order: readonly NodeId[]): KeyWalk {
+  const start = angleOf(keyToken);
+  const nearest = new Map<NodeId, number>();
+  for (const { token, node } of tokens) {
+    const ahead = (angleOf(token) - start + TURN) % TURN;
+    const known = nearest.get(node);
+    if (known === undefined || ahead < known) nearest.set(node, ahead);
+  }
+  const stops = order.flatMap((node, i) => {
+    const ahead = nearest.get(node);
+    return ahead === undefined ? [] : [{ node, rank: i + 1, angle: start + ahead }];
+  });
+  return { start, stops: stops.toSorted((a, b) => a.angle - b.angle) };
+}
+
+/** Spreads sorted angles at least `gap` apart, keeping the centre of each crowded group in place. */
+export function spreadAngles(angles: readonly number[], gap: number): readonly number[] {
+  const groups: { centre: number; count: number }[] = [];
+  for (const angle of angles) {
+    let group = { centre: angle, count: 1 };
+    for (let before = groups.at(-1); before !== undefined; before = groups.at(-1)) {
+      const count = before.count + group.count;
+      const overlaps = group.centre - before.centre < (count / 2) * gap;
+      if (!overlaps) break;
+      groups.pop();
+      group = { centre: (before.centre * before.count + group.centre * group.count) / count, count };
+    }
+    groups.push(group);
+  }
+  return groups.flatMap(({ centre, count }) =>
+    Array.from({ length: count }, (_, i) => centre + (i - (count - 1) / 2) * gap),
+  );
+}
+
+/** Like `spreadAngles`, but also keeps every angle at least `gap` after `start`. */
+export function spreadAnglesAfter(start: number, angles: readonly number[], gap: number): readonly number[] {
+  let before = start;
+  return spreadAngles(angles, gap).map((angle) => {
+    before = Math.max(angle, before + gap);
+    return before;
+  });
+}
+
+/** Abbreviates a token in hex. The sign is kept, so that the values increase clockwise from the top of the ring. */
+export function shortToken(token: bigint): string {
+  const hex = (token < 0n ? -token : token).toString(16).padStart(16, '0');
+  return `${token < 0n ? '−' : ''}0x${hex.slice(0, 4)}…${hex.slice(-2)}`;
+}

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
+import { changedRanges } from './changed-ranges';
+
+const [n1, n2, n6] = [nodeId('n1'), nodeId('n2'), nodeId('n6')];
+
+it('names the new owner of the four largest ranges that move', () => {
+  const moves = [1, 5, 2, 4, 3].map((size, i) => ({ from: n1, to: i === 1 ? n2 : n6, start: i, end: i + size / 8 }));
+  const ranges = changedRanges({ moves, arcs: [] }, undefined);
+  expect(ranges.map(({ angle, text }) => `${Math.floor(angle)} ${text}`)).toEqual([
+    '1 goes to n2',
+    '3 goes to n6',
+    '4 goes to n6',
+    '2 goes to n6',
+  ]);
+});
+
+it('names the ranges of a node that has just joined, and none otherwise', () => {
+  const arcs = [n1, n6].map((node, i) => ({ node, start: i, end: i + 1 }));
+  expect(changedRanges({ moves: [], arcs }, n6)).toEqual([{ angle: 1.5, text: 'n6’s range' }]);
+  expect(changedRanges({ moves: [], arcs }, undefined)).toEqual([]);
+});

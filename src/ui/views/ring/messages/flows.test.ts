@@ -1,0 +1,195 @@
+import { describe, expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import type { MessageKind } from '../../../../trace/events/event';
+import { summarizeNode } from '../../../selectors/node-summary';
+import { annotationsOf } from '../scene/annotations';
+import { nodeStatus } from '../scene/node-status';
+import { type Flow, keyFlows, messageFlows, timerFlows } from './flows';
+import { spritesAt, stillSprites } from './message-sprites';
+import { movingKeys } from './moving-keys';
+import { replicaWaits } from './replica-waits';
+
+/** Its home replicas are n1, n3 and n4, and its first fallback is n2. */
+const KEY = 'cart:alice';
+const FOLLOWED = { key: KEY, beat: undefined, selected: undefined, hidesValues: false };
+
+const texts = (flows: readonly Flow[]) => flows.map(({ from, to, lines }) => `${from}>${to} ${lines.join(': ')}`);
+
+/** The time just after the first message of this type was sent, to `to` if given. */
+const timeOf = (lab: ObservableLab, type: MessageKind, from = 0, to?: string): number =>
+  1 +
+  (lab.trace
+    .events({ from })
+    .find((event) => event.kind === 'MessageSent' && event.type === type && (to ?? event.to) === event.to)?.at ??
+    Number.NaN);
+
+function shownAt(lab: ObservableLab, at: number, followed = FOLLOWED) {
+  const view = lab.trace.at(at);
+  const sprites = spritesAt(view.messages, { at, lingerUs: 1, steps: false, cutSince: () => undefined });
+  const request = [...view.requests.recent.values()].at(-1);
+  const waits = request === undefined ? [] : replicaWaits(view, request);
+  const { clients, hints } = annotationsOf(view, lab.config, { ring: ringOf(lab.config), sides: [] }, KEY);
+  return {
+    view,
+    sprites,
+    messages: texts(messageFlows(sprites, view, followed)),
+    timers: timerFlows(waits, at, lab.config.replicaTimeoutMs, false),
+    client: clients[0],
+    hints,
+  };
+}
+
+describe('the ring during a request', () => {
+  it('shows no slots for a request that is rejected without asking any replica', async () => {
+    const lab = await create({ consistency: 'cp' }, { seed: 1 });
+    await lab.partition([['n1']]);
+    await lab.runFor(10_000);
+    await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+    expect(shownAt(lab, lab.now()).client).toMatchObject({ tone: 'bad', quorum: undefined });
+  });
+
+  it('follows a hinted handoff: the write, a timer that runs out, the slots, the hint and its delivery', async () => {
+    const lab = await create({ w: 3 }, { seed: 1 });
+    await lab.kill('n3');
+    await lab.client('phone').put(KEY, ['pen', 'cup'], { via: 'n1' });
+    await lab.start('n3');
+    await lab.runFor(5000);
+
+    const sentAt = timeOf(lab, 'ReplicatePut');
+    expect(shownAt(lab, sentAt).messages).toEqual(['n1>n3 write: pen, cup', 'n1>n4 write: pen, cup']);
+    expect(shownAt(lab, sentAt).timers).toEqual([]);
+    expect(shownAt(lab, sentAt, { ...FOLLOWED, hidesValues: true }).messages).toEqual(['n1>n3 write', 'n1>n4 write']);
+    expect(shownAt(lab, sentAt, { ...FOLLOWED, key: 'another key' }).messages).toEqual([]);
+    expect(shownAt(lab, timeOf(lab, 'AcknowledgePut')).messages).toContain('n4>n1 ack');
+
+    const waiting = shownAt(lab, sentAt + 60_000);
+    expect(texts(waiting.timers)).toEqual(['n1>n3 waiting: 40 ms left']);
+    expect(waiting.timers[0]?.remaining).toBeCloseTo(0.4);
+    expect(waiting.client?.quorum).toEqual({ name: 'W', needed: 3, nodes: ['n1', 'n4'] });
+
+    const hinted = shownAt(lab, timeOf(lab, 'ReplicatePut', 0, 'n2'));
+    expect(hinted.timers).toMatchObject([{ to: 'n3', lines: [], remaining: 0 }]);
+    expect(hinted.messages).toEqual(['n1>n2 hint for n3: pen, cup']);
+
+    const delivery = shownAt(lab, timeOf(lab, 'DeliverHint'));
+    expect(delivery.client).toMatchObject({ response: 'ok', quorum: { nodes: ['n1', 'n4', 'n2'] } });
+    expect(delivery.hints).toMatchObject([{ node: 'n2', owners: ['n3'] }]);
+    expect(delivery.messages).toEqual(['n2>n3 hint to n3: pen, cup']);
+
+    const ids = shownAt(lab, sentAt).sprites.flatMap(({ flight }) => (flight.key === KEY ? flight.id : []));
+    expect(texts(messageFlows(stillSprites(waiting.view.messages, ids), waiting.view, FOLLOWED))).toHaveLength(2);
+    await lab.close();
+  });
+
+  it('labels each reply with that replica’s value, and a read repair with the newer one', async () => {
+    const lab = await create({ r: 1, w: 1, hintedHandoff: false, antiEntropy: false }, { seed: 1 });
+    const phone = lab.client('phone');
+    await phone.put(KEY, 'old', { via: 'n1' });
+    await lab.runFor(200);
+    await lab.cut('n1', 'n3');
+    await phone.put(KEY, 'new', { via: 'n1' });
+    await lab.runFor(1000);
+    await lab.heal();
+    const from = lab.now();
+    await phone.get(KEY, { via: 'n4' });
+    await lab.runFor(200);
+    const replies = lab.trace
+      .events({ from })
+      .flatMap((event) => (event.kind === 'MessageSent' ? shownAt(lab, event.at + 1).messages : []));
+    expect(replies).toEqual(
+      expect.arrayContaining(['n4>n3 read', 'n1>n4 reply: new', 'n3>n4 reply: old', 'n4>n3 read repair: new']),
+    );
+    const repaired = lab.trace.latest();
+    const repair = repaired.messages.ended.filter(({ type }) => type === 'RepairReplica').map(({ id }) => id);
+    expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, FOLLOWED))).toEqual([
+      'n4>n3 read repair: new',
+    ]);
+    const untaught = { ...FOLLOWED, hidesRepairName: true };
+    expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, untaught))).toEqual([
+      'n4>n3 update: new',
+    ]);
+    expect(shownAt(lab, lab.now()).client).toMatchObject({ response: 'returns new', quorum: { nodes: ['n4'] } });
+    await lab.close();
+  });
+
+  it('drops the timers of a coordinator that has restarted', async () => {
+    const lab = await create({ w: 3 }, { seed: 1 });
+    await lab.kill('n3');
+    await lab.pause();
+    void lab.put(KEY, 'pen', { via: 'n1' });
+    await lab.runFor(105);
+    expect(shownAt(lab, lab.now()).timers).toHaveLength(1);
+    await lab.kill('n1');
+    await lab.start('n1');
+    expect(shownAt(lab, lab.now()).timers).toEqual([]);
+    await lab.close();
+  });
+
+  it('times a forwarded write, and fills no PW slot with a fallback', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.kill('n1');
+    await lab.put(KEY, 'pen', { via: 'n5', pw: 3 });
+    await lab.runFor(2000);
+    const forwardedAt = timeOf(lab, 'CoordinateWrite');
+    expect(texts(shownAt(lab, forwardedAt + 50_000).timers)).toEqual(['n5>n1 waiting: 50 ms left']);
+    const { quorum } = shownAt(lab, lab.now()).client ?? {};
+    expect(quorum?.name).toBe('PW');
+    expect(quorum?.nodes.toSorted()).toEqual(['n3', 'n4']);
+    await lab.close();
+  });
+});
+
+describe('the ring during a membership change', () => {
+  it.each(['ring', 'modulo'] as const)('moves three keys that really are copied, with %s placement', async (kind) => {
+    const lab = await create(kind === 'modulo' ? { placement: kind } : {}, { seed: 1 });
+    for (let i = 0; i < 20; i++) await lab.put(`key ${i}`, i);
+    await lab.addNode();
+    await lab.whenIdle();
+    const { view, sprites } = shownAt(lab, timeOf(lab, 'SendRange'));
+    const keys = movingKeys(view, lab.config, undefined);
+    const copied = lab.trace
+      .events()
+      .flatMap((event) =>
+        event.kind === 'VersionStored' && event.cause === 'streamed' ? `${event.key}>${event.node}` : [],
+      );
+    expect(keys).toHaveLength(3);
+    expect(copied).toEqual(expect.arrayContaining(keys.map(({ key, to }) => `${key}>${to}`)));
+    const asking = shownAt(lab, timeOf(lab, 'StreamRange', 0, keys[0]?.from));
+    expect(texts(keyFlows(keys, asking.sprites, asking.view))[0]).toBe(`${keys[0]?.to}>${keys[0]?.from} request`);
+    const arrived = sprites.filter(({ flight }) => flight.type !== 'StreamRange');
+    expect(keyFlows(keys, arrived, view).map(({ tone }) => tone)).toEqual(['accent', 'accent', 'accent']);
+    expect(keyFlows(keys, [], lab.trace.latest()).map(({ tone }) => tone)).toEqual(['ok', 'ok', 'ok']);
+    await lab.close();
+  });
+
+  it('shows the narrated request on its client’s card, if the client’s last request is for another key', async () => {
+    const lab = await create({}, { seed: 1 });
+    await Promise.all(['bread', 'kale'].map((key) => lab.put(key, 1)));
+    const view = lab.trace.latest();
+    const [narrated] = view.requests.recent.values();
+    const frame = { ring: ringOf(lab.config, []), sides: [] };
+    const cards = [{}, { narrated }].map((options) => annotationsOf(view, lab.config, frame, undefined, options));
+    expect(cards.map(({ clients }) => clients[0]?.request)).toEqual(['put kale', 'put bread']);
+    await lab.close();
+  });
+
+  it('calls a node restarted until its peers hear from it, but not one that they marked down while it ran', async () => {
+    const lab = await create({}, { seed: 1 });
+    const n3 = nodeId('n3');
+    const labels = () => [nodeStatus(n3, lab.trace.latest()).label, summarizeNode(lab.trace.latest(), n3).text];
+    await lab.kill('n3');
+    await lab.runFor(15_000);
+    await lab.start('n3');
+    expect(labels()).toEqual(['restarted', 'restarted, not yet seen by 4']);
+    await lab.runFor(5000);
+    expect(labels()).toEqual(['0 keys', '0 keys']);
+    await lab.partition([['n3']]);
+    await lab.runFor(15_000);
+    await lab.heal();
+    expect(nodeStatus(n3, lab.trace.latest()).label).not.toBe('restarted');
+    await lab.close();
+  });
+});

@@ -1,0 +1,130 @@
+// Flows are the labelled movements between nodes: followed messages, timers, and the keys that a ring change moves.
+import type { NodeId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { MessageKind } from '../../../../trace/events/event';
+import type { Beat } from '../../../../trace/story/beat';
+import { shortKey } from '../../../../trace/text/short-value';
+import type { ClusterView, MessageView } from '../../../../trace/views/views';
+import { durationText } from '../../../format/numbers';
+import { lossPosition } from '../../common/loss-position';
+import { messageTone } from '../../common/message-styles';
+import { messageLabel } from './message-labels';
+import { labelPosition, type MessageSprite } from './message-sprites';
+import type { MovingKey } from './moving-keys';
+import type { ReplicaWait } from './replica-waits';
+
+export interface Flow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The label's position, from 0 at `from` to 1 at `to`. */
+  readonly along: number;
+  /** Empty if the flow has no label. */
+  readonly lines: readonly string[];
+  readonly tone: 'accent' | 'ok' | 'warn' | 'bad' | 'ink2';
+  readonly message?: MessageView;
+  /** For a timer, the fraction of it that is left. */
+  readonly remaining?: number;
+  /** The position at which the message was lost. */
+  readonly lostAt?: number | undefined;
+}
+
+export interface Followed {
+  readonly key: string | undefined;
+  readonly beat: Beat | undefined;
+  readonly selected: string | undefined;
+  readonly hidesValues: boolean;
+  /** For lessons that have not introduced read repair. */
+  readonly hidesRepairName?: boolean;
+}
+
+/** More labels than this would hide the ring. */
+const MAX_LABELS = 8;
+
+/** The messages of a ring change. `keyFlows` stands for them. */
+export const isTransfer = (type: MessageKind): boolean => /Range|Ring|HandOff/.test(type);
+
+/** Labels one message per link: those of the beat, the followed key's requests and repairs, and hint deliveries. */
+export function messageFlows(sprites: readonly MessageSprite[], view: ClusterView, followed: Followed): Flow[] {
+  const inStory = ({ id }: MessageView) => id === followed.selected || followed.beat?.messages.includes(id) === true;
+  const isOfKey = ({ key, request }: MessageView) => {
+    if (request === undefined) return key !== undefined && key === followed.key;
+    if (isLoadRequest(request) || request !== (followed.beat?.request ?? request)) return false;
+    return followed.key === undefined || followed.key === (key ?? view.requests.recent.get(request)?.key);
+  };
+  const byLink = new Map<string, MessageSprite>();
+  for (const sprite of sprites) {
+    const { flight, phase } = sprite;
+    const isHint = flight.type === 'DeliverHint';
+    // Without a story, a hint passes too quickly to be read, so its label stays a little longer.
+    const lingers = isHint && phase === 'arrived' && followed.beat === undefined;
+    if (isTransfer(flight.type) || (phase !== 'flying' && !lingers)) continue;
+    if (!inStory(flight) && !isHint && !isOfKey(flight)) continue;
+    const link = `${flight.from}>${flight.to}`;
+    if (!byLink.has(link) || inStory(flight) || (isHint && flight.key === followed.key)) byLink.set(link, sprite);
+  }
+  const all = [...byLink.values()];
+  const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
+  return shown.map(({ flight, along }) => {
+    const { name: term, value } = messageLabel(flight, view);
+    const name = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
+    const lines = value === undefined || followed.hidesValues ? [name] : [name, value];
+    const { from, to, type } = flight;
+    return { from, to, along: labelPosition(along), lines, tone: messageTone(type), message: flight };
+  });
+}
+
+/** A healthy replica responds well within this fraction of the timeout, and needs no timer. */
+const USUAL_WAIT = 0.4;
+/** The line of an expired timer stays until this many timeouts after its message, to explain what is sent instead. */
+const EXPIRED_STAY = 1.9;
+
+/**
+ * Returns a line for each wait whose message is lost or overdue, and a timer on the first that has not expired.
+ * `isStill` draws no countdown, for reduced motion.
+ */
+export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs: number, isStill: boolean): Flow[] {
+  let hasTimer = false;
+  return waits.slice(0, MAX_LABELS).flatMap(({ message, hasTimedOut }): Flow | readonly [] => {
+    const { from, to, sentAt, due, end } = message;
+    const elapsed = (at - sentAt) / 1000 / timeoutMs;
+    const reach = end === undefined || end.how === 'delivered' ? undefined : lossPosition(message, end.how, end.at);
+    const isLost = reach !== undefined && at >= sentAt + reach * (due - sentAt);
+    if ((!isLost && elapsed < USUAL_WAIT) || elapsed > (hasTimedOut ? EXPIRED_STAY : 1.5)) return [];
+    const isOver = hasTimedOut && elapsed >= 1;
+    const left = isStill
+      ? `up to ${durationText(timeoutMs)}`
+      : `${durationText(Math.ceil(Math.max(0, 1 - elapsed) * timeoutMs))} left`;
+    const isLabelled = !isOver && !hasTimer;
+    hasTimer ||= isLabelled;
+    return {
+      from,
+      to,
+      // The timer keeps clear of the cross, and of the other messages that leave the same sender.
+      along: isLost && reach < 0.9 ? 0.75 : 0.5,
+      lines: isLabelled ? ['waiting', left] : [],
+      tone: 'warn',
+      remaining: isOver ? 0 : isStill ? 1 : Math.max(0, 1 - elapsed),
+      lostAt: isLost ? (reach < 0.9 ? 0.5 : 0.94) : undefined,
+    };
+  });
+}
+
+/** Each key is requested from its old replica, travels with the batch on its link, and turns green once it is stored. */
+export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSprite[], view: ClusterView): Flow[] {
+  return keys.map(({ key, from, to }) => {
+    const request = sprites.find(
+      ({ flight, phase }) =>
+        flight.type === 'StreamRange' && flight.from === to && flight.to === from && phase === 'flying',
+    );
+    const isStored = view.versions.get(key)?.holders.has(to) === true;
+    if (request !== undefined && !isStored)
+      return { from: to, to: from, along: labelPosition(request.along), lines: ['request'], tone: 'ink2' };
+    const batch = sprites.find(
+      ({ flight, phase }) =>
+        flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
+    );
+    const name = shortKey(key, view.versions.keys(), 14).text;
+    const along = 0.25 + 0.35 * (isStored ? 1 : (batch?.along ?? 0));
+    return { from, to, along, lines: [isStored ? `✓ ${name}` : name], tone: isStored ? 'ok' : 'accent' };
+  });
+}

@@ -1,0 +1,170 @@
+// Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
+import { useEffect, useMemo, useRef } from 'react';
+import type { ClusterView } from '../../../../trace/views/views';
+import { frameClock, useFrame } from '../../../browser/frame-clock';
+import { useLab, useStatus } from '../../../context/lab-context';
+import { beginDrawing, drawAndRecord } from '../../common/canvas';
+import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
+import type { ResolvedTheme } from '../../common/use-theme';
+import type { Box } from '../geometry/label-placement';
+import { pointOnPath } from '../geometry/message-paths';
+import { type RingFrame, type RingScene, useLessonStepScene } from '../scene/use-ring-scene';
+import { drawFlows } from './draw-flows';
+import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
+import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
+import { movingKeys } from './moving-keys';
+import { replicaWaits } from './replica-waits';
+
+interface MessageCanvasProps {
+  readonly view: ClusterView;
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  readonly theme: ResolvedTheme;
+  readonly lingerUs: number;
+  readonly selected: string | undefined;
+  readonly hovered: string | undefined;
+  /** The start time of the current lesson step, whose messages are drawn as a still image. Undefined while it plays. */
+  readonly stepStart: number | undefined;
+}
+
+/** The messages that a lesson step leaves out if it hides `gossip`. */
+const BACKGROUND = /Gossip|Suspicion|Merkle|Bucket/;
+const TRAIL = 0.3;
+/** A flight shorter than two frames of wall time is too fast to animate, so it appears as a fading trail. */
+const MIN_ANIMATED_FLIGHT_US = 33_000;
+
+export function MessageCanvas(props: MessageCanvasProps) {
+  const { view, frame, scene, theme, lingerUs, selected, stepStart } = props;
+  const { layout } = frame;
+  const { beat, hidesUserText } = scene;
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const blank = useRef(false);
+  const { pace } = useStatus();
+  const { config } = useLab();
+  const hidden = useLessonStepScene()?.hide ?? [];
+  const drawnAt = useRef(Number.NaN);
+  const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
+
+  const hasLabels = layout.size !== 'heat' && !frame.isCompact && !hidden.includes('message');
+  // Only a cluster with requests or keys has anything to label.
+  const needsRoom = hasLabels && view.requests.recent.size + view.versions.size > 0;
+  const area = useMemo(() => messageArea(frame, theme.scale, needsRoom), [frame, theme, needsRoom]);
+  const hidesRepairName = hidden.includes('repair-name');
+  const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText, hidesRepairName };
+  const waits = hasLabels && scene.request && !hidden.includes('timer') ? replicaWaits(view, scene.request) : [];
+  const keys =
+    hasLabels && scene.transfers === 'keys' && !hidesUserText
+      ? movingKeys(view, config, beat?.key ?? followed.key)
+      : [];
+
+  const draw = (at: number) => {
+    if (canvas.current === null) return;
+    drawnAt.current = at;
+    const steps = reducedMotion.matches;
+    const cutSince = (from: string, to: string) => view.links.cut.get(`${from}>${to}`)?.since;
+    const sprites = (
+      steps && beat !== undefined && beat.messages.length > 0 && !hidden.includes('message')
+        ? stillSprites(view.messages, beat.messages)
+        : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
+    ).filter(({ flight }) => !hidden.includes('gossip') || !BACKGROUND.test(flight.type));
+    // A label that would last only one frame cannot be read. A hint's label stays after it arrives.
+    const isReadable = ({ flight }: MessageSprite) =>
+      steps || flight.type === 'DeliverHint' || flight.due - flight.sentAt >= MIN_ANIMATED_FLIGHT_US * pace;
+    const labelled = hasLabels ? messageFlows(sprites.filter(isReadable), view, followed) : [];
+    const isLabelled = (id: string) => labelled.some(({ message }) => message?.id === id);
+    const running = waits.filter(({ message, hasTimedOut }) => hasTimedOut || !steps || !isLabelled(message.id));
+    const flows = [
+      ...timerFlows(running, at, config.replicaTimeoutMs, steps),
+      ...keyFlows(keys, sprites, view),
+      ...labelled,
+    ];
+    const isBlank = sprites.length + flows.length === 0;
+    if (isBlank && blank.current) return;
+    const context = beginDrawing(canvas.current, area.width, area.height);
+    blank.current = isBlank;
+    if (context === undefined) return;
+    const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
+    drawAndRecord(canvas.current, context, (on) => {
+      on.translate(-area.left, -area.top);
+      // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
+      for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
+        for (const sprite of sprites) {
+          const { id, type } = sprite.flight;
+          if (stepStart !== undefined && sprite.phase === 'arrived') continue; // a trail would never fade
+          const isMuted = MESSAGE_STYLES[type].muted || (hasLabels && isTransfer(type));
+          if (isMuted === muted && (sprite.phase === 'lost' || !isLabelled(id))) drawSprite(on, sprite, muted, props);
+        }
+      }
+      if (beneath !== undefined)
+        drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath, { ...area, x: area.left, y: area.top });
+    });
+  };
+
+  useFrame((at) => {
+    if (at !== drawnAt.current) draw(at);
+    const isCounting = waits.some(({ message }) => at < message.sentAt + 1000 * config.replicaTimeoutMs);
+    return isCounting ? at : nextInFlightTime(view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
+  });
+  // Also redraw on render: selection, hover, size and theme can change while paused.
+  useEffect(() => draw(frameClock.now()));
+
+  return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
+}
+
+/** Returns where the label layer, which is beneath the canvas, has put its labels. */
+function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
+  const json = parentElement?.querySelector('[data-keep-clear]')?.getAttribute('data-keep-clear');
+  return json ? JSON.parse(json) : [];
+}
+
+/** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
+function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {
+  const [marginX, marginY] = hasLabels ? [72 * scale, 54 * scale] : [48 * scale, 24 * scale];
+  const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
+  const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));
+  const top = Math.max(0, Math.floor(Math.min(height, ...ys) - marginY));
+  return {
+    left,
+    top,
+    width: Math.min(width, Math.ceil(Math.max(left, ...xs) + marginX)) - left,
+    height: Math.min(height, Math.ceil(Math.max(top, ...ys) + marginY)) - top,
+  };
+}
+
+function drawSprite(
+  context: CanvasRenderingContext2D,
+  sprite: MessageSprite,
+  isMuted: boolean,
+  props: MessageCanvasProps,
+): void {
+  const { flight, phase, strength } = sprite;
+  const { theme } = props;
+  const { paths, layout } = props.frame;
+  const head = pointOnPath(paths, flight.from, flight.to, sprite.along);
+  if (head === undefined) return;
+  const type = isMuted ? 'Gossip' : flight.type;
+  const messageStyle = MESSAGE_STYLES[type];
+  const colour = messageColour(type, theme);
+  const radius = (layout.nodeRadius >= 24 ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
+  const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
+  const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
+  context.globalAlpha = (messageStyle.muted ? 0.4 : 0.55) * strength;
+  context.strokeStyle = phase === 'lost' ? theme.bad : colour;
+  context.lineWidth = messageStyle.muted ? 1 : 2;
+  context.lineCap = 'round';
+  context.beginPath();
+  context.moveTo(tail?.x ?? head.x, tail?.y ?? head.y);
+  context.lineTo(head.x, head.y);
+  context.stroke();
+  if (phase === 'arrived') return;
+  context.globalAlpha = phase === 'lost' ? strength : messageStyle.muted ? 0.75 : 1;
+  if (phase === 'lost') drawLostMarks(context, [head], radius * 0.8, theme.bad, theme.stage);
+  else drawShape(context, messageStyle.shape, head.x, head.y, radius, colour, theme.stage);
+  if (flight.id === props.selected || flight.id === props.hovered) {
+    context.strokeStyle = flight.id === props.selected ? theme.accent : theme.ink2;
+    context.lineWidth = 2;
+    context.beginPath();
+    context.arc(head.x, head.y, radius + 5, 0, 2 * Math.PI);
+    context.stroke();
+  }
+}

@@ -1,0 +1,116 @@
+// Screen-reader and keyboard alternative to the ring diagram. It is visually hidden until focused, and then overlays
+// the side column so that the ring stays visible.
+
+import { useState } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { Button } from '../../../components/button';
+import { useActions, useView, useViewSelector } from '../../../context/lab-context';
+import { useNodes } from '../../../context/nodes';
+import { useCanAct } from '../../../context/page-context';
+import { summarizeNode } from '../../../selectors/node-summary';
+import { focusClientForm } from '../../../state/clients';
+import { useUiStore } from '../../../state/ui-store';
+
+const MAX_NODES = 100;
+
+export function AccessibleNodeList() {
+  const nodes = useNodes();
+  return (
+    <nav
+      aria-label="Cluster as a list"
+      className="sr-only focus-within:not-sr-only focus-within:fixed focus-within:top-0 focus-within:bottom-0 focus-within:left-0 focus-within:z-30 focus-within:w-74 focus-within:max-w-full focus-within:overflow-auto focus-within:border-r focus-within:border-line focus-within:bg-panel focus-within:p-3"
+    >
+      <Button size="small" onClick={() => document.querySelector('main')?.focus()}>
+        Skip this list
+      </Button>
+      <Button size="small" className="ml-1" onClick={focusClientForm}>
+        Go to the client form
+      </Button>
+      <h2 className="mt-2 text-sm font-semibold">Cluster as a list</h2>
+      <ul className="mt-2 space-y-1">
+        {nodes.slice(0, MAX_NODES).map((node) => (
+          <AccessibleNodeRow key={node} node={node} nodes={nodes} />
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
+interface AccessibleNodeRowProps {
+  readonly node: NodeId;
+  readonly nodes: readonly NodeId[];
+}
+
+function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
+  const statusText = useViewSelector(({ view }) => summarizeNode(view, node).text);
+  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
+  const { toggleNode, isolateNode } = useActions();
+  const select = useUiStore((ui) => ui.select);
+  const canAct = useCanAct();
+  const [open, setOpen] = useState(false);
+  return (
+    <li>
+      <span className="font-semibold">{node}</span> <span className="text-ink-2">{statusText}</span>
+      <div className="flex flex-wrap gap-1">
+        <Button size="small" onClick={() => select({ selectedNode: node })}>
+          Select {node}
+        </Button>
+        <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
+          {isLive ? 'Kill' : 'Start'} {node}
+        </Button>
+        <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
+          Isolate {node}
+        </Button>
+        <Button size="small" aria-expanded={open} onClick={() => setOpen(!open)}>
+          Links of {node}
+        </Button>
+      </div>
+      {open && <LinkButtons node={node} others={nodes.filter((each) => each !== node)} />}
+    </li>
+  );
+}
+
+function LinkButtons({ node, others }: { readonly node: NodeId; readonly others: readonly NodeId[] }) {
+  const { view } = useView();
+  const { cutLink, healLink } = useActions();
+  const canAct = useCanAct();
+  return (
+    <ul className="mt-1 space-y-1 pl-3">
+      {others.map((other) => {
+        const isOutboundCut = view.links.cut.has(`${node}>${other}`);
+        const isInboundCut = view.links.cut.has(`${other}>${node}`);
+        const state =
+          isOutboundCut && isInboundCut
+            ? 'cut'
+            : isOutboundCut
+              ? `cut towards ${other}`
+              : isInboundCut
+                ? `cut from ${other}`
+                : 'connected';
+        return (
+          <li key={other}>
+            <span>
+              {node} – {other}: {state}
+            </span>
+            <span className="flex flex-wrap gap-1">
+              {isOutboundCut || isInboundCut ? (
+                <Button size="small" disabled={!canAct} onClick={() => void healLink(node, other)}>
+                  Heal {node} – {other}
+                </Button>
+              ) : (
+                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other)}>
+                  Cut {node} – {other}
+                </Button>
+              )}
+              {!isOutboundCut && (
+                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other, true)}>
+                  Cut {node} → {other}
+                </Button>
+              )}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,228 @@
+// What the ring says in words: a summary of each partition side, each client's last request and stored hints.
+import type { NodeId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { Settings } from '../../../../trace/events/event';
+import {
+  type OtherValues,
+  type ShortText,
+  shortKey,
+  shortValue,
+  valuesOfKey,
+} from '../../../../trace/text/short-value';
+import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import { countText } from '../../../format/numbers';
+import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
+import { siblingValuesText } from './replica-labels';
+import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
+import type { RingFrame } from './use-ring-scene';
+
+export interface ClientAnnotation {
+  readonly name: string;
+  /** The node that received the request. */
+  readonly node: NodeId;
+  readonly request: string;
+  /** The value of a put. */
+  readonly written: ShortText | undefined;
+  /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
+  readonly isCurrent: boolean;
+  readonly response: string;
+  readonly tone: Tone | 'outdated';
+  /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
+  readonly quorum: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
+}
+
+export interface HintAnnotation {
+  readonly node: NodeId;
+  readonly owners: readonly NodeId[];
+  readonly count: number;
+  /** Whether all of these hints have outlived the hint window but are still stored. */
+  readonly areKept: boolean;
+}
+
+export interface Annotations {
+  /** One summary per side of the partition, in the order of the sides. Empty if there is no key to summarise. */
+  readonly summaries: readonly SideSummary[];
+  readonly clients: readonly ClientAnnotation[];
+  readonly hints: readonly HintAnnotation[];
+}
+
+interface AnnotationOptions {
+  readonly hidesAvailability?: boolean;
+  /** Requests that started before this time get no label. */
+  readonly since?: number | undefined;
+  /** The parts that the lesson step hides. */
+  readonly hidden?: readonly string[];
+  /** The request that the caption describes. It takes precedence over later ones. */
+  readonly narrated?: RequestView | undefined;
+  /** The number of clients that have a card. */
+  readonly clientCount?: number;
+  /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
+  readonly isStill?: boolean;
+}
+
+const MAX_CLIENTS = 4;
+const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
+
+/**
+ * Builds the content of the ring's labels. Each side of a partition gets a summary of the selected key, or else of the
+ * latest request's key.
+ */
+export function annotationsOf(
+  view: ClusterView,
+  settings: Settings,
+  { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
+  selectedKey: string | undefined,
+  {
+    hidesAvailability = false,
+    since = 0,
+    hidden = [],
+    narrated,
+    clientCount = MAX_CLIENTS,
+    isStill,
+  }: AnnotationOptions = {},
+): Annotations {
+  const latest = lastRequestPerClient(view);
+  const isNarrated = narrated !== undefined && !isLoadRequest(narrated.request);
+  const requests = isNarrated ? [...latest.filter(({ client }) => client !== narrated.client), narrated] : latest;
+  const key = selectedKey ?? requests.at(-1)?.key;
+  const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
+  let partitionedAt = 0;
+  for (const { from, to, since } of view.links.cut.values())
+    if (since > partitionedAt && inDifferentGroups(sides, from, to)) partitionedAt = since;
+  return {
+    summaries:
+      key === undefined || hidden.includes('sides')
+        ? []
+        : sides.map(({ nodes }) => ({
+            ...summarizeSide(view, settings, nodes, key, ring),
+            ...(quorumsVary && { quorum: { r: settings.r, w: settings.w } }),
+            ...(hidesAvailability && HIDDEN),
+          })),
+    clients: requests
+      .filter(({ startedAt }) => startedAt >= since && !hidden.includes('request'))
+      .flatMap((request) => {
+        const isCurrent = isStill === true || request === narrated || request.outcome === 'running';
+        return clientAnnotationOf(request, view, isCurrent, partitionedAt, hidden) ?? [];
+      })
+      .slice(-clientCount)
+      .sort((a, b) => (a.name < b.name ? -1 : 1)),
+    hints: hidden.includes('hint') ? [] : hintsByHolder(view),
+  };
+}
+
+/** Removes the text that students typed: drops the client labels and masks the stored values. */
+export const withoutUserText = ({ summaries, hints }: Annotations): Annotations => ({
+  summaries: summaries.map((summary) => ({ ...summary, values: summary.values?.map(() => '(hidden)') })),
+  clients: [],
+  hints,
+});
+
+const clientName = ({ client }: RequestView): string => client ?? 'client';
+
+/**
+ * Returns each client's last request, oldest first. The anonymous client usually only sets up data, so it is omitted if
+ * a named client made a later request.
+ */
+function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[] {
+  const last = new Map<string, RequestView>();
+  for (const request of [...requests.recent.values()].reverse()) {
+    if (last.size === MAX_CLIENTS) break;
+    if (isLoadRequest(request.request) || (request.client === undefined && last.size > 0)) continue;
+    if (!last.has(clientName(request))) last.set(clientName(request), request);
+  }
+  return [...last.values()].reverse();
+}
+
+/** A request that no node accepted is drawn at the node that is down, if there is no doubt which one that is. */
+function entryNodeOf({ via }: RequestView, { nodes }: ClusterView): NodeId | undefined {
+  if (via !== 'lab') return via;
+  const down = [...nodes.values()].filter(({ state }) => state !== 'live');
+  return down.length === 1 || down.length === nodes.size ? down[0]?.node : undefined;
+}
+
+function clientAnnotationOf(
+  request: RequestView,
+  view: ClusterView,
+  isCurrent: boolean,
+  partitionedAt: number,
+  hidden: readonly string[],
+): ClientAnnotation | undefined {
+  const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
+  const node = entryNodeOf(request, view);
+  if (node === undefined) return undefined;
+  const others = valuesOfKey(view, key);
+  const isPlain = hidden.includes('quorum');
+  // A request that is rejected at once asks no replica, so it has no slots to fill.
+  const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
+  const client = {
+    name: clientName(request),
+    node,
+    request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,
+    written: op === 'put' ? shortValue(request.value, others, 22) : undefined,
+    isCurrent,
+    quorum: hasSlots ? { name: quorumName(request), needed, nodes: counted.slice(0, needed) } : undefined,
+  };
+  // Flag a success from before the partition, so that it does not suggest that this side is still available.
+  if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
+    return { ...client, response: 'ok before partition', tone: 'outdated' };
+  const response = responseText(request, others, isPlain);
+  const isStale = outcome === 'ok' && request.missed !== undefined && !hidden.includes('status');
+  if (isStale) return { ...client, response: `stale: ${response}`, tone: 'warn' };
+  return { ...client, response, tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone };
+}
+
+function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
+  const { op, outcome, siblings = [], merged, needed, answered } = request;
+  if (outcome === 'running') return 'waiting…';
+  if (outcome !== 'ok' && isPlain) return 'failed';
+  if (outcome === 'unknown') return needed === 0 ? outcome : `unknown · ${Math.min(answered, needed)} of ${needed}`;
+  if (outcome === 'failed') return verdictOf(request).text;
+  if (op !== 'get') return 'ok';
+  if (countReturnedValues(request) === 0) return 'not found';
+  const values = siblingValuesText(merged === undefined ? siblings : [merged], others);
+  return merged === undefined && siblings.length === 2 && !isPlain ? `2 siblings: ${values}` : `returns ${values}`;
+}
+
+function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
+  const holders = new Map<NodeId, HintAnnotation>();
+  for (const { holder, owner, kept } of hints.held.values()) {
+    const { owners = [], count = 0, areKept = true } = holders.get(holder) ?? {};
+    holders.set(holder, {
+      node: holder,
+      owners: owners.includes(owner) ? owners : [...owners, owner],
+      count: count + 1,
+      areKept: areKept && kept !== undefined,
+    });
+  }
+  return [...holders.values()];
+}
+
+const describeHints = ({ node, owners, count }: HintAnnotation): string =>
+  `${node} holds ${countText(count, 'hint')} for ${owners.join(', ')}.`;
+
+function describeClient({ name, node, request, response, quorum }: ClientAnnotation): string {
+  const slots = quorum && ` (${quorum.name}=${quorum.needed}, responses: ${quorum.nodes.join(', ') || 'none'})`;
+  return `${name} sent ${request} to ${node}: ${response}${slots ?? ''}.`;
+}
+
+export function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {
+  const members = `${name}: ${nodes.join(', ')}`;
+  if (summary === undefined) return `${members}.`;
+  const { key } = summary;
+  return `${members}. ${key}: ${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}, ${storedValuesText(summary)}.`;
+}
+
+/** The text alternative for all labels, without truncation. */
+export const describeAnnotations = (
+  { sides, groups }: Pick<RingFrame, 'sides' | 'groups'>,
+  { summaries, clients, hints }: Annotations,
+): string =>
+  [
+    ...(sides.length === 0
+      ? groups.map(({ name, nodes }) => `Datacenter ${name}: ${nodes.join(', ')}.`)
+      : [`Network partition with ${sides.length} sides.`]),
+    ...sides.map((side, i) => describeSide(side, summaries[i])),
+    ...hints.map(describeHints),
+    ...clients.map(describeClient),
+  ].join(' ');

@@ -1,0 +1,187 @@
+// Selects the links to draw on the ring and computes their geometry and state.
+import type { NodeId } from '../../../../base/ids';
+import type { ClusterView, LinksView } from '../../../../trace/views/views';
+import {
+  type Box,
+  boxAround,
+  centreOf,
+  choosePosition,
+  diagramBounds,
+  type Obstacles,
+} from '../geometry/label-placement';
+import type { LinkLine } from '../geometry/link-hits';
+import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
+import {
+  distance,
+  interpolatePoint,
+  linkSegment,
+  MAX_NODES_WITH_LINKS,
+  type Point,
+  type RingLayout,
+} from '../geometry/ring-geometry';
+
+export interface ShownLink extends LinkLine {
+  readonly id: string;
+  readonly cut: 'no' | 'both' | 'forth' | 'back';
+  /**
+   * Whether the link joins two sides of a partition. Such a link has no cut marker, because the border shows the cut.
+   */
+  readonly crossesPartition: boolean;
+  /** Latency, loss and duplication, if the link's defaults were overridden. */
+  readonly label: string | undefined;
+  /** Position of the cut marker: the midpoint unless it is obstructed. */
+  readonly mark: Point;
+  readonly labelAt: Point;
+  /** If the label is beside the link, the point on the link where the line to the label starts. */
+  readonly labelFrom: Point | undefined;
+}
+
+/**
+ * Small clusters show all links. Larger ones show the `focus` node's links and, except on a heat map, any cut or
+ * modified links.
+ */
+export function linksToShow(
+  layout: RingLayout,
+  points: ReadonlyMap<NodeId, Point>,
+  view: ClusterView,
+  focus: NodeId | undefined,
+  sides: readonly NodeGroup[] = [],
+): readonly ShownLink[] {
+  const nodes = [...points.keys()];
+  const all = nodes.length <= MAX_NODES_WITH_LINKS;
+  const pairs = all
+    ? nodes.flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
+    : nodePairsToDraw(
+        nodes,
+        layout.size === 'heat' ? NO_LINKS : view.links,
+        nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
+      );
+  const shown = pairs.flatMap(([from, to]) => {
+    const cut = cutDirection(view.links, from, to);
+    const bothLive = view.nodes.get(from)?.state === 'live' && view.nodes.get(to)?.state === 'live';
+    const label = linkOverrideLabel(view.links, from, to);
+    const a = points.get(from);
+    const b = points.get(to);
+    if (a === undefined || b === undefined || (!bothLive && cut === 'no' && label === undefined)) return [];
+    const segment = linkSegment(a, b, layout.nodeRadius);
+    const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
+    return segment === undefined ? [] : [{ id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, label }];
+  });
+  const isCrowded = shown.filter((link) => link.crossesPartition).length > MAX_LINKS_ACROSS_PARTITION;
+  const kept = shown.filter(
+    (link) => !(isCrowded && link.crossesPartition) || link.from === focus || link.to === focus,
+  );
+  return placeMarkersAndLabels(kept, layout, [...points.values()]);
+}
+
+/** If more links than this cross the partition, only the focused node's are drawn. */
+const MAX_LINKS_ACROSS_PARTITION = 10;
+/** Above this many nodes, the focused node's links are hidden too, because they would fill the whole circle. */
+const MAX_NODES_FOR_FOCUS_LINKS = 1000;
+const NO_LINKS: LinksView = { cut: new Map(), changed: new Map() };
+
+type BareLink = Omit<ShownLink, 'mark' | 'labelAt' | 'labelFrom'>;
+
+/** Positions the cut markers and then the labels, so that they do not cover nodes or each other. */
+function placeMarkersAndLabels(
+  links: readonly BareLink[],
+  layout: RingLayout,
+  nodes: readonly Point[],
+): readonly ShownLink[] {
+  const taken: Point[] = [];
+  const discs = nodes.map((centre) => ({ centre, radius: layout.nodeRadius + HALO }));
+  const marked = links.map((link) => {
+    const middle = interpolatePoint(link.a, link.b, 0.5);
+    if (link.cut === 'no' || link.crossesPartition) return { ...link, mark: middle };
+    const mark = findMarkerPosition(link.a, link.b, taken, discs);
+    taken.push(mark);
+    return { ...link, mark };
+  });
+  const labels: Box[] = [];
+  const bounds = diagramBounds(layout);
+  return marked.map((link) => {
+    if (link.label === undefined) return { ...link, labelAt: link.mark, labelFrom: undefined };
+    const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels];
+    const spot = choosePosition(labelCandidates(link, link.label), { boxes, discs, band: undefined }, bounds);
+    const labelAt = spot === undefined ? link.mark : centreOf(spot.box);
+    if (spot !== undefined) labels.push(spot.box);
+    return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
+  });
+}
+
+export const linkLabelBox = (at: Point, label: string): Box =>
+  boxAround(at, label.length * LABEL_CHARACTER + 6, LABEL_HEIGHT);
+
+/** Candidate label positions: on the line first, then at increasing offsets. */
+function labelCandidates({ a, b }: BareLink, label: string) {
+  const length = distance(a, b) || 1;
+  const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
+  return LABEL_OFFSETS.flatMap((offset) =>
+    SPOTS.map((fraction) => {
+      const on = interpolatePoint(a, b, fraction);
+      const at = { x: on.x + across.x * offset, y: on.y + across.y * offset };
+      return { box: linkLabelBox(at, label), on, beside: offset !== 0 };
+    }),
+  );
+}
+
+function nodePairsToDraw(
+  nodes: readonly NodeId[],
+  links: LinksView,
+  focus: NodeId | undefined,
+): readonly (readonly [NodeId, NodeId])[] {
+  const order = new Map(nodes.map((node, i) => [node, i]));
+  const pairs = new Map<string, readonly [NodeId, NodeId]>();
+  const addPair = (one: NodeId, other: NodeId) => {
+    const pair = (order.get(one) ?? 0) < (order.get(other) ?? 0) ? ([one, other] as const) : ([other, one] as const);
+    pairs.set(pair.join('-'), pair);
+  };
+  for (const { from, to } of links.cut.values()) addPair(from, to);
+  for (const { from, to } of links.changed.values()) addPair(from, to);
+  if (focus !== undefined) for (const node of nodes) if (node !== focus) addPair(focus, node);
+  return [...pairs.values()];
+}
+
+function cutDirection(links: LinksView, from: NodeId, to: NodeId): ShownLink['cut'] {
+  const forth = links.cut.has(`${from}>${to}`);
+  const back = links.cut.has(`${to}>${from}`);
+  if (forth && back) return 'both';
+  if (forth) return 'forth';
+  return back ? 'back' : 'no';
+}
+
+function linkOverrideLabel(links: LinksView, from: NodeId, to: NodeId): string | undefined {
+  const changed = links.changed.get(`${from}>${to}`) ?? links.changed.get(`${to}>${from}`);
+  if (changed === undefined) return undefined;
+  const { latency, loss, duplicate } = changed.link;
+  const range = latency.minMs === latency.maxMs ? `${latency.minMs} ms` : `${latency.minMs}–${latency.maxMs} ms`;
+  const parts = [
+    range,
+    ...(loss > 0 ? [`−${percent(loss)}`] : []),
+    ...(duplicate > 0 ? [`×2 ${percent(duplicate)}`] : []),
+  ];
+  return parts.join(' ');
+}
+
+const percent = (probability: number): string => `${Math.round(probability * 100)}%`;
+
+const SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
+/** Positions to try for a cut marker, as fractions of the link. The last few help if a node covers the middle. */
+const MARK_SPOTS = [...SPOTS, 0.2, 0.8, 0.15, 0.85];
+const MARK_GAP = 22;
+const MARK_RADIUS = 8.5;
+const LABEL_OFFSETS = [0, 16, -16, 32, -32, 52, -52, 76, -76];
+const LABEL_CHARACTER = 7.3;
+const LABEL_HEIGHT = 15;
+/** Width of the suspicion or selection outline around a node, in px. */
+const HALO = 8;
+
+/** Returns a point on the link that is clear of nodes and other markers, or else the best available point. */
+function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
+  const clearance = (spot: Point) =>
+    Math.min(...discs.map(({ centre, radius }) => distance(centre, spot) - radius + HALO));
+  const spots = MARK_SPOTS.map((fraction) => interpolatePoint(a, b, fraction));
+  const clear = spots.filter((spot) => clearance(spot) >= MARK_RADIUS);
+  const free = clear.find((spot) => taken.every((other) => distance(other, spot) >= MARK_GAP)) ?? clear[0];
+  return free ?? spots.reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best));
+}

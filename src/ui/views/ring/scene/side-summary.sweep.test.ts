@@ -1,0 +1,127 @@
+// Checks the summary shown for each partition side against real requests, before and after the failure detectors notice
+// the partition.
+import { expect, it } from 'vitest';
+import { randomStream } from '../../../../base/random';
+import { sweep } from '../../../../base/testing/sweep';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import { annotationsOf, describeAnnotations } from './annotations';
+import { latestQuorums } from './node-status';
+import { partitionSides } from './partition-sides';
+
+const KEY = 'cart:alice';
+
+function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
+  const ring = ringOf(lab.config);
+  const sides = partitionSides([...view.nodes.keys()], view);
+  const annotations = annotationsOf(view, lab.config, { ring, sides }, key);
+  return { ...annotations, sides, text: describeAnnotations({ sides, groups: sides }, annotations) };
+}
+
+it.each(['ap', 'cp', 'ca'] as const)(
+  'the read and write availability shown for each partition side matches real requests in %s mode',
+  async (consistency) => {
+    const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
+    const wrong: string[] = [];
+    for (const seed of sweep({ whole: 60, sample: 5 })) {
+      const random = randomStream(seed, 'sides');
+      const lab = await create(
+        {
+          nodes: seed % 4 === 0 ? 12 : 5,
+          consistency,
+          r: random.integer(1, 3),
+          w: random.integer(1, 3),
+          hintedHandoff: random.chance(0.8),
+          replication: random.chance(0.8) ? 'peer-to-peer' : 'primary-secondary',
+          antiEntropy: false,
+        },
+        { seed },
+      );
+      const nodes = lab.config.nodes.map(({ id }) => id);
+      const [a = '', b = '', c = '', ...rest] = random.sample(nodes, nodes.length);
+      const second = rest.splice(0, random.integer(1, rest.length));
+      await lab.partition(rest.length > 0 && random.chance(0.4) ? [second, rest] : [second]);
+      if (random.chance(0.25)) await lab.kill(a);
+      if (random.chance(0.25)) await lab.cut(b, c, { oneWay: true });
+      for (const waitMs of [1, 10_000]) {
+        await lab.runFor(waitMs);
+        for (const via of random.sample([b, c, ...second, ...rest], 4)) {
+          for (const op of ['write', 'read'] as const) {
+            const key = `key ${seed} ${waitMs} ${via}`;
+            const { sides, summaries } = shown(lab, key);
+            const claim =
+              summaries[sides.findIndex((side) => side.nodes.some((node) => node === via))]?.[op] ?? 'maybe';
+            const { outcome } = await (op === 'write' ? lab.put(key, 1, { via }) : lab.get(key, { via }));
+            claims[claim]++;
+            if (claim === (outcome === 'ok' ? 'no' : 'yes')) wrong.push(`${key}: ${op} ${claim}, but ${outcome}`);
+          }
+        }
+      }
+      await lab.close();
+    }
+    expect(wrong).toEqual([]);
+    expect(Math.min(claims.yes, claims.no)).toBeGreaterThan(0);
+    expect(claims.maybe).toBeLessThan((claims.yes + claims.no) / 4);
+  },
+);
+
+it('the partition summary shows each side’s value, hints and client, both live and for a past time', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.client('laptop').get(KEY, { via: 'n4' });
+  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: returns pen (R=2, responses: n4, n3).');
+  await lab.partition([['n1', 'n2']]);
+  await lab.runFor(10_000);
+  expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);
+  await lab.client('phone').put(KEY, 'ink', { via: 'n1' });
+  await lab.client('laptop').put(KEY, 'cup', { via: 'n4' });
+  await lab.runFor(100);
+  const [{ text }, index] = [shown(lab), lab.trace.length];
+  expect(text).toContain('Side A: n1, n2. cart:alice: can read, can write, ink.');
+  expect(text).toContain('Side B: n3, n4, n5. cart:alice: can read, can write, cup.');
+  expect(text).toContain('n5 holds 1 hint for n1.');
+  await lab.heal();
+  await lab.runFor(10_000);
+  expect(shown(lab)).toMatchObject({ sides: [], hints: [] });
+  expect(shown(lab, KEY, lab.trace.atIndex(index)).text).toBe(text);
+  await lab.close();
+});
+
+it('the partition summary marks a stale read and finds the read and write quorums that did not overlap', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(100);
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
+  await lab.client('laptop').get(KEY, { via: 'n1' });
+  expect(shown(lab).clients).toMatchObject([
+    { response: 'stale: returns pen', tone: 'warn' },
+    { written: { text: 'ink' }, tone: 'ok' },
+  ]);
+  expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
+    ['write', 'n3', 'n4'],
+    ['read', 'n1', 'n2'],
+  ]);
+  await lab.put(KEY, 'cup', { via: 'n3' });
+  const started = lab.events().findLast(({ kind }) => kind === 'VersionMinted');
+  expect(started && latestQuorums(lab.trace.at(started.at), KEY)).toEqual([]);
+  await lab.close();
+});
+
+it('nodes are shown as partitioned only if no message can pass between the live nodes of the two sides', async () => {
+  const lab = await create({ nodes: 3 });
+  await lab.cut('n1', 'n2');
+  await lab.cut('n1', 'n3', { oneWay: true });
+  expect(shown(lab).sides).toEqual([]);
+  await lab.kill('n3');
+  expect(shown(lab).sides.map(({ nodes }) => nodes)).toEqual([['n1', 'n3'], ['n2']]);
+  await lab.close();
+});
+
+it('a partition side with lossy links shows its write availability as “maybe”', async () => {
+  const lab = await create({ link: { loss: 0.2 } });
+  await lab.partition([['n1']]);
+  expect(shown(lab).summaries.map(({ write }) => write)).toEqual(['no', 'maybe']);
+  await lab.close();
+});

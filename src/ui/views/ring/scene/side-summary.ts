@@ -1,0 +1,87 @@
+// What one side of a partition stores for a key, and whether requests for that key would succeed there.
+import { RequestModel } from '../../../../analysis/what-if/request-model';
+import type { NodeId } from '../../../../base/ids';
+import type { LinkSettings, Settings } from '../../../../trace/events/event';
+import { shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
+import type { ClusterView } from '../../../../trace/views/views';
+import { summarizeKey } from '../../../selectors/key-summary';
+import { isResponsive } from '../../../selectors/node-conditions';
+import type { RingFrame } from './use-ring-scene';
+
+/** Whether a request on this side succeeds. 'maybe' means that it depends on the receiving node, timing or chance. */
+export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';
+
+export interface SideSummary {
+  readonly key: string;
+  readonly read: Availability;
+  readonly write: Availability;
+  /** The default R and W that `read` and `write` assume. Set only if clients may use other consistency levels. */
+  readonly quorum?: Pick<Settings, 'r' | 'w'>;
+  /** The newest values in the side's replicas and hints. Undefined if the trace does not cover the key. */
+  readonly values: readonly string[] | undefined;
+}
+
+export function summarizeSide(
+  view: ClusterView,
+  settings: Settings,
+  side: readonly NodeId[],
+  key: string,
+  ring: RingFrame['ring'],
+): SideSummary {
+  const walk = ring.walk(ring.tokenOf(key));
+  const responsive = side.filter((node) => isResponsive(view, node));
+  const faults = { down: new Set(walk.filter((node) => !responsive.includes(node))), cut: view.links.cut };
+  const models = [
+    // Models the best case, in which every failure has been detected.
+    new RequestModel(settings, walk, faults, ring.datacenters, (_, node) => !faults.down.has(node)),
+    // Models the current failure-detector state. Forwarding and replication each get half of the request timeout.
+    new RequestModel(
+      { ...settings, requestTimeoutMs: settings.requestTimeoutMs / 2 },
+      walk,
+      faults,
+      ring.datacenters,
+      (at, node) => (view.membership.get(at)?.get(node)?.status ?? 'up') === 'up',
+    ),
+  ];
+  const availability = (op: 'get' | 'put'): Availability => {
+    // During a ring change, nodes may use different rings, so the outcome is uncertain.
+    if (responsive.length > 0 && view.ring.change !== undefined) return 'maybe';
+    const outcomes = models.flatMap((model) => responsive.map((via) => model[op](via, walk).ok));
+    if (!outcomes.includes(true)) return 'no';
+    return outcomes.includes(false) || hasUnmodelledFault(view, settings, responsive) ? 'maybe' : 'yes';
+  };
+  const stored = summarizeKey(view, key, (node) => side.includes(node));
+  const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
+  const values = isUnknown
+    ? undefined
+    : stored.siblings.map(({ value }) => shortValueText(value, 24, valuesOfKey(view, key)));
+  return { key, read: availability('get'), write: availability('put'), values };
+}
+
+/** Whether a slow or faulty disk or link could fail a request. RequestModel does not account for these faults. */
+function hasUnmodelledFault(view: ClusterView, settings: Settings, nodes: readonly NodeId[]): boolean {
+  const states = nodes.flatMap((node) => view.nodes.get(node) ?? []);
+  const diskMs = Math.max(...states.map(({ disk }) => (disk ?? settings.disk).maxMs));
+  const timeoutMs = Math.min(settings.replicaTimeoutMs, settings.requestTimeoutMs / 2);
+  const isUnreliable = ({ loss, latency }: LinkSettings) => loss > 0 || 2 * latency.maxMs + 3 * diskMs >= timeoutMs;
+  return (
+    states.some(({ full, rebuilding }) => full !== undefined || rebuilding !== undefined) ||
+    states.some(({ hintsHeld }) => hintsHeld >= settings.hintLimit) ||
+    isUnreliable(settings.link) ||
+    (settings.interDcLink !== undefined && isUnreliable(settings.interDcLink)) ||
+    [...view.links.changed.values()].some(
+      ({ from, to, link }) => isUnreliable(link) && nodes.includes(from) && nodes.includes(to),
+    )
+  );
+}
+
+export function availabilityLabel(op: 'read' | 'write', { [op]: availability, quorum }: SideSummary): string {
+  if (quorum !== undefined && availability !== 'hidden') {
+    const level = op === 'read' ? `R=${quorum.r}` : `W=${quorum.w}`;
+    return `${level} ${{ yes: 'works', no: 'fails', maybe: 'may fail' }[availability]}`;
+  }
+  return { yes: `can ${op}`, no: `cannot ${op}`, maybe: `${op} may fail`, hidden: `${op}: ?` }[availability];
+}
+
+export const storedValuesText = ({ values }: SideSummary): string =>
+  values === undefined ? 'value not in the trace' : values.join(' | ') || 'no value';

@@ -1,0 +1,409 @@
+// Builds the data that the ring diagram draws, from the cluster view, ring geometry and selection.
+import { useMemo } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import type { Settings } from '../../../../trace/events/event';
+import type { Beat } from '../../../../trace/story/beat';
+import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { Size } from '../../../browser/use-size';
+import { useLab, useViewSelector } from '../../../context/lab-context';
+import { colourIndexOf, useNodes } from '../../../context/nodes';
+import { useIsFirstScreen } from '../../../context/use-first-screen';
+import { datacenterNames, nodesOfDatacenter } from '../../../selectors/datacenters';
+import { type ActiveLesson, currentScene, useGuidedLesson, useShownLesson } from '../../../state/lesson-player';
+import type { Scene } from '../../../state/lesson-scene';
+import { labOf, useRuns } from '../../../state/runs';
+import { useStoryStore } from '../../../state/story-store';
+import { useTeaching } from '../../../state/teaching';
+import { useUiStore } from '../../../state/ui-store';
+import { type CardArea, layoutStage, nodesWithCards, placeCards } from '../geometry/card-layout';
+import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
+import { shortToken, walkPreferenceList } from '../geometry/key-walk';
+import type { Box } from '../geometry/label-placement';
+import { createMessagePaths, type MessagePaths } from '../geometry/message-paths';
+import { inDifferentGroups, type NodeGroup, orderByGroup } from '../geometry/node-groups';
+import {
+  angleOf,
+  evenAngles,
+  MAX_SINGLE_NODES,
+  nodePoints,
+  type Point,
+  pointAtAngle,
+  type RangeArc,
+  type RingLayout,
+  rangeArcs,
+} from '../geometry/ring-geometry';
+import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
+import { computeHeatSlices, type HeatSlice } from './heat';
+import { listStoredKeys } from './keys-held';
+import { linksToShow, type ShownLink } from './link-lines';
+import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
+import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
+import { partitionSides } from './partition-sides';
+import type { KeyReplicas } from './replica-labels';
+import { type SuspicionLine, suspicionLines } from './suspicion-lines';
+import { useStableValue } from './use-stable-value';
+
+type Ring = ReturnType<typeof ringOf>;
+
+/** The part of the diagram that changes only with membership, partitions or container size. */
+export interface RingFrame {
+  readonly ring: Ring;
+  readonly nodes: readonly NodeId[];
+  /** The nodes that can have a card. They include those removed while down, which can be started to hand off data. */
+  readonly hosts: readonly NodeId[];
+  /** A node that has left the cluster but is still drawn, because a lesson step shows its range transfers. */
+  readonly departed: NodeId | undefined;
+  /** The nodes' angles, in clockwise order. */
+  readonly angles: ReadonlyMap<NodeId, number>;
+  /** True if each node is drawn at the position of its only token. Otherwise the nodes are evenly spaced. */
+  readonly isAtTokens: boolean;
+  /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
+  readonly hasBand: boolean;
+  /** Whether the ring is small, e.g. beside another view, and so has no cards. */
+  readonly isCompact: boolean;
+  /** Empty unless the network is partitioned. */
+  readonly sides: readonly NodeGroup[];
+  /** Empty unless there are several datacenters. */
+  readonly datacenters: readonly NodeGroup[];
+  /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
+  readonly groups: readonly NodeGroup[];
+  readonly cards: CardArea | undefined;
+  readonly indexOf: (node: NodeId) => number;
+  readonly arcs: readonly RangeArc[];
+  /** The token ranges that the current node join or removal moves to a new owner. */
+  readonly moves: readonly MovingArc[];
+  readonly layout: RingLayout;
+  readonly points: ReadonlyMap<NodeId, Point>;
+  readonly paths: MessagePaths;
+  /** The replication factor N. */
+  readonly copies: number;
+}
+
+export interface KeyDot {
+  readonly key: string;
+  readonly at: Point;
+  readonly siblings: boolean;
+}
+
+export interface SelectedKeyScene {
+  readonly name: string;
+  /** False if a student may have typed the name and it must stay hidden. */
+  readonly isNamed: boolean;
+  readonly token: string;
+  /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
+  readonly marks: KeyMarks | undefined;
+  readonly replicas: KeyReplicas;
+}
+
+export interface RingScene {
+  readonly links: readonly ShownLink[];
+  readonly suspicions: readonly SuspicionLine[];
+  readonly dots: readonly KeyDot[];
+  /** The beat that the caption describes. */
+  readonly beat: Beat | undefined;
+  /** The followed request, while it is open or the caption describes it. */
+  readonly request: RequestView | undefined;
+  readonly parts: ReadonlyMap<NodeId, Participation>;
+  /** The nodes that stand out: those of the beat, or else of the request. */
+  readonly active: ReadonlySet<NodeId>;
+  /** How a ring change is drawn: as a few named keys, or in a lesson as one arrow per finished transfer. */
+  readonly transfers: 'keys' | 'arrows' | undefined;
+  /** The node whose join the caption announces. Its ranges stand out. */
+  readonly joined: NodeId | undefined;
+  /** True while a live class hides what students typed. */
+  readonly hidesUserText: boolean;
+  /** The buttons on the cards. A lesson step has none, and a first visit only the power buttons. */
+  readonly controls: 'none' | 'power' | 'all';
+  /** The slots of the nodes that have a card. */
+  readonly slots: ReadonlyMap<NodeId, Box>;
+  /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
+  readonly quorums: readonly Quorum[];
+  readonly selectedKey: SelectedKeyScene | undefined;
+  /** A heat map that replaces the nodes. Set only when there are too many nodes to draw individually. */
+  readonly heat: readonly HeatSlice[] | undefined;
+}
+
+const MAX_KEY_DOTS = 400;
+/** Nodes drawn at their tokens are unevenly spaced, so they are sized for a cluster this many times larger. */
+const PLACES_PER_TOKEN = 1.5;
+const MAX_FALLBACK_BADGES = 3;
+const MAX_TRANSFER_ARROWS = 6;
+const TOOLBAR_WIDTH = { plain: 300, withMenu: 410 };
+/** A cluster of more nodes may need the toolbar's menu of all nodes. */
+const MAX_NODES_WITHOUT_MENU = 7;
+
+/** What the current lesson step shows. Undefined outside a lesson's steps. */
+export function useLessonStepScene(): Scene | undefined {
+  const lesson = useGuidedLesson();
+  return lesson && currentScene(lesson);
+}
+
+export function useRingFrame(
+  size: Size | undefined,
+  view: ClusterView,
+  scale: number,
+  compact: boolean,
+): RingFrame | undefined {
+  const lab = useLab();
+  const { config } = lab;
+  const step = useLessonStepScene();
+  const members = useNodes();
+  const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
+  const departed = sources.find((source) => !view.nodes.has(source));
+  const nodes = useMemo(
+    () =>
+      departed === undefined
+        ? members
+        : [...members, departed].sort((a, b) => colourIndexOf(lab, a) - colourIndexOf(lab, b)),
+    [members, departed, lab],
+  );
+  const withRemoved = useNodes({ withRemoved: true });
+  const hosts = step === undefined ? withRemoved : nodes;
+  const { changes, change } = view.ring;
+  const facts = useMemo(() => {
+    const ring = ringOf(config, changes);
+    const next = change === undefined ? undefined : ringOf(config, [...changes, change]);
+    return {
+      ring,
+      next,
+      arcs: rangeArcs(ring.tokens),
+      moves: next === undefined ? [] : arcsMovedByRingChange(ring, next),
+      copies: config.n,
+    };
+  }, [config, changes, change]);
+  const datacenters = useStableValue(nodes.length > MAX_SINGLE_NODES ? [] : datacenterGroups(config, view));
+  const sides = useStableValue(
+    nodes.length > MAX_SINGLE_NODES
+      ? []
+      : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
+  );
+  const isPartHidden = (part: string) => step?.hide?.includes(part) === true;
+  const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
+  const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
+  // A lesson step ends on a still picture, which may compare what two clients received.
+  const clientCards = step !== undefined && hasSeveralClients(lab.trace.latest()) ? 2 : 1;
+  const hasMenu = datacenters.length > 0 || hosts.length > MAX_NODES_WITHOUT_MENU;
+  const toolbarWidth = hasControls(step) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
+  return useMemo(() => {
+    if (size === undefined) return undefined;
+    const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
+    const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
+    const nodesOnLeft = isAtTokens
+      ? facts.ring.tokens.filter(({ token }) => angleOf(token) > Math.PI).length
+      : Math.floor((nodes.length - 1) / 2);
+    const style = { hasBand, nodeScale: scale, isCompact: compact };
+    const { layout, cards } = layoutStage(size, {
+      ...style,
+      places,
+      nodeCards: hosts.length,
+      nodesOnLeft,
+      clientCards,
+      toolbarWidth,
+    });
+    const datacenterOf = (node: NodeId) => datacenters.findIndex((group) => group.nodes.includes(node));
+    const angles = isAtTokens
+      ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
+      : evenAngles(
+          orderByGroup(
+            nodes.toSorted((a, b) => datacenterOf(a) - datacenterOf(b)),
+            sides,
+          ),
+        );
+    const groups = sides.length > 0 ? sides : datacenters;
+    const points = nodePoints(layout, nodes, angles);
+    const paths = createMessagePaths(points, layout.nodeRadius);
+    const indexOf = (node: NodeId) => Math.max(0, colourIndexOf(lab, node));
+    return {
+      ...facts,
+      nodes,
+      hosts,
+      departed,
+      angles,
+      isAtTokens,
+      hasBand,
+      isCompact: cards === undefined,
+      sides,
+      datacenters,
+      groups,
+      cards,
+      indexOf,
+      layout,
+      points,
+      paths,
+    };
+  }, [
+    facts,
+    size,
+    nodes,
+    departed,
+    datacenters,
+    sides,
+    scale,
+    lab,
+    hasBand,
+    hosts,
+    compact,
+    clientCards,
+    toolbarWidth,
+  ]);
+}
+
+const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
+
+const hasSeveralClients = ({ requests }: ClusterView): boolean =>
+  new Set([...requests.recent.values()].flatMap(({ client }) => client ?? [])).size > 1;
+
+/** If there are too many links to draw, only those of the `focus` node are drawn. */
+export function useRingScene(
+  frame: RingFrame | undefined,
+  view: ClusterView,
+  focus: NodeId | undefined,
+): RingScene | undefined {
+  const selectedKey = useUiStore((ui) => ui.selectedKey);
+  const selectedRequest = useUiStore((ui) => ui.selectedRequest);
+  const lesson = useGuidedLesson();
+  const isLesson = useShownLesson() !== undefined;
+  const hidesUserText = useTeaching(({ hidesStudentText }) => hidesStudentText) && !isLesson;
+  const isFirstScreen = useIsFirstScreen();
+  const selectedNode = useUiStore((ui) => ui.selectedNode);
+  const lab = useLab();
+  // The story and the dialogs are about the displayed run, not one that is compared with it.
+  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const beat = useStoryStore(({ current }) => (isShown ? current : undefined));
+  const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
+  if (frame === undefined) return undefined;
+  const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
+  const inFocus = requestInFocus(view, beat?.request ?? selectedRequest, followedKey);
+  const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
+  // Ignore a request from an earlier lesson step, unless it is selected.
+  const request =
+    inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
+  const namedKey = followedKey ?? (hidesUserText ? undefined : request?.key);
+  // A partition is about what each side holds, so it shows a key even if none is selected.
+  const shownKey = namedKey ?? (frame.sides.length > 0 && lesson === undefined ? lastRequestedKey(view) : undefined);
+  const step = lesson && currentScene(lesson);
+  const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
+  const parts = participantsOf(request);
+  const hidesBeliefs = frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
+  const isNamed = !hidesUserText || namedKey !== undefined;
+  const key =
+    shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
+  return {
+    links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
+    suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),
+    heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
+    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
+    beat,
+    request: followed,
+    parts,
+    // Between a lesson's movements, emphasis could give away which node to choose.
+    active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
+    transfers: view.transfers.size === 0 ? undefined : transferStyle(view, ringBeat, step),
+    joined:
+      ringBeat?.kind === 'ring-changed'
+        ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
+        : undefined,
+    hidesUserText,
+    controls: !hasControls(step) ? 'none' : isFirstScreen || !isShown ? 'power' : 'all',
+    slots: cardSlots(frame, view, selectedNode, key?.replicas),
+    quorums: step?.highlight.includes('quorum') ? latestQuorums(view, shownKey) : [],
+    selectedKey: key,
+  };
+}
+
+const lastRequestedKey = ({ requests }: ClusterView): string | undefined =>
+  [...requests.recent.values()].findLast(({ request }) => !isLoadRequest(request))?.key;
+
+/** If not all cards fit, the selected node, the key's replicas, hint holders and stopped nodes have them. */
+function cardSlots(frame: RingFrame, view: ClusterView, selected: NodeId | undefined, replicas?: KeyReplicas) {
+  const { cards, hosts, layout, points } = frame;
+  if (cards === undefined) return new Map<NodeId, Box>();
+  const wanted = [
+    selected,
+    ...(replicas?.home ?? []),
+    ...(replicas?.fallbacks ?? []),
+    ...hosts.filter((node) => view.nodes.get(node)?.state !== 'live' || view.nodes.get(node)?.paused),
+    ...hosts.filter((node) => view.nodes.get(node)?.hintsHeld),
+    // Rows have their room in any case.
+    ...(cards.kind === 'rows' ? hosts : []),
+  ];
+  return placeCards(cards, layout, nodesWithCards(hosts, wanted, cards.capacity), points);
+}
+
+function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
+  const isSubject = step?.panels.includes('transfers') === true;
+  if (ring.change !== undefined) return 'keys';
+  if (isSubject && [...transfers.values()].filter(({ keys }) => keys > 0).length <= MAX_TRANSFER_ARROWS)
+    return 'arrows';
+  return isSubject || (ringBeat !== undefined && ring.joining.length + ring.leaving.length === 0) ? 'keys' : undefined;
+}
+
+/** Suspicion across a partition is expected, so it is drawn only for the focused node. */
+const visibleSuspicionLines = ({ points, layout, sides }: RingFrame, view: ClusterView, focus: NodeId | undefined) =>
+  suspicionLines(points, layout.nodeRadius, view, focus).filter(
+    ({ believer, subject }) => subject === focus || !inDifferentGroups(sides, believer, subject),
+  );
+
+function layoutKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+  if (view.versions.size > MAX_KEY_DOTS) return [];
+  return listStoredKeys(view).map(({ key, siblings }) => ({
+    key,
+    at: pointAtAngle(layout.centre, layout.inner - 6, angleOf(ring.placeOf(ring.tokenOf(key)))),
+    siblings,
+  }));
+}
+
+function selectedKeyScene(
+  frame: RingFrame,
+  name: string,
+  request: RequestView | undefined,
+  view: ClusterView,
+  lesson: ActiveLesson | undefined,
+): Omit<SelectedKeyScene, 'isNamed'> {
+  const token = frame.ring.tokenOf(name);
+  const order = frame.ring.walk(token);
+  const fallbacks = [...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder);
+  const involvedNodes = new Set<NodeId>([
+    ...(request?.key === name ? request.targets.map((target) => target.node) : []),
+    ...fallbacks,
+  ]);
+  const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
+  // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
+  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
+  const stops =
+    isOpen && frame.hasBand && !view.versions.has(name)
+      ? 0
+      : Math.max(frame.copies, Math.min(farthest, frame.copies + MAX_FALLBACK_BADGES));
+  const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
+  const hidden = (lesson && currentScene(lesson).hide) ?? [];
+  return {
+    name,
+    token: hidden.includes('hash') ? '' : tokenText(frame.ring, token),
+    replicas: { home: order.slice(0, Math.min(stops, frame.copies)), fallbacks },
+    marks: frame.hasBand && !frame.isCompact ? layoutKeyMarks(frame.layout, walk) : undefined,
+  };
+}
+
+/** Formats the key's token, or its remainder under `modulo` placement. */
+const tokenText = ({ slotOf, tokens }: Ring, token: bigint): string =>
+  slotOf === undefined ? shortToken(token) : `mod ${tokens.length} = ${slotOf(token)}`;
+
+/** The longest name of a partition side. */
+const MAX_NAME_LENGTH = 12;
+
+function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeGroup[] {
+  const groups = datacenterNames(settings)
+    .map((name) => ({ name, shortName: `${name.slice(0, 3)}…`, nodes: nodesOfDatacenter(view, name) }))
+    .filter(({ nodes }) => nodes.length > 0);
+  return groups.length > 1 ? groups : [];
+}
+
+/** Names a side of a partition after its datacenters, if it contains only whole datacenters. */
+function withDatacenterName(side: NodeGroup, datacenters: readonly NodeGroup[]): NodeGroup {
+  const present = datacenters.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
+  const name = present.map((dc) => dc.name).join(' + ');
+  const isWhole = present.flatMap(({ nodes }) => nodes).length === side.nodes.length;
+  return isWhole && name.length <= MAX_NAME_LENGTH ? { ...side, name, shortName: name } : side;
+}
