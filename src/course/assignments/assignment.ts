@@ -1,8 +1,9 @@
 // Defines an assignment's file and link formats (docs/formats.md), and derives each student's tasks.
 
 import { z } from 'zod';
+import { assertUnreachable } from '../../base/assert';
 import { hexOf, utf8 } from '../../base/bytes';
-import { LabError } from '../../base/lab-error';
+import { LabError, thrownMessage } from '../../base/lab-error';
 import { sha256Of } from '../../base/sha256';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
@@ -14,6 +15,8 @@ import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
+import { validateLesson } from '../lessons/lesson';
+import { getProblemKind } from '../problems/index';
 
 const FORMAT = 'ringside-assignment';
 const MAX_ITEMS = 100;
@@ -37,11 +40,26 @@ export const itemSchema = z.discriminatedUnion('kind', [
     /** The recorded solution. Only the teacher's file has it. */
     solution: exactObject('field', { commands: storedCommands, until: z.int().min(0) }).optional(),
   }),
+  exactObject('field', {
+    kind: z.literal('problem'),
+    ...common,
+    /** The kind of problem, and the version of its generator. */
+    problem: slug,
+    version: z.int().min(1),
+    /** The teacher's numbers, as typed in the form. Without them, each student gets generated ones. */
+    numbers: z.record(z.string(), z.string().max(2000)).optional(),
+  }),
+  /** `lesson` is the content of a teacher's lesson file. */
+  exactObject('field', {
+    kind: z.literal('own-lesson'),
+    ...common,
+    lesson: z.looseObject({ name: z.string(), title: z.string() }),
+  }),
 ]);
 
 export const assignmentSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal(1, 'is not supported: this Ringside reads version 1'),
+  version: z.literal([1, 2], 'is not supported: this Ringside reads versions 1 and 2'),
   id: slug,
   title: z.string().trim().min(1, 'must not be empty').max(120),
   hints: z.enum(['all', 'all-but-last', 'none']).default('all'),
@@ -52,9 +70,10 @@ export type Assignment = z.output<typeof assignmentSchema>;
 export type Item = Assignment['items'][number];
 /** An item that the student solves by sending commands to a cluster. */
 export type TaskItem = Extract<Item, { kind: 'exercise' | 'custom' }>;
+export type ProblemItem = Extract<Item, { kind: 'problem' }>;
 
 type Entries = readonly { readonly name: string; readonly title: string }[];
-export const CATALOGUE: Readonly<Record<Exclude<Item['kind'], 'custom'>, Entries>> = {
+export const CATALOGUE: Readonly<Record<'exercise' | 'code' | 'lesson', Entries>> = {
   exercise: EXERCISES,
   code: CODING_EXERCISES,
   lesson: LESSONS as Entries,
@@ -81,10 +100,30 @@ export const currentItemKey = (item: Item): string => itemKey({ kind: item.kind,
 
 /** Throws LabError `bad-assignment` for an unknown name. */
 export function itemTitle(item: Item): string {
-  if (item.kind === 'custom') return item.definition.title;
+  switch (item.kind) {
+    case 'exercise':
+      return catalogueTitle(item);
+    case 'code':
+      return `Coding: ${catalogueTitle(item)}`;
+    case 'lesson':
+      return `Lesson: ${catalogueTitle(item)}`;
+    case 'custom':
+      return item.definition.title;
+    case 'own-lesson':
+      return `Lesson: ${item.lesson.title}`;
+    case 'problem': {
+      const number = /-(\d+)$/.exec(item.name)?.[1];
+      return `Problem: ${getProblemKind(item.problem).title}${number === undefined ? '' : ` (${number})`}`;
+    }
+    default:
+      return assertUnreachable(item);
+  }
+}
+
+function catalogueTitle(item: Extract<Item, { kind: keyof typeof CATALOGUE }>): string {
   const entries = CATALOGUE[item.kind];
   const title = entries.find(({ name }) => name === currentItemName(item))?.title;
-  if (title !== undefined) return { exercise: title, code: `Coding: ${title}`, lesson: `Lesson: ${title}` }[item.kind];
+  if (title !== undefined) return title;
   const names = entries.map(({ name }) => name);
   throw new LabError(
     'bad-assignment',
@@ -101,6 +140,7 @@ export function parseAssignment(text: string): Assignment {
   const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
   const keys = assignment.items.map(currentItemKey);
   for (const [i, item] of assignment.items.entries()) {
+    checkContents(item);
     const title = itemTitle(item);
     if (keys.indexOf(currentItemKey(item)) < i)
       throw new LabError('bad-assignment', `Invalid assignment: “${title}” is listed twice.`);
@@ -108,17 +148,40 @@ export function parseAssignment(text: string): Assignment {
   return assignment;
 }
 
-export const assignmentText = (assignment: Assignment): string => `${JSON.stringify(assignment, undefined, 2)}\n`;
+function checkContents(item: Item): void {
+  try {
+    if (item.kind === 'own-lesson') validateLesson(item.lesson);
+    if (item.kind !== 'problem') return;
+    const kind = getProblemKind(item.problem);
+    if (item.version !== kind.version)
+      throw new LabError(
+        'bad-problem',
+        `It needs version ${item.version} of its generator, and this Ringside has version ${kind.version}.`,
+      );
+    if (item.numbers !== undefined) kind.fromTexts(item.numbers);
+  } catch (cause) {
+    throw new LabError('bad-assignment', `Invalid assignment: item '${item.name}': ${thrownMessage(cause)}`, { cause });
+  }
+}
+
+/** Sets the lowest version that has all the items' kinds, so that earlier releases read what they can. */
+const withLowestVersion = (assignment: Assignment): Assignment => ({
+  ...assignment,
+  version: assignment.items.some(({ kind }) => kind === 'problem' || kind === 'own-lesson') ? 2 : 1,
+});
+
+export const assignmentText = (assignment: Assignment): string =>
+  `${JSON.stringify(withLowestVersion(assignment), undefined, 2)}\n`;
 
 /** Returns the students' URL fragment, which omits recorded solutions. Throws LabError `long-link`. */
 export function assignmentLink(assignment: Assignment): string {
   const items = assignment.items.map((item) => ({ ...item, solution: undefined }));
   try {
-    return encodeLinkParameter('assignment', JSON.stringify({ ...assignment, items }));
+    return encodeLinkParameter('assignment', JSON.stringify({ ...withLowestVersion(assignment), items }));
   } catch (cause) {
     throw new LabError(
       'long-link',
-      'This assignment is too large for a link. Shorten the setups of its custom exercises, or split it.',
+      'This assignment is too large for a link. Shorten its custom exercises or lessons, or split it.',
       { cause },
     );
   }

@@ -70,7 +70,7 @@ export const pickAnswerFields = ({ choice, variant, held, tried, until, commands
 /** Builds a result file from an answer. The exercise and its rules always come from `assignment`. */
 export const resultFileFromAnswer = (
   assignment: Assignment,
-  item: Exclude<Item, { kind: 'lesson' }>,
+  item: Extract<Item, { kind: 'code' | 'exercise' | 'custom' }>,
   studentId: string,
   given: Answer,
 ): string =>

@@ -1,4 +1,5 @@
 // Rejects an assignment unless a known solution solves each of its exercises.
+import { assertUnreachable } from '../../base/assert';
 import { labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
@@ -6,7 +7,7 @@ import type { StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS, prepareGrading } from '../grading/grading';
 import { referenceAttempt, solvabilityProblem } from '../grading/solvability';
 import { requireTask } from '../grading/task';
-import { type Assignment, itemTitle, studentTaskLink, type TaskItem } from './assignment';
+import { type Assignment, type Item, itemTitle, studentTaskLink, type TaskItem } from './assignment';
 
 const SAMPLED_VARIANTS = 20;
 
@@ -30,13 +31,27 @@ export function knownSolutionFor(assignment: Assignment, item: TaskItem, student
  * test suite covers.
  */
 export async function verifyAssignment(assignment: Assignment): Promise<void> {
-  for (const item of assignment.items) {
-    if (item.kind === 'lesson' || item.kind === 'code') continue;
-    if (item.kind === 'exercise' && item.settings === undefined && item.allow === undefined) continue;
+  for (const item of assignment.items.filter(needsReplay)) {
     await prepareGrading();
     const problem = findItemProblem(assignment, item);
     if (problem !== undefined)
       throw new LabError('bad-assignment', `“${itemTitle(item)}” cannot be assigned. ${problem}`);
+  }
+}
+
+function needsReplay(item: Item): item is TaskItem {
+  switch (item.kind) {
+    case 'custom':
+      return true;
+    case 'exercise':
+      return item.settings !== undefined || item.allow !== undefined;
+    case 'lesson':
+    case 'own-lesson':
+    case 'code':
+    case 'problem':
+      return false;
+    default:
+      return assertUnreachable(item);
   }
 }
 

@@ -1,5 +1,8 @@
-// Web Worker that plays and narrates a lesson. That work would block the main thread for too long.
+// Web Worker that plays and narrates a lesson, or plays a script. That work would block the main thread for too long.
 
+import { create } from '../../lab/node-lab';
+import { captureRun, type Run } from '../../lab/runs/run-file';
+import { parseScript, runScript } from '../../lab/scripts/script';
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
@@ -29,6 +32,13 @@ const narrator = {
       differences,
       reading,
     };
+  },
+  /** Plays a script file as the command line does, and returns its run. */
+  async playScript(text: string): Promise<Run> {
+    const { script, where } = parseScript(text);
+    const lab = await create(script.config, { seed: script.seed ?? 1 });
+    await runScript(lab, script, where);
+    return captureRun(lab);
   },
   attempt: (text: string, step: number, moves: ReadonlyMap<number, readonly Move[]>) =>
     narrateAttempt(parseLesson(text).lesson, step, moves),

@@ -1,5 +1,5 @@
 // Marks a student's answers to a problem, and explains the first wrong one.
-import { readAnswer, type Values } from './answers';
+import { answerText, readAnswer, type Values } from './answers';
 import type { Part, Problem } from './problem';
 
 export interface Marking {
@@ -26,6 +26,10 @@ export function markAnswers({ parts }: Problem, typed: readonly string[]): Marki
     mistake: text === undefined ? undefined : { part: first, text },
   };
 }
+
+/** Returns the right answer to each part, as a student could type it. */
+export const answerKey = ({ parts }: Problem): string[] =>
+  parts.map(({ format, expected }) => answerText(format, expected));
 
 /** Returns the index at which two lists first differ, or their length if they are equal. */
 export function commonPrefix(a: Values, b: Values): number {

@@ -61,6 +61,8 @@ export type FormTexts = Readonly<Record<string, string>>;
 
 export interface FormField<Value> {
   readonly label: string;
+  /** Set if the text has one entry a line. */
+  readonly isList?: true;
   /** Throws LabError `bad-problem`. */
   readonly read: (text: string) => Value;
   readonly write: (value: Value) => string;
@@ -85,7 +87,7 @@ interface Definition<Numbers> extends About {
 
 export interface ProblemKind<Numbers = unknown> extends About {
   /** Empty if the kind takes no numbers from a teacher. */
-  readonly fields: readonly { readonly name: string; readonly label: string }[];
+  readonly fields: readonly { readonly name: string; readonly label: string; readonly isList: boolean }[];
   readonly examples: Readonly<Record<string, FormTexts>>;
   numbersOf(seed: number): Numbers;
   generated(seed: number): Problem;
@@ -102,7 +104,7 @@ export function defineKind<Numbers>(definition: Definition<Numbers>): ProblemKin
   return {
     ...about,
     examples,
-    fields: fields.map(([name, { label }]) => ({ name, label })),
+    fields: fields.map(([name, { label, isList = false }]) => ({ name, label, isList })),
     numbersOf,
     generated: (seed) => pose(numbersOf(seed)),
     textsOf(seed) {

@@ -3,14 +3,13 @@ import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import { validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
-import { type AnswerFormat, answerText, readAnswer } from './answers';
+import { type AnswerFormat, readAnswer } from './answers';
 import { demonstrationOf } from './demonstration';
 import { getProblemKind, PROBLEM_KINDS } from './index';
-import { markAnswers } from './marking';
-import type { FormTexts, Problem } from './problem';
+import { answerKey, markAnswers } from './marking';
+import type { FormTexts } from './problem';
 import { answersOfCluster } from './testing/cluster-answers';
 
-const keyOf = ({ parts }: Problem): string[] => parts.map(({ format, expected }) => answerText(format, expected));
 const names = ['A', 'B', 'C'];
 const RING = { range: '0 to 63', nodes: 'A 22 51, B 5, C 45 58, D 13', keys: 'lamp 41', n: '3' };
 
@@ -71,10 +70,10 @@ describe.each(PROBLEM_KINDS)('$name', (kind) => {
   it('accepts its answer key, and explains the answers of other variants', () => {
     const problems = [1, 2, 3, 4, 5, 6].map((seed) => kind.generated(seed));
     for (const problem of problems) {
-      expect(markAnswers(problem, keyOf(problem))).toMatchObject({ score: 1, mistake: undefined });
+      expect(markAnswers(problem, answerKey(problem))).toMatchObject({ score: 1, mistake: undefined });
       for (const other of problems)
-        for (const [i, typed] of keyOf(other).slice(0, problem.parts.length).entries()) {
-          const { mistake } = markAnswers(problem, keyOf(problem).with(i, typed));
+        for (const [i, typed] of answerKey(other).slice(0, problem.parts.length).entries()) {
+          const { mistake } = markAnswers(problem, answerKey(problem).with(i, typed));
           if (mistake !== undefined) expect(mistake.text).toMatch(/^(?!.*(undefined|NaN)).{10,}\.$/);
         }
     }
@@ -103,7 +102,7 @@ it.each([
 ])('%s presents %s', async (name, title, answers) => {
   const kind = getProblemKind(name);
   const problem = kind.fromTexts(kind.examples[title] ?? {});
-  expect(keyOf(problem).join('; ')).toBe(answers);
+  expect(answerKey(problem).join('; ')).toBe(answers);
   expect(await answersOfCluster(kind, problem, 1)).toEqual(problem.parts.map(({ expected }) => expected));
 });
 
@@ -114,6 +113,7 @@ it.each<[string, FormTexts]>([
   ],
   ['sloppy-quorum', { ...RING, w: '1', down: 'C, A', cut: 'B' }],
   ['compare-clocks', { nodes: 'b, A', x: 'A:2', y: 'b:30' }],
+  ['compare-clocks', { nodes: 'A B', x: 'A2 B1', y: '2 1' }],
   ['quorum-sizes', { n: '1', quorum: 'r=1' }],
 ])('the cluster agrees on %s with the numbers %j', async (name, texts) => {
   const problem = getProblemKind(name).fromTexts(texts);
@@ -136,7 +136,7 @@ it.each<[string, FormTexts, string]>([
 // Submissions are graded by generating their problems again. If this fails, give the changed kind a new version.
 it('a version fixes what each seed generates', () => {
   const digests = PROBLEM_KINDS.map((kind) => {
-    const variants = [1, 2, 3, 2 ** 40].map((seed) => [kind.numbersOf(seed), keyOf(kind.generated(seed))]);
+    const variants = [1, 2, 3, 2 ** 40].map((seed) => [kind.numbersOf(seed), answerKey(kind.generated(seed))]);
     return `${kind.name} ${kind.version} ${hexOf(sha256Of(utf8(JSON.stringify(variants)))).slice(0, 8)}`;
   });
   expect(digests).toMatchInlineSnapshot(`

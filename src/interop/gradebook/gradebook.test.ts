@@ -3,6 +3,7 @@ import { zipSync } from 'fflate';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
+import { assignmentText, type Item, parseAssignment } from '../../course/assignments/assignment';
 import { submissionText } from '../../course/assignments/submission';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../../course/assignments/testing/simulated-students';
 import { CODING_EXERCISES } from '../../course/content/coding/index';
@@ -36,6 +37,34 @@ function fill(text: string, gradebook: Gradebook, column?: string) {
   const sheet = parseSheet(utf8(text));
   return fillSheet(sheet, findGradeColumn(sheet, 'Quorums', column), gradebook);
 }
+
+describe('problems', () => {
+  const generated = { kind: 'problem', name: 'a', points: 4, problem: 'quorum-sizes', version: 1 } as const;
+  const own = { ...generated, name: 'b', points: 3, numbers: { n: '5', quorum: 'W = 3' } };
+  const assignment = assignmentOf(generated, own);
+  const solved = () => JSON.parse(solvedSubmission(assignment, 'Ann', 'a1'));
+  const pointsOf = async (submission: unknown) =>
+    (await grade({ 'a.json': JSON.stringify(submission) }, assignment)).students[0]?.items.map(({ points }) => points);
+
+  it('earn partial credit from their answers alone', async () => {
+    const submission = solved();
+    expect(await pointsOf(submission)).toEqual([4, 3]);
+    Object.assign(submission.work['problem/b'].solution, { answers: ['3', '2', '?'], score: 1, points: 3 });
+    submission.work['problem/a'].solution.answers = 'all right';
+    expect(await pointsOf(submission)).toEqual([0, 2]);
+  });
+
+  it('earn nothing with another student’s answers', async () => {
+    expect(await pointsOf({ ...solved(), student: { name: 'Bo', id: 'b2' } })).toEqual([0, 0]);
+  });
+
+  it('need version 2 of the assignment format, a known generator and valid numbers', () => {
+    const reread = (item: Item) => parseAssignment(assignmentText(assignmentOf(item)));
+    expect([reread(own).version, reread(LESSON).version]).toEqual([2, 1]);
+    expect(() => reread({ ...generated, version: 2 })).toThrow('needs version 2 of its generator');
+    expect(() => reread({ ...own, numbers: { n: '2', quorum: 'W = 3' } })).toThrow('W must not exceed N');
+  });
+});
 
 it.each([
   ['doejane_LATE_1234_98765_a_1_2_b.json', 'Canvas', '1234'],

@@ -1,13 +1,16 @@
 // Grades a class's submissions against the teacher's assignment file, giving each student points, feedback and flags.
+import { assertUnreachable } from '../../base/assert';
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
+import { gradeProblem } from '../../course/assignments/assigned-problem';
 import {
   type Assignment,
   type Item,
   itemKey,
   itemTitle,
   normalizeStudentId,
+  roundPoints,
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
@@ -99,7 +102,8 @@ export async function gradeClass(
   return { assignment, students: withFlags(assignment, students), files };
 }
 
-type UnscoredItem = Omit<ItemGrade, 'points'>;
+/** `points` is set if the item earns partial credit. */
+type UnscoredItem = Omit<ItemGrade, 'points'> & { readonly points?: number };
 
 function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: Upload): UnscoredItem | undefined {
   if (submission === undefined) return undefined;
@@ -107,15 +111,32 @@ function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: 
   const answer = solution ?? attempt;
   const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '', result: undefined };
   if (answer === undefined) return { ...base, status: 'missing', reason: 'Not done.' };
-  if (item.kind === 'lesson') return { ...base, status: 'solved' };
-  return { ...base, status: 'ungraded', result: resultFileFromAnswer(assignment, item, submission.student.id, answer) };
+  const studentId = submission.student.id;
+  switch (item.kind) {
+    case 'lesson':
+    case 'own-lesson':
+      return { ...base, status: 'solved' };
+    case 'problem': {
+      const { score, reason } = gradeProblem({ assignment, item, studentId }, answer);
+      return { ...base, status: score === 1 ? 'solved' : 'failed', reason, points: roundPoints(score * item.points) };
+    }
+    case 'code':
+    case 'exercise':
+    case 'custom':
+      return { ...base, status: 'ungraded', result: resultFileFromAnswer(assignment, item, studentId, answer) };
+    default:
+      return assertUnreachable(item);
+  }
 }
 
 function buildStudentGrade(
   { path, participant, submission, note }: Upload,
   unscored: readonly UnscoredItem[],
 ): StudentGrade {
-  const items = unscored.map((item) => ({ ...item, points: item.status === 'solved' ? item.maxPoints : 0 }));
+  const items = unscored.map((item) => ({
+    ...item,
+    points: item.points ?? (item.status === 'solved' ? item.maxPoints : 0),
+  }));
   const isComplete = submission !== undefined && items.every(({ status }) => status !== 'ungraded');
   const student = submission?.student ?? { name: participant?.name ?? '', id: '' };
   return {

@@ -32,6 +32,7 @@ const AssignmentPage = lazyComponent(
 );
 const BuilderPage = lazyComponent(async () => (await import('../features/assignments/builder-page')).BuilderPage);
 const GradingPage = lazyComponent(async () => (await import('../features/gradebook/grading-page')).GradingPage);
+const ProblemPage = lazyComponent(async () => (await import('../features/problems/problem-page')).ProblemPage);
 const HandoutPage = lazyComponent(async () => (await import('../features/course/handout-page')).HandoutPage);
 
 export function App() {
@@ -50,6 +51,7 @@ export function App() {
       {route.is === 'course' && !opensLesson && <CoursePage />}
       {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
       {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
+      {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}
       {route.is === 'builder' && <BuilderPage />}
       {route.is === 'grading' && <GradingPage />}
       {route.is === 'handout' && <HandoutPage name={route.lesson} />}

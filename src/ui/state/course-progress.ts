@@ -43,6 +43,9 @@ const loadProgress = (): Progress => readStored(STORAGE_KEY, storedSchema) ?? NO
 
 export const useProgress = create<Progress>()(loadProgress);
 
+/** The name under which a teacher's own lesson counts as done. It cannot be that of a built-in lesson. */
+export const assignedLessonName = (assignmentRoute: string, lesson: string): string => `${assignmentRoute}/${lesson}`;
+
 export const markLessonDone = (lesson: string): void => addProgress({ lessons: [lesson] });
 
 export const markExerciseSolved = (exercise: string, solved: { readonly commands: number }): void =>

@@ -8,11 +8,12 @@ import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import type { Run } from '../../lab/runs/run-file';
-import { currentHash } from '../browser/address';
+import { currentHash, navigate } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast, withErrorToast } from '../browser/toast';
-import { markLessonDone, markTask, recordPrediction } from './course-progress';
+import { assignedLessonName, markLessonDone, markTask, recordPrediction } from './course-progress';
 import { type Scene, sceneOf, showScene } from './lesson-scene';
+import { parseBackRoute } from './routes';
 import { closeRun, labOf, openRuns, setRunRoute, useRuns } from './runs';
 import { useUiStore, type ViewPosition } from './ui-store';
 
@@ -277,6 +278,13 @@ export function leaveLesson(): void {
   closeRun(active.run, ...active.beside, ...(experimentRun === undefined ? [] : [experimentRun]));
 }
 
+/** Leaves the lesson, and returns to the problem or assignment that opened it. */
+export function leaveToOrigin(): void {
+  const back = parseBackRoute(useLessonPlayer.getState().active?.hash ?? '');
+  leaveLesson();
+  if (back !== undefined) navigate(back.hash);
+}
+
 /** Moves the playhead, but only if the lesson is displayed, so that it never disturbs another run. */
 function seekIfLessonShown({ run }: ActiveLesson, position: ViewPosition): void {
   if (shownLesson()?.run === run) useUiStore.getState().goTo(position);
@@ -363,7 +371,9 @@ async function finishLesson(active: ActiveLesson): Promise<void> {
   if (lab === undefined || useLessonPlayer.getState().active?.run !== run) return;
   const isEnd = lab.now() === recording.until;
   updateActiveLesson({ step: story.steps.length, phase: 'finished' });
+  const back = parseBackRoute(active.hash);
   if (isBuiltInLesson(active)) markLessonDone(story.name);
+  else if (back?.to === 'assignment') markLessonDone(assignedLessonName(back.hash, story.name));
   if (!endsInLaboratory(active)) return;
   const { matchesTraceHash } = await withChunkRetry(() => import('../../lab/runs/run-file'));
   if (isEnd && !matchesTraceHash(recording, await lab.traceHash()))

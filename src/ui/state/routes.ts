@@ -17,14 +17,26 @@ export const DEMO_ROUTE = lessonRoute('demo');
 export const handoutRoute = (name: string): string => `#handout=${name}`;
 export const exerciseRoute = (name: string): string => `#exercise=${name}`;
 export const codingRoute = (name: string): string => `#code=${name}`;
+export const problemRoute = (kind: string, fields: Readonly<Record<string, string>>): string =>
+  `#${new URLSearchParams({ problem: kind, ...fields })}`;
 export const stageRoute = (stage: Stage): string => `#stage=${stage}`;
 /** The address of an assignment that the student has started in this browser. */
 export const assignmentRoute = (id: string): string => `#assignment/${id}`;
 
+/** Adds the address of the problem or assignment to which a lesson returns. */
+export const withBackRoute = (hash: string, back: string): string =>
+  `${hash}&back=${encodeURIComponent(back.slice(1))}`;
+
+export function parseBackRoute(hash: string): { readonly hash: string; readonly to: string } | undefined {
+  const back = new URLSearchParams(hash).get('back') ?? '';
+  const to = /^(problem|assignment)[=/]/.exec(back)?.[1];
+  return to === undefined ? undefined : { hash: `#${back}`, to };
+}
+
 /** The top-level page selected by the URL hash. */
 export type Route =
   | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' }
-  | { readonly is: 'assignment' | 'coding'; readonly hash: string }
+  | { readonly is: 'assignment' | 'coding' | 'problem'; readonly hash: string }
   | { readonly is: 'handout'; readonly lesson: string };
 
 function parseRoute(hash: string): Route {
@@ -32,6 +44,7 @@ function parseRoute(hash: string): Route {
   if (hash === GRADING_ROUTE) return { is: 'grading' };
   if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
   if (hash.startsWith('#code=')) return { is: 'coding', hash };
+  if (hash.startsWith('#problem=')) return { is: 'problem', hash };
   const handout = /^#handout=([\w-]+)$/.exec(hash)?.[1];
   if (handout !== undefined) return { is: 'handout', lesson: currentLessonName(handout) };
   return { is: hash === COURSE_ROUTE ? 'course' : 'cluster' };

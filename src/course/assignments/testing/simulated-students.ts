@@ -1,9 +1,12 @@
 // Assignments and submissions for tests and the grading benchmark.
+
 import { addTime } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { findCodingExercise } from '../../content/coding/index';
 import type { StudentWork } from '../../grading/attempt';
 import { resultFileText } from '../../grading/result-file';
+import { answerKey } from '../../problems/marking';
+import { problemOfRound, seedOfRound } from '../assigned-problem';
 import { type Assignment, emptyAssignment, type Item, itemKey, type TaskItem } from '../assignment';
 import { type Answer, pickAnswerFields, submissionText } from '../submission';
 import { knownSolutionFor } from '../verify-assignment';
@@ -42,7 +45,12 @@ export function resultWithJitter(work: StudentWork, seed: string): string {
  */
 export function solvedSubmission(assignment: Assignment, name: string, id: string, timing = id): string {
   const solve = (item: Item): Answer => {
-    if (item.kind === 'lesson') return {};
+    if (item.kind === 'lesson' || item.kind === 'own-lesson') return {};
+    if (item.kind === 'problem') {
+      const assigned = { assignment, item, studentId: id };
+      const answers = answerKey(problemOfRound(assigned, 0));
+      return { round: 0, seed: seedOfRound(assigned, 0), answers };
+    }
     if (item.kind === 'code') return { source: findCodingExercise(item.name)?.solution };
     return pickAnswerFields(JSON.parse(resultWithJitter(knownSolutionFor(assignment, item, id), timing)));
   };

@@ -46,6 +46,8 @@ function generate(random: RandomStream): Numbers {
   return { nodes, x: raised(x), y: raised(y) };
 }
 
+const resultName = (value: string): string => `wrote_${value.replace(/\W/g, '')}`;
+
 function readClock(nodes: readonly string[], name: string, text: string): Values {
   const reading = readAnswer({ type: 'clock', names: nodes }, text);
   check(
@@ -83,8 +85,8 @@ function pose(numbers: Numbers): Problem {
       .map((via, i, all) => ({
         put: ['cart', i === all.length - 1 ? value : 'earlier'],
         via,
-        as: value,
-        ...((i > 0 || after !== undefined) && { context: i > 0 ? value : after }),
+        as: resultName(value),
+        ...((i > 0 || after !== undefined) && { context: resultName(i > 0 ? value : (after ?? '')) }),
       }));
   const common = clockValues(nodes.map((node) => [node, Math.min(counterIn(x, node), counterIn(y, node))]));
   const shared = { before: 'X', after: 'Y', equal: 'X = Y' }[relation] ?? 'ancestor';

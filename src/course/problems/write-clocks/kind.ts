@@ -149,6 +149,7 @@ function pose({ writes }: Numbers): Problem {
 
 const WRITES_FIELD: FormField<readonly Write[]> = {
   label: 'Writes, one a line: a value, “via” its coordinator, and “after” the number of the write that its client read',
+  isList: true,
   read(text) {
     const lines = text.split(/[\n;]/).filter((line) => line.trim() !== '');
     check(lines.length >= 2 && lines.length <= MAX_WRITES, `enter 2 to ${MAX_WRITES} writes`);

@@ -2,8 +2,10 @@
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useState } from 'react';
+import { assertUnreachable } from '../../../base/assert';
 import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
+import { gradeProblem } from '../../../course/assignments/assigned-problem';
 import {
   type Assignment,
   hintParameter,
@@ -11,10 +13,12 @@ import {
   itemKey,
   itemTitle,
   parseAssignmentLink,
+  roundPoints,
   studentTaskLink,
   sumPoints,
 } from '../../../course/assignments/assignment';
 import { type Student, submissionText, type Work } from '../../../course/assignments/submission';
+import { encodeLessonLink } from '../../../lab/runs/run-link';
 import { redirect } from '../../browser/address';
 import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../browser/frame-sandbox';
 import { showError } from '../../browser/toast';
@@ -22,7 +26,7 @@ import { Button } from '../../components/button';
 import { FileButton, Input } from '../../components/fields';
 import { syncProgressAcrossTabs } from '../../state/course-progress';
 import { findEnrolment } from '../../state/enrolments';
-import { assignmentRoute, codingRoute, lessonRoute } from '../../state/routes';
+import { assignmentRoute, codingRoute, lessonRoute, problemRoute, withBackRoute } from '../../state/routes';
 import { requestPersistence } from '../../state/work-store';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
@@ -118,9 +122,22 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
 }
 
 function itemRoute(assignment: Assignment, item: Item, { id }: Student): string {
-  if (item.kind === 'lesson') return lessonRoute(item.name);
-  if (item.kind !== 'code') return `#${studentTaskLink(assignment, item, id)}`;
-  return `${codingRoute(item.name)}${hintParameter(assignment)}&back=${encodeURIComponent(assignmentRoute(assignment.id).slice(1))}`;
+  const back = assignmentRoute(assignment.id);
+  switch (item.kind) {
+    case 'lesson':
+      return lessonRoute(item.name);
+    case 'own-lesson':
+      return withBackRoute(`#${encodeLessonLink(JSON.stringify(item.lesson))}`, back);
+    case 'code':
+      return withBackRoute(`${codingRoute(item.name)}${hintParameter(assignment)}`, back);
+    case 'problem':
+      return problemRoute(item.problem, { 'part-of': assignment.id, item: item.name });
+    case 'exercise':
+    case 'custom':
+      return `#${studentTaskLink(assignment, item, id)}`;
+    default:
+      return assertUnreachable(item);
+  }
 }
 
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
@@ -134,7 +151,13 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
   }, [assignment, student]);
   if (work === undefined) return null;
   const { items, title } = assignment;
-  const done = items.filter((item) => work[itemKey(item)]?.solution !== undefined);
+  const scoreOf = (item: Item): number => {
+    const { solution } = work[itemKey(item)] ?? {};
+    if (solution === undefined) return 0;
+    return item.kind === 'problem' ? gradeProblem({ assignment, item, studentId: student.id }, solution).score : 1;
+  };
+  const earned = (item: Item) => ({ points: roundPoints(scoreOf(item) * item.points) });
+  const done = items.filter((item) => scoreOf(item) === 1);
   const save = async (): Promise<void> => {
     const latest = await collectWork(assignment, student.id);
     whenDownloadStarts(() => {
@@ -150,13 +173,15 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
   return (
     <section aria-label="Progress" className={PANEL_CLASS}>
       <h2 className={HEADING_CLASS}>
-        {done.length} of {items.length} done · {sumPoints(done)} of {sumPoints(items)} points
+        {done.length} of {items.length} done · {sumPoints(items.map(earned))} of {sumPoints(items)} points
       </h2>
       <ol className="divide-y divide-line border-y border-line">
         {items.map((item) => {
           const isDone = done.includes(item);
           const Icon = isDone ? CircleCheck : Circle;
-          const started = work[itemKey(item)]?.attempt === undefined ? '' : 'Started · ';
+          const { attempt, solution } = work[itemKey(item)] ?? {};
+          const started =
+            solution !== undefined ? `${earned(item).points} of ` : attempt === undefined ? '' : 'Started · ';
           return (
             <li key={itemKey(item)}>
               <a

@@ -2,6 +2,8 @@
 
 import { X } from 'lucide-react';
 import { useState } from 'react';
+import { assertUnreachable } from '../../../base/assert';
+import { tryParseJson } from '../../../base/text/json-text';
 import {
   type Assignment,
   assignmentLink,
@@ -17,6 +19,7 @@ import {
 } from '../../../course/assignments/assignment';
 import { getExercise } from '../../../course/content/exercises';
 import { settingsOf } from '../../../course/grading/task';
+import { parseLesson } from '../../../course/lessons/lesson';
 import { pageUrl } from '../../browser/address';
 import { scrollIntoViewRef } from '../../browser/reveal';
 import { Button } from '../../components/button';
@@ -28,6 +31,7 @@ import { localhostWarning } from '../sharing/run-names-and-links';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { ProblemPicker } from './problem-picker';
 import { openTextFile, saveTextFile } from './text-files';
 import { useVerification } from './use-verification';
 
@@ -35,6 +39,16 @@ const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint
 
 const openAssignmentFile = (files: Iterable<File>): void =>
   void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
+
+/** Replaces an earlier version of the same lesson. */
+function addLessonFile(text: string): void {
+  const { name, title } = parseLesson(text).lesson;
+  const { items } = useDraft.getState();
+  const earlier = items.find((item) => item.kind === 'own-lesson' && item.name === name);
+  const lesson = { ...(tryParseJson(text) as object), name, title };
+  const item: Item = { kind: 'own-lesson', name, points: earlier?.points ?? 1, lesson };
+  changeDraft({ items: earlier === undefined ? [...items, item] : items.with(items.indexOf(earlier), item) });
+}
 
 export function BuilderPage() {
   const draft = useDraft();
@@ -66,6 +80,7 @@ export function BuilderPage() {
         </div>
         <div>
           <ItemPicker kind="exercise" label="Exercises" />
+          <ProblemPicker />
           <ItemPicker kind="code" label="Coding exercises" />
           <ItemPicker kind="lesson" label="Lessons" />
         </div>
@@ -81,7 +96,10 @@ export function BuilderPage() {
             />
           ))}
         </ol>
-        <Button onClick={() => setWriting(true)}>Write your own exercise…</Button>
+        <div className="flex flex-wrap gap-2">
+          <Button onClick={() => setWriting(true)}>Write your own exercise…</Button>
+          <FileButton label="Add a lesson file" onFiles={(files) => void openTextFile(files, addLessonFile)} />
+        </div>
       </section>
       <PublishPanel key={JSON.stringify(draft)} draft={draft} />
       {isWriting && <CustomExerciseDialog onClose={() => setWriting(false)} />}
@@ -123,10 +141,24 @@ interface ItemRowProps {
 }
 
 function itemGradingNote(item: Item): string {
-  if (item.kind === 'lesson') return 'Completion is self-reported';
-  const varies =
-    item.kind === 'custom' ? item.definition.variantKey : item.kind === 'exercise' && getExercise(item.name).variation;
-  return varies ? 'A variant for each student' : 'The same for all students';
+  const variation = (varies: unknown): string => (varies ? 'A variant for each student' : 'The same for all students');
+  switch (item.kind) {
+    case 'lesson':
+    case 'own-lesson':
+      return 'Completion is self-reported';
+    case 'code':
+      return variation(false);
+    case 'exercise':
+      return variation(getExercise(item.name).variation);
+    case 'custom':
+      return variation(item.definition.variantKey);
+    case 'problem':
+      return item.numbers === undefined
+        ? 'New numbers for each student and try; the best try counts, with partial credit'
+        : `One try, with partial credit: ${Object.values(item.numbers).join(' · ')}`;
+    default:
+      return assertUnreachable(item);
+  }
 }
 
 const numberField = (label: string, value: number, onChange: (value: number) => void) => (

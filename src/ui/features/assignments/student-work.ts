@@ -1,4 +1,5 @@
 // Moves a student's work between this browser's stores and a submission file.
+import { assertUnreachable } from '../../../base/assert';
 import { hexOf, utf8 } from '../../../base/bytes';
 import { sha256Of } from '../../../base/sha256';
 import {
@@ -9,6 +10,7 @@ import {
   itemKey,
   parseAssignmentLink,
   studentTaskLink,
+  type TaskItem,
 } from '../../../course/assignments/assignment';
 import {
   type Answer,
@@ -21,8 +23,9 @@ import {
 } from '../../../course/assignments/submission';
 import { countCommands } from '../../../course/grading/attempt';
 import { parseResultFile } from '../../../course/grading/result-file';
-import { markLessonDone, useProgress } from '../../state/course-progress';
+import { assignedLessonName, markLessonDone, useProgress } from '../../state/course-progress';
 import { findEnrolment, saveEnrolment } from '../../state/enrolments';
+import { assignmentRoute } from '../../state/routes';
 import {
   readAttempt,
   readSavedCode,
@@ -31,6 +34,7 @@ import {
   writeAttempt,
   writeSolution,
 } from '../../state/work-store';
+import { addProblemWork, readProblemWork } from './problem-work';
 
 type ItemWork = Work[string];
 
@@ -43,18 +47,36 @@ export async function collectWork(assignment: Assignment, studentId: string): Pr
 }
 
 async function readItemWork(assignment: Assignment, item: Item, studentId: string): Promise<ItemWork> {
-  if (item.kind === 'lesson')
-    return useProgress.getState().lessons.includes(currentItemName(item)) ? { solution: {} } : {};
-  if (item.kind === 'code') {
-    const code = await readSavedCode(item.name);
-    if (code === undefined) return {};
-    return {
-      attempt: { source: code.source },
-      solution: code.solution === undefined ? undefined : { source: code.solution },
-      hints: code.hints,
-    };
+  switch (item.kind) {
+    case 'lesson':
+    case 'own-lesson':
+      return useProgress.getState().lessons.includes(progressName(assignment, item)) ? { solution: {} } : {};
+    case 'code':
+      return readCodeWork(item.name);
+    case 'problem':
+      return readProblemWork({ assignment, item, studentId });
+    case 'exercise':
+    case 'custom':
+      return readTaskWork(studentTaskLink(assignment, item, studentId));
+    default:
+      return assertUnreachable(item);
   }
-  const link = studentTaskLink(assignment, item, studentId);
+}
+
+const progressName = ({ id }: Assignment, item: Item): string =>
+  item.kind === 'own-lesson' ? assignedLessonName(assignmentRoute(id), item.lesson.name) : currentItemName(item);
+
+async function readCodeWork(name: string): Promise<ItemWork> {
+  const code = await readSavedCode(name);
+  if (code === undefined) return {};
+  return {
+    attempt: { source: code.source },
+    solution: code.solution === undefined ? undefined : { source: code.solution },
+    hints: code.hints,
+  };
+}
+
+async function readTaskWork(link: string): Promise<ItemWork> {
   const [attempt, [solution]] = await Promise.all([readAttempt(link), readSolutions(link)]);
   return {
     solution: solution && pickAnswerFields(JSON.parse(solution.result)),
@@ -67,7 +89,9 @@ async function readItemWork(assignment: Assignment, item: Item, studentId: strin
 export const workHashes = (work: Work): readonly string[] =>
   Object.entries(work).flatMap(([key, { solution, attempt }]) => {
     if (solution === undefined && attempt === undefined) return [];
-    const answers = [solution, attempt].map((answer) => answer && [answer.choice, answer.commands, answer.source]);
+    const answers = [solution, attempt].map(
+      (answer) => answer && [answer.choice, answer.commands, answer.source ?? answer.answers],
+    );
     return hexOf(sha256Of(utf8(JSON.stringify([key, answers])))).slice(0, 16);
   });
 
@@ -132,20 +156,44 @@ async function storeWork(
 ): Promise<void> {
   const unchanged = new Set(from.items.map(itemFingerprint));
   for (const item of to.items.filter((each) => unchanged.has(itemFingerprint(each)))) {
-    const { solution, attempt, hints = 0 } = workOnItem(work, item);
-    if (item.kind === 'lesson' && solution !== undefined) markLessonDone(currentItemName(item));
-    if (item.kind === 'code') await storeCode(item.name, { solution, attempt, hints });
-    if (item.kind === 'lesson' || item.kind === 'code') continue;
-    const link = studentTaskLink(to, item, studentId);
-    const resultFileOf = (answer: Answer): string => resultFileFromAnswer(to, item, studentId, answer);
-    if (solution !== undefined) {
-      const result = resultFileOf(solution);
-      await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
+    const itemWork = workOnItem(work, item);
+    switch (item.kind) {
+      case 'lesson':
+      case 'own-lesson':
+        if (itemWork.solution !== undefined) markLessonDone(progressName(to, item));
+        break;
+      case 'code':
+        await storeCode(item.name, itemWork);
+        break;
+      case 'problem':
+        await addProblemWork({ assignment: to, item, studentId }, itemWork);
+        break;
+      case 'exercise':
+      case 'custom':
+        await storeTask(to, item, studentId, itemWork, savedAtMs);
+        break;
+      default:
+        assertUnreachable(item);
     }
-    const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
-    if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)
-      await writeAttempt(link, { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs });
   }
+}
+
+async function storeTask(
+  assignment: Assignment,
+  item: TaskItem,
+  studentId: string,
+  { solution, attempt, hints = 0 }: ItemWork,
+  savedAtMs: number,
+): Promise<void> {
+  const link = studentTaskLink(assignment, item, studentId);
+  const resultFileOf = (answer: Answer): string => resultFileFromAnswer(assignment, item, studentId, answer);
+  if (solution !== undefined) {
+    const result = resultFileOf(solution);
+    await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
+  }
+  const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
+  if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)
+    await writeAttempt(link, { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs });
 }
 
 /**

@@ -5,15 +5,18 @@ import { type ReactNode, useState } from 'react';
 import { CHAPTERS, type Chapter } from '../../../course/content/lessons/chapters';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
+import { PROBLEM_KINDS } from '../../../course/problems/index';
+import type { ProblemKind } from '../../../course/problems/problem';
 import { Input } from '../../components/fields';
 import { Heading } from '../../components/heading';
 import { countText } from '../../format/numbers';
 import { useProgress } from '../../state/course-progress';
-import { chapterRoute, handoutRoute, lessonRoute } from '../../state/routes';
+import { chapterRoute, handoutRoute, lessonRoute, problemRoute } from '../../state/routes';
 import { paletteMatchScore } from '../command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
 import { EXERCISE_LINKS, exerciseLinks } from '../lessons/exercise-links';
+import { solvedCount } from '../problems/solved-problems';
 import { ChapterPicture } from './chapter-picture';
 
 const lessonsNamed = (names: readonly string[]): readonly Lesson[] =>
@@ -29,6 +32,9 @@ export function CoursePath({ next, children }: { readonly next: Chapter | undefi
   const exercises = EXERCISE_LINKS.filter(
     ({ title, line, par }) => paletteMatchScore(title, search, par === undefined ? [line, 'coding'] : [line]) > 0,
   );
+  const kinds = PROBLEM_KINDS.filter(
+    ({ title, examples }) => paletteMatchScore(title, search, ['practice problem', ...Object.keys(examples)]) > 0,
+  );
   return (
     <>
       <div className="mt-5 flex flex-wrap items-center justify-between gap-3">
@@ -43,12 +49,13 @@ export function CoursePath({ next, children }: { readonly next: Chapter | undefi
         />
       </div>
       <p role="status" className="mt-2 text-ink-2">
-        {lessons.length + exercises.length === 0 && 'No matching lessons or exercises.'}
+        {lessons.length + exercises.length + kinds.length === 0 && 'No matching lessons or exercises.'}
       </p>
       {isSearching ? (
         <div className="mt-4 grid gap-x-9 gap-y-5 md:grid-cols-2">
           <LessonList name="Lessons" lessons={lessons} isDetailed />
           <ExerciseList exercises={exercises} isDetailed />
+          <ProblemList kinds={kinds} />
         </div>
       ) : (
         <ol aria-label="Chapters" className="mt-4 space-y-3">
@@ -99,7 +106,10 @@ function ChapterCard({ chapter, isNext }: { readonly chapter: Chapter; readonly 
         </a>
         <HandoutLink lesson={lesson} />
       </div>
-      <ExerciseList exercises={exerciseLinks(exercises)} />
+      <div className="space-y-3 empty:hidden">
+        <ProblemList kinds={PROBLEM_KINDS.filter((kind) => kind.chapter === name)} />
+        <ExerciseList exercises={exerciseLinks(exercises)} />
+      </div>
       <LessonList name="Further topics" lessons={lessonsNamed(topics)} />
     </li>
   );
@@ -170,6 +180,28 @@ function ExerciseList({
           </span>
         </CourseRow>
       ))}
+    </CourseList>
+  );
+}
+
+function ProblemList({ kinds }: { readonly kinds: readonly ProblemKind[] }) {
+  return (
+    <CourseList name="Practice problems" isEmpty={kinds.length === 0}>
+      {kinds.map(({ name, title }) => {
+        const solved = solvedCount(name);
+        return (
+          <CourseRow
+            key={name}
+            href={problemRoute(name, { seed: String(solved + 1) })}
+            title={title}
+            about="A short answer, with new numbers each time"
+            isDone={solved > 0}
+            isDetailed={false}
+          >
+            <span className="shrink-0 pt-1 text-xs text-ink-2">{solved > 0 && `${solved} solved`}</span>
+          </CourseRow>
+        );
+      })}
     </CourseList>
   );
 }

@@ -1,7 +1,8 @@
-// Opens a file according to its detected type. Runs, lessons and exercise results open alongside the main cluster; data
+// Opens a file according to its detected type. Runs, scripts, lessons and exercise results open alongside the main cluster; data
 // opens in the import dialog. Errors appear as toasts and leave the page unchanged.
 
 import { LabError, thrownMessage } from '../../../base/lab-error';
+import { startNarrator } from '../../../course/lessons/narration-client';
 import { checkFileSize } from '../../../interop/data/data-file';
 import type { FileContent } from '../../../interop/files/detect-file';
 import { openFileInWorker, terminateFileWorker } from '../../../interop/files/files-client';
@@ -60,6 +61,11 @@ async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
   return files;
 }
 
+async function playScript(text: string) {
+  const { call, terminate } = startNarrator();
+  return await call('playScript', text).finally(terminate);
+}
+
 /** `options` is undefined the first time a file is opened. */
 async function openContent(
   name: string,
@@ -91,13 +97,8 @@ async function openContent(
   else if (is === 'progress') {
     importProgress(text);
     toast('The progress in this file was merged with your progress in this browser.');
-  } else if (is === 'script')
-    throw new LabError(
-      'is-script',
-      'it is a script. Convert it to a run with “npm run lab -- script.json --save run.json”.',
-    );
-  else {
-    const run = parseRun(text);
+  } else {
+    const run = is === 'script' ? await playScript(text) : parseRun(text);
     await openSharedRun(openRun, { ...run, name: run.name ?? name.replace(/\.json$/i, '') });
   }
 }

@@ -14,14 +14,14 @@ import {
   goToPreviousStep,
   hasOpenTask,
   isLessonFinished,
-  leaveLesson,
+  leaveToOrigin,
   mustAnswer,
   replayStep,
   selectAnswer,
   toggleSlowPlayback,
   useLessonPlayer,
 } from '../../state/lesson-player';
-import { DEMO_ROUTE } from '../../state/routes';
+import { DEMO_ROUTE, parseBackRoute } from '../../state/routes';
 import { openDialog } from '../../state/ui-store';
 import { useDraft } from '../lesson-editor/draft';
 import { AutoplaySwitch } from './autoplay-switch';
@@ -38,6 +38,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const narration = story.steps[step];
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
   const chapter = chapterOf(lesson);
+  const back = parseBackRoute(lesson.hash);
   const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
   return (
     <section
@@ -58,14 +59,17 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
           </Button>
         )}
         {!IS_EMBED && (
-          <Button look="link" className="text-xs" onClick={isPresenting ? leavePresentation : leaveLesson}>
-            {isPresenting ? 'End' : 'Leave'}
+          <Button look="link" className="text-xs" onClick={isPresenting ? leavePresentation : leaveToOrigin}>
+            {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
           </Button>
         )}
       </header>
-      {step === 0 && story.version >= 2 && chapter === undefined && lesson.hash !== DEMO_ROUTE && !IS_EMBED && (
-        <LessonObjective story={story} />
-      )}
+      {step === 0 &&
+        story.version >= 2 &&
+        chapter === undefined &&
+        lesson.hash !== DEMO_ROUTE &&
+        back?.to !== 'problem' &&
+        !IS_EMBED && <LessonObjective story={story} />}
       {narration === undefined ? (
         <LessonEnd lesson={lesson} />
       ) : (

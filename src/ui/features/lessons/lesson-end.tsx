@@ -7,8 +7,14 @@ import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { readEnrolments } from '../../state/enrolments';
-import { type ActiveLesson, endsInLaboratory, goToPreviousStep, isBuiltInLesson } from '../../state/lesson-player';
-import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute } from '../../state/routes';
+import {
+  type ActiveLesson,
+  endsInLaboratory,
+  goToPreviousStep,
+  isBuiltInLesson,
+  leaveToOrigin,
+} from '../../state/lesson-player';
+import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute, parseBackRoute } from '../../state/routes';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
@@ -20,6 +26,7 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
   const { story } = lesson;
   const { takeaway, ...references } = story;
   const next = lessonAfter(lesson, useLessons() ?? []);
+  const back = parseBackRoute(lesson.hash);
   const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
   return (
     <>
@@ -41,6 +48,11 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
         <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
         {assignment !== undefined && (
           <Button onClick={() => navigate(assignmentRoute(assignment.id))}>Back to the assignment</Button>
+        )}
+        {back !== undefined && (
+          <Button look="primary" onClick={leaveToOrigin}>
+            Continue
+          </Button>
         )}
         {!IS_EMBED && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
         {next !== undefined && !IS_EMBED && (

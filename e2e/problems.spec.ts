@@ -1,0 +1,148 @@
+// Short-answer problems: practice, a teacher's numbers, worksheets, and homework from the builder to the grades.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { zipSync } from 'fflate';
+import { problemOfRound } from '../src/course/assignments/assigned-problem';
+import { parseAssignment } from '../src/course/assignments/assignment';
+import { seriousViolations } from './support/accessibility';
+import { dropFile } from './support/drop-file';
+import { openQuiet, operations } from './support/lab-page';
+import { expect, test } from './support/test';
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const OWN_LESSON = {
+  format: 'ringside-lesson',
+  version: 4,
+  name: 'my-lesson',
+  title: 'One write',
+  about: 'Follow a write.',
+  part: 'Mine',
+  minutes: 1,
+  steps: [{ say: 'This is the cluster.' }],
+};
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const feedback = (page: Page) => page.getByRole('region', { name: 'Feedback' });
+const upload = (page: Page, label: string, name: string, content: string | Uint8Array) =>
+  page.getByLabel(label, { exact: true }).setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+
+async function saveFile(page: Page, name: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
+  await page.goto('/#lessons');
+  await page.locator('[data-chapter="4"]').getByRole('link', { name: 'Preference lists' }).click();
+  await button(page, 'Use my own numbers').click();
+  await page.getByLabel('Nodes and their tokens').fill('A 22 51, B 5, C 45 51');
+  await expect(page.getByRole('dialog')).toContainText('token 51 of C already belongs to A');
+  await page.getByLabel('Nodes and their tokens').fill('A 22 51, B 5, C 45 58');
+  await page.getByLabel('Keys and their hashes').fill('lamp 41');
+  await page.getByLabel('N, the replicas').fill('3');
+  await button(page, 'Open problem').click();
+
+  const answer = page.getByLabel('Preference list of “lamp”');
+  await answer.fill('C, Q');
+  await answer.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('“Q” is not one of');
+  expect(await seriousViolations(page.locator('[data-problem="preference-list"]'), 'all')).toEqual([]);
+  await answer.fill('c a c');
+  await answer.press('Enter');
+  await expect(feedback(page)).toContainText('C already has a replica');
+
+  await button(page, 'Watch the cluster do it').click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('stores it on C, A, B');
+  await button(page, 'Back to the problem').click();
+  await expect(feedback(page)).toContainText('C already has a replica');
+  await button(page, 'New numbers').click();
+  await expect(page).toHaveURL(/#problem=preference-list&seed=2$/);
+  await page.getByRole('link', { name: 'Print a worksheet' }).click();
+  await expect(page.getByRole('region', { name: /Variant \d/ })).toHaveCount(4);
+  await expect(page.getByRole('region', { name: 'Answer key' })).toContainText('Variant 4 (seed 5)');
+});
+
+test('problems are assigned, solved by keyboard and by touch, and graded from their answers', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('/#assign');
+  await page.getByLabel('Title').fill('Rings');
+  await page.getByText('Problems', { exact: true }).click();
+  await button(page, 'Add Preference lists').click();
+  await button(page, 'Use my own numbers for Quorum sizes').click();
+  await page.getByLabel('N, the replicas').fill('5');
+  await page.getByLabel('The given quorum').fill('W = 3');
+  await button(page, 'Add problem').click();
+  await page.getByRole('listitem', { name: 'Problem: Quorum sizes' }).getByLabel('Points').fill('3');
+  await upload(page, 'Add a lesson file', 'lesson.json', JSON.stringify(OWN_LESSON));
+  await expect(page.getByRole('listitem', { name: 'Lesson: One write' })).toBeVisible();
+  await button(page, 'Create link and file').click();
+  const link = await page.getByLabel('Link', { exact: true }).inputValue();
+  const file = await saveFile(page, 'Save assignment file');
+  const assignment = parseAssignment(file);
+  const [item] = assignment.items.filter((each) => each.kind === 'problem');
+  const replicasFor = (studentId: string, round: number) =>
+    (item && problemOfRound({ assignment, item, studentId }, round).parts[0]?.expected) ?? [];
+  const enrol = async (name: string, id: string, device = {}) => {
+    const student = await browser.newPage(device);
+    await student.goto(link);
+    await student.getByLabel('Your name').fill(name);
+    await student.getByLabel('Student id').fill(id);
+    await button(student, 'Start').click();
+    await student.getByRole('link', { name: 'Preference lists' }).press('Enter');
+    return student;
+  };
+
+  const ann = await enrol('Ann', 'a1');
+  const type = async (label: string, keys: string) => {
+    await ann.getByLabel(label).focus();
+    await ann.keyboard.type(keys);
+  };
+  await type('Preference list of', 'none\n');
+  await expect(feedback(ann)).toContainText('✗');
+  await ann.reload();
+  await expect(feedback(ann)).toContainText('✗'); // a reload gives no second try
+  await button(ann, 'New numbers').press('Enter');
+  await type('Preference list of', `${replicasFor('a1', 1).join(' ').toLowerCase()}\n`);
+  await expect(feedback(ann)).toContainText('Correct.');
+  await button(ann, 'Back to the assignment').press('Enter');
+  await ann.getByRole('link', { name: 'Quorum sizes' }).press('Enter');
+  await type('The least R', '3');
+  await type('while reads', '2');
+  await type('while writes', '3\n');
+  await expect(feedback(ann)).toContainText('not those that may fail');
+  await expect(button(ann, 'New numbers')).toHaveCount(0);
+  await button(ann, 'Back to the assignment').press('Enter');
+  await ann.getByRole('link', { name: 'One write' }).press('Enter');
+  await button(ann, 'Next').press('Enter');
+  await button(ann, 'Continue').press('Enter');
+  await expect(ann.getByRole('region', { name: 'Progress' })).toContainText('2 of 3 done · 4 of 5 points');
+  const annWork = JSON.parse(await saveFile(ann, 'Save submission'));
+  await ann.close();
+
+  const bo = await enrol('Bo', 'b2', PHONE);
+  for (const node of replicasFor('b2', 0)) await button(bo, node).tap();
+  await bo.reload();
+  await button(bo, 'Check').tap();
+  await button(bo, 'Back to the assignment').tap();
+  const boWork = await saveFile(bo, 'Save submission');
+  await bo.close();
+
+  Object.assign(annWork.work['problem/quorum-sizes'].solution, { score: 1, points: 3 });
+  const copy = { ...annWork, student: { name: 'Cy', id: 'c3' }, work: { ...annWork.work, 'own-lesson/my-lesson': {} } };
+  await page.getByRole('link', { name: 'grade submissions' }).click();
+  await upload(page, 'Choose assignment file', 'rings.json', file);
+  const files = { 'a.json': JSON.stringify(annWork), 'b.json': boWork, 'c.json': JSON.stringify(copy) };
+  const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
+  await upload(page, 'Choose submissions', 'all.zip', zip);
+  await expect(page.locator('summary').filter({ hasText: / of 5/ })).toHaveText([/4 of 5Ann/, /1 of 5Bo/, /0 of 5Cy/]);
+});
+
+test('a script file opens as a run, with its chosen tokens', async ({ page }) => {
+  await openQuiet(page);
+  const config = { nodes: 3, tokenRange: [0, 63], keyTokens: { lamp: 41 } };
+  await dropFile(page, 'script.json', JSON.stringify({ config, steps: [{ put: ['lamp', 'on'] }, { whenIdle: true }] }));
+  await expect(operations(page)).toHaveText([/put .*lamp/]);
+  expect(await page.evaluate(() => window.ringside?.config.tokenRange)).toEqual([0, 63]);
+});

@@ -1,0 +1,95 @@
+// The input for one part of a problem: radio buttons, or a text field with a button for each name.
+import { useId } from 'react';
+import { MAX_ANSWER_CHARACTERS } from '../../../course/assignments/assigned-problem';
+import type { AnswerFormat } from '../../../course/problems/answers';
+import type { Part } from '../../../course/problems/problem';
+import { Button } from '../../components/button';
+import { Input } from '../../components/fields';
+import { tappableNames, textAfterTap } from './taps';
+
+interface AnswerFieldProps {
+  readonly part: Part;
+  readonly text: string;
+  /** Why the text cannot be read. */
+  readonly error: string | undefined;
+  /** False if the figure has the buttons. */
+  readonly hasButtons: boolean;
+  readonly onChange: (text: string) => void;
+  readonly onFocus: () => void;
+}
+
+function placeholderOf(format: AnswerFormat): string {
+  if (format.type === 'clock') return format.names.map((name) => `${name}:?`).join(' ');
+  return format.type === 'number' ? '' : 'Tap or type';
+}
+
+export function AnswerField({ part: { label, format }, text, error, hasButtons, onChange, onFocus }: AnswerFieldProps) {
+  const id = useId();
+  const errorText = error !== undefined && (
+    <p id={`${id}-error`} role="alert" className="mt-1 text-warn">
+      {error} This does not count as a try.
+    </p>
+  );
+  if (format.type === 'choice')
+    return (
+      <fieldset data-answer>
+        <legend className="mb-1 font-medium">{label}</legend>
+        <div className="flex flex-wrap gap-1.5">
+          {format.names.map((name) => (
+            <label
+              key={name}
+              className="flex h-9 items-center gap-1.5 rounded-md border border-line px-2.5 has-checked:border-accent has-checked:bg-accent-soft"
+            >
+              <input
+                type="radio"
+                name={id}
+                checked={text === name}
+                onChange={() => onChange(name)}
+                className="accent-accent"
+              />
+              {name}
+            </label>
+          ))}
+        </div>
+        {errorText}
+      </fieldset>
+    );
+  const button = (name: string, changed: string) => (
+    <Button key={name} size="narrow" tabIndex={-1} className="min-h-9 min-w-9" onClick={() => onChange(changed)}>
+      {name}
+    </Button>
+  );
+  return (
+    <div data-answer>
+      <label htmlFor={id} className="mb-1 block font-medium">
+        {label}
+      </label>
+      <div className="flex flex-wrap gap-1.5">
+        <Input
+          id={id}
+          value={text}
+          placeholder={placeholderOf(format)}
+          inputMode={format.type === 'number' ? 'numeric' : 'text'}
+          autoComplete="off"
+          spellCheck={false}
+          maxLength={MAX_ANSWER_CHARACTERS}
+          aria-invalid={error !== undefined}
+          aria-describedby={error && `${id}-error`}
+          onChange={onChange}
+          onFocus={onFocus}
+          className={`h-9 text-sm! ${format.type === 'number' ? 'max-w-24' : tappableNames(format).length > 4 ? '' : 'min-w-28 flex-1'}`}
+        />
+        {hasButtons && format.type !== 'number' && (
+          <div className="flex flex-wrap gap-1">
+            {tappableNames(format).map((name) =>
+              button(format.type === 'clock' ? `${name}+1` : name, textAfterTap(format, text, name)),
+            )}
+            {format.type !== 'clock' && button('none', 'none')}
+            {button('Clear', '')}
+          </div>
+        )}
+      </div>
+      {errorText}
+    </div>
+  );
+}
