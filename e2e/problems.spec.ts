@@ -2,8 +2,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { zipSync } from 'fflate';
-import { problemOfRound } from '../src/course/assignments/assigned-problem';
-import { parseAssignment } from '../src/course/assignments/assignment';
 import { seriousViolations } from './support/accessibility';
 import { dropFile } from './support/drop-file';
 import { openQuiet, operations } from './support/lab-page';
@@ -29,6 +27,17 @@ const upload = (page: Page, label: string, name: string, content: string | Uint8
 async function saveFile(page: Page, name: string): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
   return readFileSync(await download.path(), 'utf8');
+}
+
+/** Works out the preference list from the question and the ring's description. */
+async function solveRing(page: Page): Promise<string[]> {
+  await button(page, 'Check').waitFor();
+  const [n, hash = 0] = (await page.getByRole('heading').innerText()).match(/\d+/g)?.map(Number) ?? [];
+  const ring = await page.getByRole('img', { name: /^A ring/ }).getAttribute('aria-label');
+  const clockwise = [...String(ring).matchAll(/\b([A-E]) at (\d+)/g)]
+    .map(([, node = '', token]) => ({ node, distance: (Number(token) - hash + 64) % 64 }))
+    .sort((a, b) => a.distance - b.distance);
+  return [...new Set(clockwise.map(({ node }) => node))].slice(0, n);
 }
 
 test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
@@ -80,10 +89,6 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await button(page, 'Create link and file').click();
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
   const file = await saveFile(page, 'Save assignment file');
-  const assignment = parseAssignment(file);
-  const [item] = assignment.items.filter((each) => each.kind === 'problem');
-  const replicasFor = (studentId: string, round: number) =>
-    (item && problemOfRound({ assignment, item, studentId }, round).parts[0]?.expected) ?? [];
   const enrol = async (name: string, id: string, device = {}) => {
     const student = await browser.newPage(device);
     await student.goto(link);
@@ -104,7 +109,7 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await ann.reload();
   await expect(feedback(ann)).toContainText('✗'); // a reload gives no second try
   await button(ann, 'New numbers').press('Enter');
-  await type('Preference list of', `${replicasFor('a1', 1).join(' ').toLowerCase()}\n`);
+  await type('Preference list of', `${(await solveRing(ann)).join(' ').toLowerCase()}\n`);
   await expect(feedback(ann)).toContainText('Correct.');
   await button(ann, 'Back to the assignment').press('Enter');
   await ann.getByRole('link', { name: 'Quorum sizes' }).press('Enter');
@@ -122,7 +127,7 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await ann.close();
 
   const bo = await enrol('Bo', 'b2', PHONE);
-  for (const node of replicasFor('b2', 0)) await button(bo, node).tap();
+  for (const node of await solveRing(bo)) await button(bo, node).tap();
   await bo.reload();
   await button(bo, 'Check').tap();
   await button(bo, 'Back to the assignment').tap();

@@ -216,8 +216,11 @@ function callFunction(name: string, args: readonly unknown[], view: ClusterView)
       return [...(view.versions.get(String(first))?.holders ?? [])]
         .flatMap(([node, { hasValue }]) => (hasValue ? [node] : []))
         .sort();
-    case 'hash':
-      return String(BigInt.asUintN(64, currentRing(view).tokenOf(String(first))));
+    case 'hash': {
+      const ring = currentRing(view);
+      const token = ring.tokenOf(String(first));
+      return String(ring.tokenRange === undefined ? BigInt.asUintN(64, token) : ring.displayed(token));
+    }
     case 'share':
       return ownedShares(currentRing(view)).get(nodeId(String(first))) ?? 0;
     case 'keysOf': {

@@ -124,7 +124,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
     steps: [
       {
         setup: setupOf(peers),
-        say: `The links were opened one message at a time, so that A and B have the tables of the problem.`,
+        say: 'Row A is A’s table, and row B is what B will send. To set this up, all other gossip was blocked, so ignore rows C, D and E.',
         show,
       },
       {

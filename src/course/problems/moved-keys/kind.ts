@@ -53,7 +53,7 @@ function pose(numbers: Numbers): Problem {
     stageOf(numbers, 'On the ring, N = 1', single),
     ...(n === 1 ? [] : [stageOf(numbers, `On the ring, N = ${n}`, ringConfig(numbers))]),
   ];
-  const numbered = (list: readonly string[]): string => list.map((id, i) => `${id} = ${i}`).join(', ');
+  const numbered = (list: readonly string[]): string => list.map((id, i) => `${id}\u00a0=\u00a0${i}`).join(', ');
   const after = isJoin ? names : names.filter((id) => id !== change.id);
   return {
     question: `${change.id} ${isJoin ? `joins at ${change.tokens.join(' and ')}` : 'leaves'}. Which keys move, and where?`,
@@ -64,7 +64,7 @@ function pose(numbers: Numbers): Problem {
         : [
             `Hash mod n ignores the ring: n is the number of nodes, numbered ${numbered(nodes.map(({ id }) => id))} before, and ${numbered(after)} after.`,
           ]),
-      `${CLOCKWISE_RULE} Further replicas go to the next different nodes.`,
+      `${CLOCKWISE_RULE} Its N replicas are on N different nodes from there.`,
     ],
     figure: { ...ringFigure({ ...numbers, nodes: all }), states: new Map([[change.id, isJoin ? 'joins' : 'leaves']]) },
     parts: stages.map(({ part }) => part),

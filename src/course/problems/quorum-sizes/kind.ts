@@ -97,12 +97,12 @@ function stepsOf(nodes: readonly NodeId[], r: number, w: number): Problem['steps
     {
       setup: [{ put: ['price', 10], client: 'shop', via: first, w: 'all' }, { whenIdle: true }, ...kill(missed)],
       do: [{ put: ['price', 12], client: 'shop', via: first }, { whenIdle: true }],
-      say: `With ${countOf(missed.length, 'replica')} down, a write of 12 still gets W = ${w} acknowledgements.`,
+      say: `With ${countOf(missed.length, 'replica')} down, a write of 12 gets its W = ${w}.`,
     },
     {
       setup: [...missed.map((node) => ({ start: node })), ...kill(writers.slice(0, -1)), { runFor: 100 }],
       do: [{ get: 'price', via: last }, { whenIdle: true }],
-      say: `Now ${countOf(w - 1, 'replica')} of the write ${w === 2 ? 'is' : 'are'} down, and all others are up. A read still gets R = ${r} responses. It overlaps the write at ${shared}, and returns 12.`,
+      say: `With ${countOf(w - 1, 'replica')} down, a read gets its R = ${r}. Only ${shared} also took part in the write, which is enough to return 12.`,
     },
     ...(r > 1 ? [oneTooFew] : []),
     ...(w > 1 ? [failedWrite] : []),

@@ -22,7 +22,9 @@ interface Numbers {
   readonly layers: readonly (readonly Entry[])[];
 }
 
-const TABLES = 3;
+/** The engine numbers logs and SSTables in one sequence, and the Storage view shows these numbers. */
+const TABLE_NUMBERS = [4, 6, 8];
+const TABLES = TABLE_NUMBERS.length;
 const MEMTABLE_BYTES = 256;
 /** Three values of this length fill the memtable, with or without a tombstone or the node's own records. */
 const VALUE_CHARACTERS = 52;
@@ -68,7 +70,7 @@ function generate(random: RandomStream): Numbers {
 function pose({ key, layers }: Numbers): Problem {
   const places = layers
     .map((entries, layer) => ({
-      name: layer === TABLES ? 'the memtable' : `T${layer + 1}`,
+      name: layer === TABLES ? 'the memtable' : `T${TABLE_NUMBERS[layer]}`,
       isTable: layer < TABLES,
       entries,
       entry: entries.find((one) => one.key === key),
@@ -105,9 +107,9 @@ function pose({ key, layers }: Numbers): Problem {
       ? { delete: entry.key, client: 'shop' }
       : { put: [entry.key, `${entry.value} `.padEnd(VALUE_CHARACTERS, '.')], client: 'shop' };
   return {
-    question: `A node gets the key ${key}. Which SSTables does it read, and what does it return?`,
+    question: `A node serves a get of ${key}. Which SSTables does it read, and what does it return?`,
     rules: [
-      'T1 was flushed first and T3 last. Nothing is cached or compacted.',
+      'The SSTable T4 was flushed first, and T8 last. Nothing is cached or compacted.',
       'The node checks an SSTable’s Bloom filter only when the search reaches that table.',
     ],
     figure: {

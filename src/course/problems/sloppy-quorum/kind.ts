@@ -100,7 +100,7 @@ function pose(numbers: Numbers): Problem {
     question: `N = ${n} and W = ${w}. A client writes “${key.name}”, which hashes to ${key.token}. What happens?`,
     rules: [
       `${CLOCKWISE_RULE} The first N different nodes are its home replicas.`,
-      'The coordinator knows which nodes are down or cut off. If fewer than W can acknowledge, it stores nothing.',
+      'Nodes that are down or cut off are unreachable, and the coordinator knows it. If fewer than W can acknowledge, it stores nothing.',
       'In a sloppy quorum, the next reachable nodes replace all unreachable home replicas, one each, both in clockwise order from the key.',
     ],
     figure: {

@@ -26,15 +26,13 @@ interface Step {
 interface Snapshot {
   /** `key→node` for each replica. */
   readonly replicas: readonly string[];
-  readonly tables: readonly number[];
   readonly table: readonly { readonly node: string; readonly heartbeat: number; readonly status: string }[];
 }
 
-const snapshotOf = ({ versions, membership, storage }: ClusterView): Snapshot => ({
+const snapshotOf = ({ versions, membership }: ClusterView): Snapshot => ({
   replicas: [...versions].flatMap(([key, { holders }]) =>
     [...holders].flatMap(([node, { hasValue }]) => (hasValue ? `${key}→${node}` : [])),
   ),
-  tables: (storage.get(nodeId('n1'))?.tables ?? []).map(({ table }) => table).sort((a, b) => a - b),
   table: [...(membership.get(nodeId('A')) ?? [])].flatMap(([node, row]) => (node === 'A' ? [] : { ...row, node })),
 });
 
@@ -135,20 +133,19 @@ const OBSERVERS: Readonly<Record<string, (steps: readonly Step[], problem: Probl
     sorted(eventsOf(merge, 'MembershipMerged').flatMap(({ rose }) => rose.map(([node]) => node))),
     sorted(later?.after.table.flatMap(({ node, status }) => (status === 'suspected' ? node : [])) ?? []),
   ],
-  'merkle-descent': ([step]) => [
+  'merkle-descent': ([step, exchange]) => [
     sorted(
       eventsOf(step, 'MerkleLevelCompared').flatMap(({ level, nodes }) =>
         nodes.map(({ index }) => String(2 ** level + index)),
       ),
     ),
-    sorted(eventsOf(step, 'BucketsExchanged').flatMap(({ buckets }) => buckets.map((bucket) => String(8 + bucket)))),
+    sorted(
+      eventsOf(exchange, 'BucketsExchanged').flatMap(({ buckets }) => buckets.map((bucket) => String(8 + bucket))),
+    ),
   ],
   'read-path'([step]) {
     const probes = eventsOf(step, 'ReadServed').flatMap(({ tables }) => tables);
-    const named = (bloom: string) =>
-      probes.flatMap((probe) =>
-        probe.bloom === bloom ? `T${(step?.after.tables.indexOf(probe.table) ?? 0) + 1}` : [],
-      );
+    const named = (bloom: string) => probes.flatMap((probe) => (probe.bloom === bloom ? `T${probe.table}` : []));
     const [value] = step?.results[0]?.siblings ?? [];
     return [sorted(named('no')), named('maybe'), [value === undefined ? 'not found' : String(value).slice(0, 2)]];
   },

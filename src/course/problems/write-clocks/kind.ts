@@ -99,7 +99,7 @@ function pose({ writes }: Numbers): Problem {
     question: `Clients write one key ${writes.length} times. What is each version’s clock, and which versions survive?`,
     rules: [
       'Each write reaches all replicas before the next. A read returns every stored version, and the merge of their clocks as its context.',
-      'A version’s clock is its client’s context, with the coordinator’s entry set to the number of writes that it has coordinated.',
+      'A version’s clock is its client’s context, with the coordinator’s entry set to the number of writes that it has coordinated, including this one.',
       'A write replaces only versions that its client had read.',
     ],
     figure: {

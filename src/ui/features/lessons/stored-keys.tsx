@@ -38,7 +38,10 @@ export function StoredKeys() {
       : [
           {
             key,
-            token,
+            hash:
+              ring.tokenRange === undefined
+                ? `…${String(BigInt.asUintN(64, token)).slice(-2)}`
+                : String(ring.displayed(token)),
             node,
             hasMoved: node !== formerOwner && (keyView.versions.values().next().value?.mintedAt ?? 0) < changedAt,
           },
@@ -73,7 +76,7 @@ export function StoredKeys() {
           </div>
         ))}
       {size !== undefined &&
-        drawn.map(({ key, token, node, hasMoved }) => {
+        drawn.map(({ key, hash, node, hasMoved }) => {
           const place = byNode.get(node)?.findIndex((each) => each.key === key) ?? 0;
           const isDown = view.nodes.get(node)?.state !== 'live';
           return (
@@ -89,9 +92,7 @@ export function StoredKeys() {
               className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && !hidden.includes('moved') ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
             >
               <span className="font-medium">{key}</span>
-              {showsHashes && (
-                <span className="font-mono opacity-80">…{String(BigInt.asUintN(64, token)).slice(-2)}</span>
-              )}
+              {showsHashes && <span className="font-mono opacity-80">{hash}</span>}
             </div>
           );
         })}

@@ -7,6 +7,9 @@ import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { tappableNames, textAfterTap } from './taps';
 
+/** More buttons than this get a row of their own. */
+const MAX_INLINE_NAMES = 4;
+
 interface AnswerFieldProps {
   readonly part: Part;
   readonly text: string;
@@ -54,6 +57,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
         {errorText}
       </fieldset>
     );
+  const names = tappableNames(format);
   const button = (name: string, changed: string) => (
     <Button key={name} size="narrow" tabIndex={-1} className="min-h-9 min-w-9" onClick={() => onChange(changed)}>
       {name}
@@ -77,16 +81,18 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
           aria-describedby={error && `${id}-error`}
           onChange={onChange}
           onFocus={onFocus}
-          className={`h-9 text-sm! ${format.type === 'number' ? 'max-w-24' : tappableNames(format).length > 4 ? '' : 'min-w-28 flex-1'}`}
+          className={`h-9 text-sm! ${format.type === 'number' ? 'max-w-24' : 'min-w-28 flex-1'}`}
         />
-        {hasButtons && format.type !== 'number' && (
-          <div className="flex flex-wrap gap-1">
-            {tappableNames(format).map((name) =>
-              button(format.type === 'clock' ? `${name}+1` : name, textAfterTap(format, text, name)),
-            )}
+        {hasButtons && names.length > 0 && (
+          <>
+            <div className={`flex flex-wrap gap-1 ${names.length > MAX_INLINE_NAMES ? 'order-last basis-full' : ''}`}>
+              {names.map((name) =>
+                button(format.type === 'clock' ? `${name}+1` : name, textAfterTap(format, text, name)),
+              )}
+            </div>
             {format.type !== 'clock' && button('none', 'none')}
             {button('Clear', '')}
-          </div>
+          </>
         )}
       </div>
       {errorText}

@@ -33,7 +33,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
       );
     case 'tables':
       return (
-        <div className="flex flex-wrap items-start justify-center gap-x-10 gap-y-4 md:text-lg print:text-sm">
+        <div className="flex flex-wrap items-start justify-center gap-x-10 gap-y-4 md:text-lg xl:text-xl print:text-sm">
           {figure.tables.map(({ title, columns, rows }) => (
             <table key={title} className="text-left tabular-nums">
               <caption className="pb-1.5 text-left font-semibold">{title}</caption>

@@ -62,10 +62,14 @@ export function ProblemSheet(props: ProblemSheetProps) {
         <p className="shrink-0 text-ink-2">{status}</p>
       </header>
       <main className="relative min-h-0 flex-1 overflow-auto break-words">
-        <div className="grid min-h-full grid-cols-[100%] grid-rows-[auto_auto_1fr] md:grid-cols-[27rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
+        <div className="grid min-h-full grid-cols-[100%] grid-rows-[auto_auto_1fr] md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
           <div className="px-5 pt-4 pb-3">
             <h1 className="text-xl leading-snug font-semibold">{question}</h1>
-            <p className="mt-2 text-ink-2">{rules.join(' ')}</p>
+            {rules.map((rule) => (
+              <p key={rule} className="mt-1.5 leading-snug text-ink-2">
+                {rule}
+              </p>
+            ))}
           </div>
           <div className="border-line bg-stage max-md:border-y md:row-span-2 md:border-l">
             <div className="flex items-center justify-center p-3 md:sticky md:top-0 md:h-[calc(100dvh-3rem)]">
