@@ -32,7 +32,7 @@ async function saveFile(page: Page, name: string): Promise<string> {
 /** Works out the preference list from the question and the ring's description. */
 async function solveRing(page: Page): Promise<string[]> {
   await button(page, 'Check').waitFor();
-  const [n, hash = 0] = (await page.getByRole('heading').innerText()).match(/\d+/g)?.map(Number) ?? [];
+  const [n, hash = 0] = (await page.getByRole('heading').textContent())?.match(/\d+/g)?.map(Number) ?? [];
   const ring = await page.getByRole('img', { name: /^A ring/ }).getAttribute('aria-label');
   const clockwise = [...String(ring).matchAll(/\b([A-E]) at (\d+)/g)]
     .map(([, node = '', token]) => ({ node, distance: (Number(token) - hash + 64) % 64 }))
@@ -149,5 +149,5 @@ test('a script file opens as a run, with its chosen tokens', async ({ page }) =>
   const config = { nodes: 3, tokenRange: [0, 63], keyTokens: { lamp: 41 } };
   await dropFile(page, 'script.json', JSON.stringify({ config, steps: [{ put: ['lamp', 'on'] }, { whenIdle: true }] }));
   await expect(operations(page)).toHaveText([/put .*lamp/]);
-  expect(await page.evaluate(() => window.ringside?.config.tokenRange)).toEqual([0, 63]);
+  await expect(page.getByRole('img', { name: /Tokens, clockwise: n1 at 0, n3 at 16, n2 at 32/ })).toBeAttached();
 });

@@ -108,7 +108,7 @@ it('recorded solutions are kept in the assignment file but left out of its link'
 });
 
 it.each([
-  [{ ...assignmentOf(), version: 2, due: 1 }, /reads version 1/],
+  [{ ...assignmentOf(), version: 3, due: 1 }, /reads versions 1 and 2/],
   [{ ...assignmentOf(), title: undefined }, /“title”.*must be a string/],
   [assignmentOf(exerciseItem('zombie', { points: '4' })), /“points”.*must be a number/],
   [assignmentOf(exerciseItem('zombi')), /zombie/],

@@ -139,5 +139,17 @@ it('a version fixes what each seed generates', () => {
     const variants = [1, 2, 3, 2 ** 40].map((seed) => [kind.numbersOf(seed), answerKey(kind.generated(seed))]);
     return `${kind.name} ${kind.version} ${hexOf(sha256Of(utf8(JSON.stringify(variants)))).slice(0, 8)}`;
   });
-  expect(digests).toMatchInlineSnapshot();
+  expect(digests).toMatchInlineSnapshot(`
+    [
+      "preference-list 1 1c4b157d",
+      "moved-keys 1 3d96c255",
+      "quorum-sizes 1 e37ff928",
+      "sloppy-quorum 1 35297849",
+      "write-clocks 1 86aa52cb",
+      "compare-clocks 1 86e555b5",
+      "gossip-merge 1 3e49f78b",
+      "merkle-descent 1 aecabe4a",
+      "read-path 1 7e922c18",
+    ]
+  `);
 });

@@ -4,7 +4,7 @@ import type { Ownership } from '../../../analysis/placement/ownership';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { Ring } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
-import { shortToken } from '../../views/ring/geometry/key-walk';
+import { tokenLabel } from '../../views/ring/geometry/key-walk';
 
 /** Explains how the replicas were chosen. `token` is the key's hash, or undefined to explain a whole range. */
 export function explainOwnership(
@@ -27,12 +27,12 @@ export function explainOwnership(
 
 function describePosition(
   { placement }: Settings,
-  { slotOf }: Ring,
+  ring: Ring,
   { nextToken, range, ranges, owners: [owner] }: Ownership,
   token: bigint | undefined,
 ): string {
-  const hash = token === undefined ? undefined : shortToken(token);
-  if (slotOf !== undefined) {
+  const hash = token === undefined ? undefined : tokenLabel(ring, token);
+  if (ring.slotOf !== undefined) {
     const place = hash === undefined ? 'This range holds the hashes' : `The key’s hash is ${hash}`;
     return `${place}${hash === undefined ? ' that leave' : ', which leaves'} remainder ${range} when divided by ${ranges}. That remainder is assigned to ${owner}.`;
   }
@@ -41,8 +41,8 @@ function describePosition(
     return `${place} partition ${range + 1} of ${ranges} equal partitions, which is assigned to ${owner}.`;
   }
   return hash === undefined
-    ? `A range belongs to the token at its end: here ${shortToken(nextToken)}, owned by ${owner}.`
-    : `The key’s hash is ${hash}. The next token clockwise is ${shortToken(nextToken)}, owned by ${owner}.`;
+    ? `A range belongs to the token at its end: here ${tokenLabel(ring, nextToken)}, owned by ${owner}.`
+    : `The key’s hash is ${hash}. The next token clockwise is ${tokenLabel(ring, nextToken)}, owned by ${owner}.`;
 }
 
 function describeSuccessors({ n, replicasPerDc }: Settings, { owners: [, ...followers] }: Ownership): string {

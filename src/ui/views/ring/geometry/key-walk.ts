@@ -1,5 +1,6 @@
 // Walks the ring clockwise from a key to the first token of each node in its preference list (rules 3 and 4).
 import type { NodeId } from '../../../../base/ids';
+import type { Ring } from '../../../../lab/settings/ring-queries';
 import { angleOf, type Token, TURN } from './ring-geometry';
 
 export interface WalkStop {
@@ -59,6 +60,10 @@ export function spreadAnglesAfter(start: number, angles: readonly number[], gap:
     return before;
   });
 }
+
+/** Returns a token's chosen number, or its abbreviation if the ring has none. */
+export const tokenLabel = (ring: Pick<Ring, 'tokenRange' | 'displayed'>, token: bigint): string =>
+  ring.tokenRange === undefined ? shortToken(token) : String(ring.displayed(token)).replace('-', '−');
 
 /** Abbreviates a token in hex. The sign is kept, so that the values increase clockwise from the top of the ring. */
 export function shortToken(token: bigint): string {

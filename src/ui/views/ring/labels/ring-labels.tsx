@@ -1,5 +1,6 @@
 // The few labels on the ring: the selected key, tokens, changed ranges, quorums, partition sides and datacenters. Each
 // takes the first free position near its subject, and is left out if there is none.
+
 import { mean } from 'd3';
 import { memo } from 'react';
 import { shortKey } from '../../../../trace/text/short-value';
@@ -8,10 +9,11 @@ import { useLab } from '../../../context/lab-context';
 import { nodeTextColour } from '../../../format/node-colours';
 import { tokensToLabel } from '../band/token-marks';
 import { BADGE_RADIUS } from '../geometry/key-marks';
+import { tokenLabel } from '../geometry/key-walk';
 import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox } from '../geometry/label-placement';
 import { isInsidePolygon } from '../geometry/link-hits';
 import { regionsOf } from '../geometry/region-geometry';
-import { angleOf, type Point, pointAtAngle } from '../geometry/ring-geometry';
+import { angleOf, type Point, pointAtAngle, type Token } from '../geometry/ring-geometry';
 import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
 import { QUORUM_COLOURS } from '../nodes/node-regions';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
@@ -71,7 +73,7 @@ export function RingLabels(props: RingLabelsProps) {
     describeAnnotations(frame, annotations),
     ...scene.quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
     ranges.length === 0 ? '' : `Ranges: ${[...new Set(ranges.map(({ text }) => text))].join(', ')}.`,
-    tokens.length === 0 ? '' : `Tokens, clockwise: ${tokens.map(({ node }) => node).join(', ')}.`,
+    tokens.length === 0 ? '' : `Tokens, clockwise: ${tokens.map((token) => tokenName(frame, token)).join(', ')}.`,
   ]
     .filter((part) => part !== '')
     .join(' ');
@@ -180,7 +182,9 @@ function keyLabel(
     return isAlone && !frame.hasBand ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }] : [];
   }
   const hash =
-    isLesson && selectedKey.token !== '' ? [{ text: selectedKey.token, fill: 'var(--ink-2)', weight: 400 }] : [];
+    (isLesson || frame.ring.tokenRange !== undefined) && selectedKey.token !== ''
+      ? [{ text: selectedKey.token, fill: 'var(--ink-2)', weight: 400 }]
+      : [];
   const forms = [...names.map((text) => [{ text }, ...hash]), ...names.map((text) => [{ text }])];
   return [{ part: 'key', forms, angle: selectedKey.marks.angle }];
 }
@@ -221,11 +225,16 @@ function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden
   });
 }
 
+const tokenName = ({ ring }: RingFrame, { node, token }: Token): string =>
+  ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
+
 function tokenLabels(frame: RingFrame, scale: number): Label[] {
-  const { isAtTokens, indexOf, layout } = frame;
+  const { isAtTokens, indexOf, layout, ring } = frame;
   const labels = tokensToLabel(frame).map(({ token, node }): Label => {
     const name = truncateToWidth(node, 80);
-    const forms = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
+    const number = tokenLabel(ring, token);
+    const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
+    const forms = ring.tokenRange === undefined ? named : [[`${name} ${number}`], [name, number], [number]];
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };
   });

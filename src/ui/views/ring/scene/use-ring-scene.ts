@@ -19,7 +19,7 @@ import { useTeaching } from '../../../state/teaching';
 import { useUiStore } from '../../../state/ui-store';
 import { type CardArea, layoutStage, nodesWithCards, placeCards } from '../geometry/card-layout';
 import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
-import { shortToken, walkPreferenceList } from '../geometry/key-walk';
+import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
 import type { Box } from '../geometry/label-placement';
 import { createMessagePaths, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups, type NodeGroup, orderByGroup } from '../geometry/node-groups';
@@ -387,8 +387,10 @@ function selectedKeyScene(
 }
 
 /** Formats the key's token, or its remainder under `modulo` placement. */
-const tokenText = ({ slotOf, tokens }: Ring, token: bigint): string =>
-  slotOf === undefined ? shortToken(token) : `mod ${tokens.length} = ${slotOf(token)}`;
+const tokenText = (ring: Ring, token: bigint): string =>
+  ring.slotOf === undefined
+    ? tokenLabel(ring, token)
+    : `${ring.tokenRange === undefined ? '' : `${token} `}mod ${ring.tokens.length} = ${ring.slotOf(token)}`;
 
 /** The longest name of a partition side. */
 const MAX_NAME_LENGTH = 12;
