@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
-import { getProblemKind } from '../problems/index';
+import { getProblemKind } from '../problems/kinds/index';
 import { markAnswers } from '../problems/marking';
 import type { Problem } from '../problems/problem';
 import { type Assignment, normalizeStudentId, type ProblemItem } from './assignment';

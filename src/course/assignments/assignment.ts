@@ -16,7 +16,7 @@ import { LESSONS } from '../content/lessons/index';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { validateLesson } from '../lessons/lesson';
-import { getProblemKind } from '../problems/index';
+import { getProblemKind } from '../problems/kinds/index';
 
 const FORMAT = 'ringside-assignment';
 const MAX_ITEMS = 100;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '../../base/collections';
 import { sweep } from '../../base/testing/sweep';
-import { PROBLEM_KINDS } from './index';
+import { PROBLEM_KINDS } from './kinds/index';
 import { answersOfCluster } from './testing/cluster-answers';
 import { NAIVE_SOLVERS } from './testing/naive-solvers';
 

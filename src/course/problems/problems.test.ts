@@ -5,7 +5,7 @@ import { validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
 import { type AnswerFormat, readAnswer } from './answers';
 import { demonstrationOf } from './demonstration';
-import { getProblemKind, PROBLEM_KINDS } from './index';
+import { getProblemKind, PROBLEM_KINDS } from './kinds/index';
 import { answerKey, markAnswers } from './marking';
 import type { FormTexts } from './problem';
 import { answersOfCluster } from './testing/cluster-answers';
@@ -79,7 +79,7 @@ describe.each(PROBLEM_KINDS)('$name', (kind) => {
     }
   });
 
-  it('has a demonstration that plays as a lesson', async () => {
+  it('has a demonstration that plays as a lesson', { tags: ['long'] }, async () => {
     const { steps } = await narrateLesson(validateLesson(demonstrationOf(kind, kind.generated(1))));
     expect(steps.flatMap(({ wrong }) => wrong)).toEqual([]);
   });

@@ -1,6 +1,6 @@
 // Adds problems to the draft assignment, with generated numbers or the teacher's own.
 import { useState } from 'react';
-import { PROBLEM_KINDS } from '../../../course/problems/index';
+import { PROBLEM_KINDS } from '../../../course/problems/kinds/index';
 import type { FormTexts, ProblemKind } from '../../../course/problems/problem';
 import { Button } from '../../components/button';
 import { NumbersDialog } from '../problems/numbers-dialog';

@@ -34,7 +34,7 @@ import {
   writeAttempt,
   writeSolution,
 } from '../../state/work-store';
-import { addProblemWork, readProblemWork } from './problem-work';
+import { addProblemWork, readProblemWork } from '../problems/problem-work';
 
 type ItemWork = Work[string];
 

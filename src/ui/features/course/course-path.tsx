@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { CHAPTERS, type Chapter } from '../../../course/content/lessons/chapters';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { lessonKeywords } from '../../../course/lessons/lesson-text';
-import { PROBLEM_KINDS } from '../../../course/problems/index';
+import { PROBLEM_KINDS } from '../../../course/problems/kinds/index';
 import type { ProblemKind } from '../../../course/problems/problem';
 import { Input } from '../../components/fields';
 import { Heading } from '../../components/heading';

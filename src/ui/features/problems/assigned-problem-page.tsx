@@ -8,12 +8,12 @@ import {
   seedOfRound,
 } from '../../../course/assignments/assigned-problem';
 import { roundPoints } from '../../../course/assignments/assignment';
-import { getProblemKind } from '../../../course/problems/index';
+import { getProblemKind } from '../../../course/problems/kinds/index';
 import { navigate } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { assignmentRoute } from '../../state/routes';
-import { addProblemWork, type ProblemWork, readProblemWork } from '../assignments/problem-work';
+import { addProblemWork, type ProblemWork, readProblemWork } from './problem-work';
 import { ProblemSheet } from './problem-sheet';
 import { useDraftAnswers } from './use-draft-answers';
 

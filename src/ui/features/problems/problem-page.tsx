@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { AssignedProblem } from '../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../course/assignments/assignment';
-import { getProblemKind } from '../../../course/problems/index';
+import { getProblemKind } from '../../../course/problems/kinds/index';
 import { answerKey } from '../../../course/problems/marking';
 import { check, type FormTexts, type Problem, type ProblemKind } from '../../../course/problems/problem';
 import { navigate } from '../../browser/address';

@@ -1,12 +1,12 @@
 // The hashes that anti-entropy compares in two Merkle trees (rules 29, 30).
-import { pick, type RandomStream } from '../../../base/random';
-import { countOf } from '../../../base/text/count-of';
-import { formatHash, MerkleTree, replicaDigest, sameHash } from '../../../protocol/repair/merkle-tree';
-import { valueFrom } from '../../../protocol/value';
-import { createVersion, EMPTY_SET, type VersionSet } from '../../../protocol/versions/version-set';
-import { KEY_NAMES, NO_REPAIR, SMALL_RANGE, upTo } from '../clusters';
-import { firstDifference } from '../marking';
-import { defineKind, type Problem } from '../problem';
+import { pick, type RandomStream } from '../../../../base/random';
+import { countOf } from '../../../../base/text/count-of';
+import { formatHash, MerkleTree, replicaDigest, sameHash } from '../../../../protocol/repair/merkle-tree';
+import { valueFrom } from '../../../../protocol/value';
+import { createVersion, EMPTY_SET, type VersionSet } from '../../../../protocol/versions/version-set';
+import { KEY_NAMES, NO_REPAIR, SMALL_RANGE, upTo } from '../../clusters';
+import { firstDifference } from '../../marking';
+import { defineKind, type Problem } from '../../problem';
 
 interface Numbers {
   /** One key for each bucket. A has also written `update`, which B missed. */

@@ -1,14 +1,14 @@
 // Which SSTables a get skips and reads, and its result (rule 35).
-import { utf8 } from '../../../base/bytes';
-import { getOrInsert } from '../../../base/collections';
-import type { RandomStream } from '../../../base/random';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '../../../protocol/records';
-import { bloomHash, bloomMayContain, buildBloomFilter } from '../../../storage/sstable/bloom-filter';
-import { sorted, type Values } from '../answers';
-import { NO_REPAIR, upTo } from '../clusters';
-import { firstDifference } from '../marking';
-import { defineKind, type Problem } from '../problem';
+import { utf8 } from '../../../../base/bytes';
+import { getOrInsert } from '../../../../base/collections';
+import type { RandomStream } from '../../../../base/random';
+import { joinWithAnd } from '../../../../base/text/format-list';
+import { dataKey, IDENTITY_KEY, INCARNATION_KEY } from '../../../../protocol/records';
+import { bloomHash, bloomMayContain, buildBloomFilter } from '../../../../storage/sstable/bloom-filter';
+import { sorted, type Values } from '../../answers';
+import { NO_REPAIR, upTo } from '../../clusters';
+import { firstDifference } from '../../marking';
+import { defineKind, type Problem } from '../../problem';
 
 /** `value` is undefined for a tombstone. */
 interface Entry {

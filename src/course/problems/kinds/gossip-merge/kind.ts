@@ -1,11 +1,11 @@
 // A membership table after a gossip message, and the nodes that are suspected later (rules 22, 23).
-import { pick, type RandomStream } from '../../../base/random';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { isNewer, isOverdue } from '../../../protocol/membership/membership-row';
-import { answerText, clockValues, counterIn } from '../answers';
-import { NO_REPAIR, upTo } from '../clusters';
-import { firstDifference } from '../marking';
-import { defineKind, type Problem } from '../problem';
+import { pick, type RandomStream } from '../../../../base/random';
+import { joinWithAnd } from '../../../../base/text/format-list';
+import { isNewer, isOverdue } from '../../../../protocol/membership/membership-row';
+import { answerText, clockValues, counterIn } from '../../answers';
+import { NO_REPAIR, upTo } from '../../clusters';
+import { firstDifference } from '../../marking';
+import { defineKind, type Problem } from '../../problem';
 
 /** What A and B know about a peer. Times are in seconds, and the peer's heartbeat at time t is t − `offset`. */
 interface Peer {

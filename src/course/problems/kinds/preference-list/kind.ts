@@ -1,8 +1,8 @@
 // Which nodes store a key, on a ring with virtual nodes (rules 3, 4).
-import { pick, type RandomStream } from '../../../base/random';
-import { createRing } from '../../../protocol/ring/ring';
-import { settingsFrom } from '../../../protocol/settings';
-import type { Values } from '../answers';
+import { pick, type RandomStream } from '../../../../base/random';
+import { createRing } from '../../../../protocol/ring/ring';
+import { settingsFrom } from '../../../../protocol/settings';
+import type { Values } from '../../answers';
 import {
   CLOCKWISE_RULE,
   clockwiseFrom,
@@ -13,10 +13,10 @@ import {
   SMALL_RANGE,
   spacedTokens,
   takeNodes,
-} from '../clusters';
-import { KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingKey } from '../form-fields';
-import { commonPrefix } from '../marking';
-import { defineKind, type Problem, type RingFigure } from '../problem';
+} from '../../clusters';
+import { KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingKey } from '../../form-fields';
+import { commonPrefix } from '../../marking';
+import { defineKind, type Problem, type RingFigure } from '../../problem';
 
 function generate(random: RandomStream): RingNumbers {
   const free = spacedTokens(random, 11);

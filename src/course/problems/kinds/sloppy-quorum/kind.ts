@@ -1,10 +1,10 @@
 // Whether a write succeeds with unreachable replicas, and which fallbacks hold hints (rules 17, 26).
-import { pick, type RandomStream } from '../../../base/random';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { countReachable, planTargets, type RequestPlan } from '../../../protocol/ring/preference';
-import { createRing } from '../../../protocol/ring/ring';
-import { settingsFrom } from '../../../protocol/settings';
-import { pair, sorted, type Values } from '../answers';
+import { pick, type RandomStream } from '../../../../base/random';
+import { joinWithAnd } from '../../../../base/text/format-list';
+import { countReachable, planTargets, type RequestPlan } from '../../../../protocol/ring/preference';
+import { createRing } from '../../../../protocol/ring/ring';
+import { settingsFrom } from '../../../../protocol/settings';
+import { pair, sorted, type Values } from '../../answers';
 import {
   CLOCKWISE_RULE,
   clockwiseFrom,
@@ -15,9 +15,9 @@ import {
   SMALL_RANGE,
   spacedTokens,
   takeNodes,
-} from '../clusters';
-import { KEYS_FIELD, N_FIELD, NODES_FIELD, namesField, numberField, RANGE_FIELD } from '../form-fields';
-import { check, defineKind, type Part, type Problem } from '../problem';
+} from '../../clusters';
+import { KEYS_FIELD, N_FIELD, NODES_FIELD, namesField, numberField, RANGE_FIELD } from '../../form-fields';
+import { check, defineKind, type Part, type Problem } from '../../problem';
 
 interface Numbers extends RingNumbers {
   readonly w: number;

@@ -1,10 +1,10 @@
 // How two vector clocks are ordered, and their merge (rule 13).
-import { pick, type RandomStream } from '../../../base/random';
-import { type Clock, compareClocks, mergeClocks, type Order } from '../../../protocol/versions/clock';
-import { answerText, clockValues, counterIn, readAnswer, sorted, type Values } from '../answers';
-import { letters, NO_REPAIR, upTo } from '../clusters';
-import { checkNames, namesField } from '../form-fields';
-import { check, defineKind, type FormField, type Problem } from '../problem';
+import { pick, type RandomStream } from '../../../../base/random';
+import { type Clock, compareClocks, mergeClocks, type Order } from '../../../../protocol/versions/clock';
+import { answerText, clockValues, counterIn, readAnswer, sorted, type Values } from '../../answers';
+import { letters, NO_REPAIR, upTo } from '../../clusters';
+import { checkNames, namesField } from '../../form-fields';
+import { check, defineKind, type FormField, type Problem } from '../../problem';
 
 interface Numbers {
   readonly nodes: readonly string[];

@@ -1,10 +1,10 @@
 // Which keys move when a node joins or leaves: with hash mod n, on a ring, and with replicas (rule 5).
-import { nodeId } from '../../../base/ids';
-import { pick, type RandomStream } from '../../../base/random';
-import type { RingChange } from '../../../protocol/ring/configuration';
-import { createRing } from '../../../protocol/ring/ring';
-import { type SettingsInput, settingsFrom } from '../../../protocol/settings';
-import { answerText, pair, sorted } from '../answers';
+import { nodeId } from '../../../../base/ids';
+import { pick, type RandomStream } from '../../../../base/random';
+import type { RingChange } from '../../../../protocol/ring/configuration';
+import { createRing } from '../../../../protocol/ring/ring';
+import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
+import { answerText, pair, sorted } from '../../answers';
 import {
   CLOCKWISE_RULE,
   KEY_NAMES,
@@ -14,9 +14,9 @@ import {
   SMALL_RANGE,
   spacedTokens,
   takeNodes,
-} from '../clusters';
-import { checkNames, KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingNode, wordsOf } from '../form-fields';
-import { check, defineKind, type FormField, type Part, type Problem } from '../problem';
+} from '../../clusters';
+import { checkNames, KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingNode, wordsOf } from '../../form-fields';
+import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
 
 interface Numbers extends RingNumbers {
   /** A node that joins at these tokens, or that leaves if there are none. */

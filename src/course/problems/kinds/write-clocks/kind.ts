@@ -1,14 +1,14 @@
 // The clock of each of several writes, and the siblings that survive it (rules 9, 10).
-import { pick, type RandomStream } from '../../../base/random';
-import { joinWithAnd } from '../../../base/text/format-list';
-import { valueFrom } from '../../../protocol/value';
-import { type Clock, mergeClocks } from '../../../protocol/versions/clock';
-import { createVersion, EMPTY_SET, type VersionSet } from '../../../protocol/versions/version-set';
-import { answerText, clockValues, counterIn, sorted, type Values } from '../answers';
-import { letters, NO_REPAIR, upTo } from '../clusters';
-import { checkNames } from '../form-fields';
-import { firstDifference } from '../marking';
-import { check, defineKind, type FormField, type Part, type Problem } from '../problem';
+import { pick, type RandomStream } from '../../../../base/random';
+import { joinWithAnd } from '../../../../base/text/format-list';
+import { valueFrom } from '../../../../protocol/value';
+import { type Clock, mergeClocks } from '../../../../protocol/versions/clock';
+import { createVersion, EMPTY_SET, type VersionSet } from '../../../../protocol/versions/version-set';
+import { answerText, clockValues, counterIn, sorted, type Values } from '../../answers';
+import { letters, NO_REPAIR, upTo } from '../../clusters';
+import { checkNames } from '../../form-fields';
+import { firstDifference } from '../../marking';
+import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
 
 interface Write {
   readonly value: string;

@@ -1,11 +1,11 @@
 // The least quorum that overlaps a given one, and the failures that each tolerates (rule 20).
-import { type NodeId, nodeId } from '../../../base/ids';
-import { pick, type RandomStream } from '../../../base/random';
-import { countOf } from '../../../base/text/count-of';
-import { countReachable, planTargets } from '../../../protocol/ring/preference';
-import { letters, NO_REPAIR, upTo } from '../clusters';
-import { N_FIELD } from '../form-fields';
-import { check, defineKind, type FormField, type Part, type Problem } from '../problem';
+import { type NodeId, nodeId } from '../../../../base/ids';
+import { pick, type RandomStream } from '../../../../base/random';
+import { countOf } from '../../../../base/text/count-of';
+import { countReachable, planTargets } from '../../../../protocol/ring/preference';
+import { letters, NO_REPAIR, upTo } from '../../clusters';
+import { N_FIELD } from '../../form-fields';
+import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
 
 interface Quorum {
   readonly name: 'R' | 'W';
