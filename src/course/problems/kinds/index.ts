@@ -1,11 +1,11 @@
 // All kinds of problem. To add one, put its folder here and list it.
 import { didYouMean } from '../../../base/text/did-you-mean';
+import { check, type ProblemKind } from '../problem';
 import { COMPARE_CLOCKS } from './compare-clocks/kind';
 import { GOSSIP_MERGE } from './gossip-merge/kind';
 import { MERKLE_DESCENT } from './merkle-descent/kind';
 import { MOVED_KEYS } from './moved-keys/kind';
 import { PREFERENCE_LIST } from './preference-list/kind';
-import { check, type ProblemKind } from '../problem';
 import { QUORUM_SIZES } from './quorum-sizes/kind';
 import { READ_PATH } from './read-path/kind';
 import { SLOPPY_QUORUM } from './sloppy-quorum/kind';

@@ -13,8 +13,8 @@ import { navigate } from '../../browser/address';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { assignmentRoute } from '../../state/routes';
-import { addProblemWork, type ProblemWork, readProblemWork } from './problem-work';
 import { ProblemSheet } from './problem-sheet';
+import { addProblemWork, type ProblemWork, readProblemWork } from './problem-work';
 import { useDraftAnswers } from './use-draft-answers';
 
 export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedProblem }) {
