@@ -54,7 +54,7 @@ test('a teacher’s numbers get feedback, play on a cluster and print', async ({
   const answer = page.getByLabel('Preference list of “lamp”');
   await answer.fill('C, Q');
   await answer.press('Enter');
-  await expect(page.getByRole('alert')).toContainText('“Q” is not one of');
+  await expect(page.locator('[data-answer]')).toContainText('“Q” is not one of');
   expect(await seriousViolations(page.locator('[data-problem="preference-list"]'), 'all')).toEqual([]);
   await answer.fill('c a c');
   await answer.press('Enter');
