@@ -108,7 +108,7 @@ async function readSiblings(page: Page): Promise<void> {
   await clientTab(page, 'laptop').click();
   await client(page).getByLabel('Value').fill('ink');
   await send(page, 'Put', /put .*now 2 siblings/);
-  await send(page, 'Get', /^get.*2 siblings/);
+  await send(page, 'Get', / get .*2 siblings/);
   await press(page, 'Check');
   await followLink(page, 'Back to the assignment');
 }

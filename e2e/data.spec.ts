@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { dropFile } from './support/drop-file';
-import { inPage, openQuiet, showTab, stageView } from './support/lab-page';
+import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -25,7 +25,9 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   await expect(preview).toBeHidden();
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
   await showTab(page, 'Versions');
-  await expect(stageView(page, 'Versions')).toContainText(JSON.stringify(MARKUP));
+  await page.getByRole('region', { name: 'Value' }).getByRole('button', { name: /img/ }).click();
+  await expect(page.locator('[data-whole-value]')).toContainText(JSON.stringify(MARKUP));
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Export' }).click();

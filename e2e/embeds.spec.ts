@@ -67,7 +67,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await button(first, 'Put').click();
     await expect(first.getByRole('button', { name: /now 2 siblings/ })).toBeVisible();
     await button(first, 'Get').click();
-    await expect(first.getByRole('listitem').filter({ hasText: /^get.*2 siblings/ })).toBeVisible();
+    await expect(first.getByRole('listitem').filter({ hasText: / get .*2 siblings/ })).toBeVisible();
     await button(first, 'Check').click();
     await expect(first.getByText('Solved.')).toBeVisible();
     await expect(first.getByText('could not store')).toHaveCount(0);

@@ -15,6 +15,7 @@ import {
   ringLink,
   ringNode,
 } from './support/lab-page';
+import { ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
 test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
@@ -140,7 +141,7 @@ test('with a write on each side of a partition, a laptop shows a large ring and 
   await putByHand(page, 'cart:alice', '["pen","ink","cup","stapler"]');
   await expect(operations(page).last()).toContainText(/stapler.*1 hint/);
   await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
-  expect((await page.locator('[data-band]').boundingBox())?.width).toBeGreaterThanOrEqual(420);
+  expect(await ringDiameter(page)).toBeGreaterThanOrEqual(420);
   const controls = await visibleControls(page);
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
 });

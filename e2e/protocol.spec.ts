@@ -91,7 +91,7 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
   await putByHand(page, 'cart:alice', 'two');
   const refused = operations(page).last();
   const advice = `or retry via ${second}, which can reach enough replicas.`;
-  await expect(refused).toContainText(/^putcart:aliceunavailable/);
+  await expect(refused).toContainText(/put cart:alice .*?unavailable/);
   await expect(refused).toContainText(`needs 2 of ${[...list].join(' ')}, reached 1 (${first})`);
   await expect(refused).toContainText(advice);
   await expect(toast(page)).toContainText(advice);

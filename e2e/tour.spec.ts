@@ -78,7 +78,8 @@ test('every step of the documented tour works', async ({ page }) => {
   }
   expect(TOUR).toContain('*Replicas differ*');
   await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
-  await tourButton(page, 'heal 6 links').click();
+  expect(TOUR).toContain('**Heal**');
+  await page.getByRole('button', { name: 'heal 6 links' }).click();
   await advance(8000);
   await tourButton(client(page), 'Get').click();
   await expect(operations(page).last()).toContainText('2 siblings');
@@ -88,7 +89,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('["left","right"]');
   await showTab(page, 'Ring');
 
-  await tourButton(page, 'add node').click();
+  await tourButton(page, 'Add node').click();
   await page.getByRole('button', { name: 'Add the node' }).click();
   await inPage(page, (lab) => lab.whenIdle());
   await expect(page.getByText('n6 joined the ring')).toBeVisible();

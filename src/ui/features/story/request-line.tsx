@@ -188,11 +188,11 @@ function RequestFacts({ request }: { readonly request: RequestView }) {
     <div className="text-ink-2">
       <p className="font-mono">{values.flatMap(({ value }) => (value ? valuePreviewText(value) : [])).join('  |  ')}</p>
       <p>
-        Sent to {via}
+        {via === 'lab' ? 'Reached no node' : `Sent to ${via}`}
         {coordinator !== undefined && coordinator !== via && `, forwarded to ${coordinator}`}
         {given !== undefined && ` with context ${vectorClockText(given)}`}.
         {answeredAt !== undefined &&
-          ` ${verdictOf(request).text} after ${durationText((answeredAt - startedAt) / 1000)}.`}
+          ` Response after ${durationText((answeredAt - startedAt) / 1000)}: ${verdictOf(request).text}.`}
       </p>
       <ReplicaTable request={request} />
       {request.refusal !== undefined &&
