@@ -206,7 +206,7 @@ function describeClient({ name, node, request, response, quorum }: ClientAnnotat
   return `${name} sent ${request} to ${node}: ${response}${slots ?? ''}.`;
 }
 
-export function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {
+function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {
   const members = `${name}: ${nodes.join(', ')}`;
   if (summary === undefined) return `${members}.`;
   const { key } = summary;
