@@ -54,7 +54,7 @@ describe('describeEvent', () => {
     };
     const message = describeEvent(event('n1', body));
     expect(message).toContain('“<b>xxx');
-    expect(message).toContain('…”');
+    expect(message).toMatch(/…” #\S+/);
     expect(message.length).toBeLessThan(120);
   });
 });

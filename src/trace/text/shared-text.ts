@@ -15,14 +15,15 @@ export const sourceText = (event: LabEvent): string => (event.node === LAB ? 'th
 
 const MAX_VALUE_CHARACTERS = 40;
 
-/** Formats a value, truncating long text and quoting strings. An undefined value is a tombstone. */
+/**
+ * Formats a value, quoting strings. An undefined value is a tombstone. An event is described without its key's other
+ * values, so a truncated value ends in the start of its digest, as in `shortValue`.
+ */
 export function valueText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'a tombstone';
-  const text =
-    value.preview.length > MAX_VALUE_CHARACTERS
-      ? `${value.preview.slice(0, MAX_VALUE_CHARACTERS - 1)}…`
-      : value.preview;
-  return value.type === 'string' ? `“${text}”` : text;
+  const isLong = value.preview.length > MAX_VALUE_CHARACTERS;
+  const text = isLong ? `${value.preview.slice(0, MAX_VALUE_CHARACTERS - 1)}…` : value.preview;
+  return `${value.type === 'string' ? `“${text}”` : text}${isLong ? ` #${value.digest.slice(0, 4)}` : ''}`;
 }
 
 /** Formats a clock as `[n1:2 n4:1]`. */

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseValueInput, shortValueText, toValueInput, valuePreviewText } from './values';
+import { summarise, valueFrom } from '../../protocol/value';
+import { shortValueText } from '../../trace/text/short-value';
+import { parseValueInput, toValueInput, valuePreviewText } from './values';
 
 describe('parsing a value input', () => {
   it('auto-detects valid JSON, but keeps a quoted string as text', () => {
@@ -74,6 +76,11 @@ describe('parsing a value input', () => {
 
 describe('a value in a diagram', () => {
   const summary = (type: 'string' | 'json', preview: string) => ({ type, preview, sizeBytes: 0, digest: '' });
+
+  it('differs for values that differ only beyond it', () => {
+    const [first, second] = [1, 2].map((end) => valuePreviewText(summarise(valueFrom(`${'a'.repeat(300)}${end}`))));
+    expect(first).not.toBe(second);
+  });
 
   it('has one pair of quotes, even if the user typed them', () => {
     expect(valuePreviewText(summary('string', 'v7'))).toBe('"v7"');

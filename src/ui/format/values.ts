@@ -1,9 +1,8 @@
 // Converts between input text and stored values.
 import { type JsonText, parseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
+import { PREVIEW_CHARACTERS } from '../../protocol/value';
 import type { Clock, ValueSummary } from '../../trace/events/event';
-
-export { shortValueText } from '../../trace/text/short-value';
 
 export type ValueType = 'auto' | 'string' | 'json' | 'bytes';
 
@@ -82,10 +81,15 @@ export function toValueInput(value: PlainValue): { readonly text: string; readon
 const hexText = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 
-/** Formats a value preview on one line. Text is quoted, unless it already is. Undefined means a tombstone. */
+/**
+ * Formats a value preview on one line. Text is quoted, unless it already is. A preview that may be truncated ends in
+ * the start of the value's digest, as in `shortValue`. Undefined means a tombstone.
+ */
 export function valuePreviewText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'deleted';
-  return value.type === 'string' && !/^".*"$/s.test(value.preview) ? `"${value.preview}"` : value.preview;
+  const { type, preview, digest } = value;
+  const text = type === 'string' && !/^".*"$/s.test(preview) ? `"${preview}"` : preview;
+  return preview.length < PREVIEW_CHARACTERS ? text : `${text} #${digest.slice(0, 4)}`;
 }
 
 /** Formats a vector clock as `n2:2 n4:1`, or `none` if it is empty. */

@@ -1,8 +1,9 @@
 // Shows the versions of the selected key that each node stores, with their vector clocks as a row of counters.
 // Under last-write-wins it shows their timestamps instead.
+import { shortValue, valuesOfKey } from '../../../trace/text/short-value';
+import { MarkedText } from '../../components/marked-text';
 import { useLab, useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
-import { shortValueText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import { ClockText } from '../../views/versions/clock-text';
 import { hasMisleadingClockOrder } from '../../views/versions/version-text';
@@ -31,7 +32,9 @@ export function ReplicaClocks() {
             const { value, clock = [], context = [], dot, writtenMs } = key.versions.get(id) ?? {};
             return (
               <p key={id} className="flex flex-wrap items-center justify-between gap-x-2 py-0.5">
-                <span className="truncate font-medium">{shortValueText(value, 28)}</span>
+                <span className="truncate font-medium">
+                  <MarkedText short={shortValue(value, valuesOfKey(view, key.key), 28)} />
+                </span>
                 {hasTimestamps && writtenMs !== undefined ? (
                   <span data-part="timestamp">
                     <span className="text-ink-2">timestamp </span>

@@ -1,4 +1,5 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
+
 import { useState } from 'react';
 import { fateOfWrite } from '../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../trace/story/anomaly-text';
@@ -7,6 +8,7 @@ import { byValue, fateText } from '../../../trace/story/fate-text';
 import { shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
 import { IS_EMBED } from '../../browser/embedding';
+import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { MarkedText } from '../../components/marked-text';
@@ -179,6 +181,8 @@ function FateLine({ request: { key, request } }: { readonly request: RequestView
 }
 
 /** The route, the values or context, and each replica's response. */
+const WholeValue = prefetchedComponent(async () => (await import('../../components/whole-value')).WholeValue);
+
 function RequestFacts({ request }: { readonly request: RequestView }) {
   const { view } = useView();
   const shortfall = diagnoseMissedQuorum(request, view);
@@ -186,7 +190,10 @@ function RequestFacts({ request }: { readonly request: RequestView }) {
   const values = request.op === 'get' ? (merged === undefined ? siblings : [merged]) : [request];
   return (
     <div className="text-ink-2">
-      <p className="font-mono">{values.flatMap(({ value }) => (value ? valuePreviewText(value) : [])).join('  |  ')}</p>
+      {values.map(
+        // biome-ignore lint/suspicious/noArrayIndexKey: two siblings can have the same value
+        ({ value }, i) => value && <WholeValue key={i} name={request.key} value={value} />,
+      )}
       <p>
         {via === 'lab' ? 'Reached no node' : `Sent to ${via}`}
         {coordinator !== undefined && coordinator !== via && `, forwarded to ${coordinator}`}

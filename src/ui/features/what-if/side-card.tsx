@@ -1,9 +1,10 @@
 // One side of a partition: its nodes, and read and write availability by the number of a key's replicas on that side.
+
 import { Check, CircleSlash, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Availability, KeyGroup, Side } from '../../../analysis/what-if/partition-availability';
+import { shortKey } from '../../../trace/text/short-value';
 import { GlossaryText } from '../../components/glossary-text';
-import { truncateMiddle } from '../../format/truncate';
 import { percentText, responseCountText } from './what-if-text';
 
 const MAX_KEYS = 3;
@@ -65,7 +66,7 @@ function KeyGroupRow({
           <span className="block font-mono text-xs break-all text-ink-2" title={keys.slice(0, 50).join(', ')}>
             {keys
               .slice(0, MAX_KEYS)
-              .map((key) => truncateMiddle(key, 18))
+              .map((key) => shortKey(key, keys, 18).text)
               .join(', ')}
             {keys.length > MAX_KEYS && ` +${keys.length - MAX_KEYS}`}
           </span>
