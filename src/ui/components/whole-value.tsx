@@ -1,8 +1,9 @@
 // Shows a value in full, including what lies beyond its preview in the trace.
 import { useMemo } from 'react';
+import { findWholeValue } from '../../lab/inspection/whole-values';
 import type { ValueSummary } from '../../trace/events/event';
 import { useLab } from '../context/lab-context';
-import { findWholeValue, useKeyRecords } from '../context/whole-values';
+import { useKeyRecords } from '../context/use-key-records';
 import { bytesText } from '../format/numbers';
 
 interface WholeValueProps {

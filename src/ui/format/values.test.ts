@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { summarise, valueFrom } from '../../protocol/value';
 import { shortValueText } from '../../trace/text/short-value';
 import { parseValueInput, toValueInput, valuePreviewText } from './values';
 
@@ -78,7 +77,9 @@ describe('a value in a diagram', () => {
   const summary = (type: 'string' | 'json', preview: string) => ({ type, preview, sizeBytes: 0, digest: '' });
 
   it('differs for values that differ only beyond it', () => {
-    const [first, second] = [1, 2].map((end) => valuePreviewText(summarise(valueFrom(`${'a'.repeat(300)}${end}`))));
+    const [first, second] = ['3fa2', '91c0'].map((digest) =>
+      valuePreviewText({ ...summary('string', `${'a'.repeat(239)}…`), digest }),
+    );
     expect(first).not.toBe(second);
   });
 

@@ -1,7 +1,7 @@
 // Converts between input text and stored values.
 import { type JsonText, parseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { PREVIEW_CHARACTERS } from '../../protocol/value';
+import { isPreviewTruncated } from '../../lab/inspection/whole-values';
 import type { Clock, ValueSummary } from '../../trace/events/event';
 
 export type ValueType = 'auto' | 'string' | 'json' | 'bytes';
@@ -82,14 +82,14 @@ const hexText = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 
 /**
- * Formats a value preview on one line. Text is quoted, unless it already is. A preview that may be truncated ends in
+ * Formats a value preview on one line. Text is quoted, unless it already is. A truncated preview ends in
  * the start of the value's digest, as in `shortValue`. Undefined means a tombstone.
  */
 export function valuePreviewText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'deleted';
   const { type, preview, digest } = value;
   const text = type === 'string' && !/^".*"$/s.test(preview) ? `"${preview}"` : preview;
-  return preview.length < PREVIEW_CHARACTERS ? text : `${text} #${digest.slice(0, 4)}`;
+  return isPreviewTruncated(value) ? `${text} #${digest.slice(0, 4)}` : text;
 }
 
 /** Formats a vector clock as `n2:2 n4:1`, or `none` if it is empty. */

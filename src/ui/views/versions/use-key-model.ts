@@ -1,10 +1,11 @@
 // Chooses the key that the Versions view shows and keeps its model up to date. Where the trace is incomplete, it reads
 // the key's records directly from the nodes.
 import { useMemo, useRef } from 'react';
+import { findWholeValue, isPreviewTruncated } from '../../../lab/inspection/whole-values';
 import type { ValueSummary } from '../../../trace/events/event';
 import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
-import { findWholeValue, isPreviewTruncated, useKeyRecords } from '../../context/whole-values';
+import { useKeyRecords } from '../../context/use-key-records';
 import { useUiStore } from '../../state/ui-store';
 import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { summarise, valueFrom } from '../../../protocol/value';
 import { describeValueChanges } from './value-change';
 
-const of = (value: unknown) => summarise(valueFrom(value));
+function of(value: unknown) {
+  const preview = JSON.stringify(value);
+  return { type: 'json', preview, sizeBytes: preview.length, digest: preview } as const;
+}
 
 it.each([
   [['pen', 'cup'], [['pen', 'ink']], ['+ cup', '− ink']],

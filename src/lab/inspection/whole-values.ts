@@ -1,29 +1,11 @@
 // The trace holds only previews of values. A whole value comes from the command log or a node that still stores it.
-import { useMemo } from 'react';
 import { hexOf } from '../../base/bytes';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import type { NodeRecords } from '../../lab/inspection/queries';
-import { ringOf } from '../../lab/settings/ring-queries';
-import { digestOf, PREVIEW_CHARACTERS, type Value } from '../../protocol/value';
-import type { ValueSummary } from '../../trace/events/event';
-import { useLab, useViewSelector } from './lab-context';
-import { useInspection } from './use-inspection';
-
-const MAX_INSPECTED_NODES = 64;
+import { digestOf, PREVIEW_CHARACTERS, type Value, type ValueSummary } from '../../protocol/value';
+import type { ObservableLab } from '../api/lab-api';
+import type { NodeRecords } from './queries';
 
 export const isPreviewTruncated = ({ preview, type, sizeBytes }: ValueSummary): boolean =>
   type === 'bytes' ? preview.length < 2 * sizeBytes : preview.length === PREVIEW_CHARACTERS && preview.endsWith('…');
-
-/** Reads the key's records from the nodes at the displayed time, if `isWanted`. */
-export function useKeyRecords(key: string, isWanted: boolean) {
-  const { config } = useLab();
-  const changes = useViewSelector(({ view }) => view.ring.changes);
-  const nodes = useMemo(() => {
-    const ring = ringOf(config, changes);
-    return ring.walk(ring.tokenOf(key)).slice(0, MAX_INSPECTED_NODES);
-  }, [config, changes, key]);
-  return useInspection(isWanted ? { kind: 'Records', key, nodes } : undefined);
-}
 
 const known = new WeakMap<ValueSummary, ValueSummary>();
 

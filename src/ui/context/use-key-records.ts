@@ -1,0 +1,18 @@
+// A hook that reads one key's replicas and hints from the nodes' disks.
+import { useMemo } from 'react';
+import { ringOf } from '../../lab/settings/ring-queries';
+import { useLab, useViewSelector } from './lab-context';
+import { useInspection } from './use-inspection';
+
+const MAX_INSPECTED_NODES = 64;
+
+/** Reads the key's records from the nodes at the displayed time, if `isWanted`. */
+export function useKeyRecords(key: string, isWanted: boolean) {
+  const { config } = useLab();
+  const changes = useViewSelector(({ view }) => view.ring.changes);
+  const nodes = useMemo(() => {
+    const ring = ringOf(config, changes);
+    return ring.walk(ring.tokenOf(key)).slice(0, MAX_INSPECTED_NODES);
+  }, [config, changes, key]);
+  return useInspection(isWanted ? { kind: 'Records', key, nodes } : undefined);
+}
