@@ -48,6 +48,15 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   await page.setViewportSize({ width: 1366, height: 720 });
   await page.waitForTimeout(8000); // wait for the lesson step to finish playing
   await saveScreenshot('storage');
+  await page.setViewportSize({ width: 1200, height: 650 });
+  for (const [name, hash, ready] of [
+    ['problem', 'problem=preference-list&seed=1', 'Check'],
+    ['debug', 'debug-conflict', 'Counterexample'],
+  ] as const) {
+    await page.goto(`${address}#${hash}`);
+    await page.getByText(ready).first().waitFor();
+    await page.screenshot({ path: join(folder, `${name}.png`) });
+  }
   await page.close();
 }
 
