@@ -1,21 +1,21 @@
 // Compares the fate of every write in the swarm's runs with the nodes' real disks, and with the story.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
-import { expectSync } from '../../base/maybe-promise';
-import { sweep } from '../../base/testing/sweep';
-import type { SettingsInput } from '../../protocol/settings';
-import { EMPTY_SET, type VersionSet } from '../../protocol/versions/version-set';
-import { versioningOf } from '../../protocol/versions/versioning';
-import { generatePlan } from '../../swarm/generate-plan';
-import { type PlanOutcome, runPlan } from '../../swarm/run-plan';
-import { versionId } from '../../trace/events/causality';
-import { FactTracker, type FactView } from '../../trace/facts/fact-tracker';
-import { isGone } from '../../trace/facts/faults';
-import { responseStatus } from '../../trace/facts/replicas';
-import { KeyFates, lostWrites } from '../../trace/facts/write-fate';
-import { beatsOf } from '../../trace/story/story';
+import type { NodeId } from '../base/ids';
+import { LabError } from '../base/lab-error';
+import { expectSync } from '../base/maybe-promise';
+import { sweep } from '../base/testing/sweep';
+import type { SettingsInput } from '../protocol/settings';
+import { EMPTY_SET, type VersionSet } from '../protocol/versions/version-set';
+import { versioningOf } from '../protocol/versions/versioning';
+import { versionId } from '../trace/events/causality';
+import { FactTracker, type FactView } from '../trace/facts/fact-tracker';
+import { isGone } from '../trace/facts/faults';
+import { responseStatus } from '../trace/facts/replicas';
+import { KeyFates, lostWrites } from '../trace/facts/write-fate';
+import { beatsOf } from '../trace/story/story';
+import { generatePlan } from './generate-plan';
+import { type PlanOutcome, runPlan } from './run-plan';
 
 const idsOf = ({ siblings }: VersionSet) => siblings.map(({ dot }) => versionId(dot));
 
