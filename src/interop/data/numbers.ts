@@ -28,6 +28,8 @@ interface Guess {
   readonly numbers: NumberFormat;
   /** Describes an ambiguous cell, or two cells with incompatible formats. */
   readonly ambiguity: string | undefined;
+  /** The first cell whose comma is taken for a decimal mark. It might be a list, such as 1,4. */
+  readonly decimalComma?: string;
 }
 
 /** Infers the number format from the cells that are valid in only one format. */
@@ -45,7 +47,7 @@ export function guessNumberFormat(columns: readonly (readonly string[])[]): Gues
   }
   if (only.point !== undefined && only.comma !== undefined)
     return { numbers: 'digits', ambiguity: `The file mixes two number formats, ${only.point} and ${only.comma}` };
-  if (only.comma !== undefined) return { numbers: 'comma', ambiguity: undefined };
+  if (only.comma !== undefined) return { numbers: 'comma', ambiguity: undefined, decimalComma: only.comma };
   if (only.point === undefined && ambiguous !== undefined)
     return {
       numbers: 'digits',

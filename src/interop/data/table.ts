@@ -83,9 +83,18 @@ function parseTableBody(columns: readonly Column[], body: readonly NumberedRow[]
     }),
   );
   const isAmbiguous = options.numbers === undefined && guess.ambiguity !== undefined;
+  const isCommaGuessed =
+    options.numbers === undefined &&
+    guess.decimalComma !== undefined &&
+    found.some((cells, i) => cells !== undefined && trimmed[i]?.some((cell) => cell.includes(',')));
   const shortened = keys.find((cell) => /^\d[.,]\d+E\+\d+$/.test(cell.trim()));
   const notes = [
     ...(isAmbiguous ? [`${guess.ambiguity}, so such numbers are imported as text.`] : []),
+    ...(isCommaGuessed
+      ? [
+          `Commas are read as decimal marks, as in ${guess.decimalComma}. To keep the text, set Numbers to “keep as text” (--numbers text).`,
+        ]
+      : []),
     ...(shortened === undefined
       ? []
       : [`A spreadsheet has rounded some keys, such as ${shortened}. Format the column as text and export it again.`]),

@@ -100,6 +100,14 @@ it('an ambiguous number is imported as text until the user chooses a number form
   expect(values(await read(text, { numbers: 'comma' }))).toEqual({ a: 1234, b: 2500 });
 });
 
+it('a guessed decimal comma is reported, and the text can be kept', async () => {
+  const text = 'id,lift,floors\nl1,north,3\nl2,south,"1,4"\nl3,west,2';
+  expect((await read(text)).notes).toEqual([expect.stringMatching(/decimal marks, as in 1,4.*--numbers text/)]);
+  expect((await read(text, { numbers: 'comma' })).notes).toEqual([]);
+  expect(values(await read(text, { numbers: 'text' }))).toMatchObject({ l2: { floors: '1,4' } });
+  expect((await read('id,floors\na,"1,4"\nb,"01"')).notes).toEqual([]);
+});
+
 it('the importer reports each skipped row with the reason', async () => {
   const { entries, skipped, notes } = await read('key,x,x\na,1,1\n,2,2\nb,Smith, Jo,3\na,4,4\n');
   expect(entries).toEqual([{ location: 'row 5', key: 'a', values: [{ x: 4, 'x (2)': 4 }] }]);
