@@ -1,45 +1,76 @@
-// "Debug a conflict": from pasted or dropped siblings to a verdict and its run.
+// "Debug a conflict": from pasted, dropped or live siblings to a verdict, a confirmed fix and a replay.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
-import { inPage, openQuiet } from './support/lab-page';
+import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const readCase = (file: string, folder = 'b12e556') => readFileSync(fixturePath('cases', folder, file), 'utf8');
 
-async function openDialog(page: Page) {
+const partsOf = (page: Page) => ({
+  field: (name: string) => page.getByRole('textbox', { name, exact: true }),
+  graph: page.getByRole('figure', { name: 'Version graph' }),
+  verdict: page.getByRole('status', { name: 'Verdict' }),
+  own: page.getByRole('region', { name: 'Your conflict' }),
+  rows: page.getByRole('region', { name: 'Also tried' }).getByRole('listitem'),
+});
+
+async function openDebugger(page: Page) {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Debug a conflict…' }).click();
-  return page.getByRole('dialog', { name: 'Debug a conflict' });
+  await page.getByRole('menuitem', { name: 'Debug a conflict' }).click();
+  await expect(page).toHaveURL(/#debug-conflict$/);
+  return partsOf(page);
 }
 
-test('the conflict debugger checks a merge function and replays its counterexample on a cluster', async ({ page }) => {
-  const dialog = await openDialog(page);
-  const verdict = dialog.getByRole('status', { name: 'Verdict' });
-  const check = async (expected: string) => {
-    await expect(verdict).toBeEmpty();
-    await dialog.getByRole('button', { name: 'Check the function' }).click();
-    await expect(verdict).toContainText(expected);
-  };
-  for (const [name, value] of Object.entries({ Base: '10', 'Sibling 1': '7', 'Sibling 2': '12' }))
-    await dialog.getByRole('textbox', { name }).fill(value);
-  await expect(dialog.getByRole('figure')).toContainText(/0 kept, 2 combined, 0 dropped.*merged\s*the value 9/);
-  await check('Inconclusive');
-  await expect(verdict).toContainText(/^Inconclusive\.Specify the type of "\$"/);
-  await dialog.getByRole('button', { name: 'Accept and check again' }).click();
+const FIXED_CART = `(base, [a, b]) => ({
+  items: [...new Set([...a.items, ...b.items])].sort()
+    .filter((item) => !base.items.includes(item) || (a.items.includes(item) && b.items.includes(item))),
+});`;
+
+test('the debugger opens on a cart with a bug, confirms its fix, and keeps the work through errors and a reload', async ({
+  page,
+}) => {
+  const { field, graph, verdict, own } = await openDebugger(page);
+  await expect(graph).toContainText(/local.*items\["tea"\] removed ✗ brought back.*remote.*"oil" ✓ kept/);
+  await expect(verdict).toContainText('Counterexample');
+  await field('Merge function').fill(FIXED_CART);
+  await expect(own).toContainText('2 edits, none lost. Two devices end up the same.');
+  await expect(verdict).toContainText(/^Passed.*2 fixed, 0 new$/);
+  for (const [code, error] of [
+    ['(base, [a, b]) => {', 'syntax error'],
+    ['() => { for (;;); }', 'infinite loop'],
+  ] as const) {
+    await field('Merge function').fill(code);
+    await expect(page.getByRole('alert')).toContainText(new RegExp(`${error}.*The last result is shown`, 'i'));
+    await expect(verdict).toContainText('Passed');
+    await expect(graph).toContainText('removed ✓ kept');
+  }
+  await field('Local').fill('{"items":');
+  await page.reload();
+  await expect(field('Merge function')).toHaveText('() => { for (;;); }');
+  await expect(field('Local')).toHaveValue('{"items":');
+  await page.goBack();
+  await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toBeVisible();
+});
+
+test('the debugger asks one question, and replays a counterexample on a cluster', async ({ page }) => {
+  const { field, graph, verdict } = await openDebugger(page);
+  await field('Base').fill('{"base":10,"siblings":[7,12]}');
+  await expect(graph).toContainText(/combined.*combined.*result\s*the value 9/);
+  await expect(page.getByRole('region', { name: 'Question' })).toContainText(/^Specify the type of the value/);
+  await page.getByRole('button', { name: 'Accept the suggestion' }).click();
   await expect(verdict).toContainText('Passed');
-  await expect(dialog.getByRole('button', { name: 'Confirm the type of $' })).toBeHidden();
-  await dialog
-    .getByRole('textbox', { name: 'Merge function' })
-    .fill('(a: number, b: number) => { console.log(a, b); return Math.max(a, b); };');
-  await expect(dialog).toContainText('look like (a, b)');
-  await dialog.getByRole('combobox', { name: 'Signature' }).selectOption('(a, b)');
-  await expect(dialog.getByRole('log')).toHaveText('7 12');
-  await check('is 12 but should be 9');
-  await verdict.getByText('is 12 but should be 9').click();
-  await expect(verdict.getByRole('figure')).toContainText(/the value 7 ✗ dropped/);
-  await dialog.getByRole('button', { name: 'Open the run' }).click();
+  await expect(page.getByRole('button', { name: 'Confirm the type of the value' })).toBeHidden();
+  await field('Merge function').fill('(a: number, b: number) => { console.log(a, b); return Math.max(a, b); };');
+  await expect(page.getByRole('main')).toContainText('look like (a, b)');
+  await page.getByRole('combobox', { name: 'Signature' }).selectOption('(a, b)');
+  await expect(page.getByRole('log')).toHaveText('7 12');
+  await expect(verdict).toContainText('Counterexample');
+  await expect(page.getByRole('region', { name: 'Counterexample' })).toContainText('is 12 but should be 9');
+  await page.getByRole('button', { name: 'Draw the counterexample' }).click();
+  await expect(graph).toContainText(/^Counterexample.*the value 7 ✗ lost/);
+  await page.getByRole('button', { name: 'Replay on a cluster' }).click();
   await expect(page.getByRole('button', { name: 'Back to my cluster' })).toBeVisible();
   await expect
     .poll(() =>
@@ -48,11 +79,13 @@ test('the conflict debugger checks a merge function and replays its counterexamp
       ),
     )
     .toContain('12');
+  await page.goBack();
+  await expect(field('Local')).toHaveValue('7');
 });
 
-test('the behaviour table leads with a loss, which the user can mark as intended and unmark', async ({ page }) => {
-  const dialog = await openDialog(page);
-  await dialog.getByRole('textbox', { name: 'Base' }).fill(
+test('selecting a situation draws it, and its loss can be marked as intended and unmarked', async ({ page }) => {
+  const { field, graph, verdict, rows } = await openDebugger(page);
+  await field('Base').fill(
     JSON.stringify({
       base: { tags: ['tea', 'jam'] },
       siblings: [{ tags: ['jam'] }, { tags: ['tea', 'jam', 'oil'] }],
@@ -62,38 +95,50 @@ test('the behaviour table leads with a loss, which the user can mark as intended
       })`,
     }),
   );
-  await dialog.getByRole('button', { name: 'Check the function' }).click();
-  const verdict = dialog.getByRole('status', { name: 'Verdict' });
-  const row = verdict.getByRole('listitem').first();
-  await expect(row).toContainText(/tags: local empties it, remote adds an item.*kept.*lost.*"oil" is missing/);
-  await expect(dialog.getByRole('textbox', { name: 'Merge function' })).toBeInViewport();
-  await row.getByRole('button', { name: 'Show in the version graph' }).click();
-  await expect(row.getByRole('figure')).toContainText('1 dropped');
+  const row = rows.first();
+  await row.getByRole('button', { name: /tags: local empties it, remote adds an item.*kept.*lost/ }).click();
+  await expect(graph).toContainText(/^tags: local empties it.*"oil" ✗ lost/);
+  await expect(graph).toBeInViewport({ ratio: 1 });
+  await expect(field('Merge function')).toBeInViewport();
   await row.getByRole('button', { name: 'Mark as intended' }).click();
   await expect(verdict).toContainText(/Passed.*excuses a loss in 1 of/);
   await row.getByRole('button', { name: 'Unmark' }).click();
-  await expect(verdict).toContainText(/Counterexample.*loses data in 1 of/);
+  await expect(verdict).toContainText(/Counterexample.*loses data in 1 of.*0 fixed, 1 new/);
 });
 
-test('the conflict debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({
-  page,
-}) => {
-  const dialog = await openDialog(page);
-  const graph = dialog.getByRole('figure', { name: 'Version graph' });
-  await dialog.getByRole('textbox', { name: 'Base' }).fill(readCase('couch-open-revs.json'));
+test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({ page }) => {
+  const { field, graph } = await openDebugger(page);
+  await field('Local').fill('{"items":["mine"]}');
+  await field('Base').fill(readCase('couch-open-revs.json'));
   await expect(graph).toContainText(/state "draft".*state "final"/);
-  await dialog.getByRole('textbox', { name: 'Sibling 1' }).fill(readCase('riak-siblings.txt'));
-  await expect(dialog.getByRole('list', { name: 'Merge results' })).toContainText('["jam","oil","tea"]');
-  await dialog.getByRole('textbox', { name: 'Base' }).fill(readCase('page-tombstone-leaf.txt', '00dde93/merging'));
-  await expect(dialog.getByRole('textbox', { name: 'Sibling 2' })).toHaveValue('deleted');
-  await expect(graph).toContainText(/sibling 2\s*the value removed/);
+  await field('Local').fill(readCase('riak-siblings.txt'));
+  await expect(graph).toContainText('result ["jam","oil","tea"]');
+  await field('Base').fill(readCase('page-tombstone-leaf.txt', '00dde93/merging'));
+  await expect(field('Remote')).toHaveValue('deleted');
+  await expect(graph).toContainText(/remote\s*the value removed/);
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([text], 'cart.json'));
     return transfer;
   }, readCase('cart-template.json'));
-  await dialog.dispatchEvent('drop', { dataTransfer });
-  await expect(dialog.getByRole('list', { name: 'Merge results' })).toContainText(
-    '{"productId":"oil","quantity":1},{"productId":"tea","quantity":3}]',
-  );
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+  await expect(graph).toContainText('{"productId":"oil","quantity":1},{"productId":"tea","quantity":3}]');
+  await page.getByRole('button', { name: 'Restore your previous work' }).click();
+  await expect(field('Local')).toHaveValue('{"items":["mine"]}');
+});
+
+test('siblings on the cluster open in the debugger with one click', async ({ page }) => {
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    await phone.put('cart:alice', ['pen', 'ink']);
+    await laptop.get('cart:alice');
+    await phone.put('cart:alice', ['ink']);
+    await laptop.put('cart:alice', ['pen', 'ink', 'cup']);
+  });
+  await showTab(page, 'Versions');
+  await page.getByRole('button', { name: 'Debug this conflict' }).click();
+  const { field, graph } = partsOf(page);
+  await expect(field('Base')).toHaveValue('["pen","ink"]');
+  await expect(graph).toContainText('result ["cup","ink"]');
 });

@@ -30,7 +30,7 @@ test.each([
     'thousand-boolean.json',
     [],
     0,
-    /^Passed.*\n {2}mail.*: only local sets it.* kept\n.*Your own conflict: \d edits?, 0 dropped/s,
+    /^Passed[^\n]*\nYour conflict: \d edits?, none lost.*\n {2}mail.*: only local sets it.* kept\n/s,
   ],
   ['thousand-boolean.json', ['--all'], 0, /\nExercised: /],
   ['thousand-decrement.json', [], 1, /Minimised run: http:\/\/localhost:4173\/#\S+$/m],
@@ -79,16 +79,12 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
   /** Each case has the exit code and output of a first run, and for an inconclusive one those of `--accept`. */
   test.each<[string, number, RegExp, RegExp?]>([
     ['accept-passes-lossy', 1, /Remote edit\n {2}books: local empties it, remote adds an item.* kept +lost\n/],
-    ['event-log-convicted', 0, /only local removes an item.*brought back +intended: .*growOnly/],
-    [
-      'harmless-example-shown',
-      1,
-      /^(?!.*savedAt.*Not compared).*Remote edit\n {2}stops: local empties it.*Not compared: savedAt/s,
-    ],
+    ['event-log-convicted', 0, /removals are undone +brought back +intended: .*only grows/],
+    ['harmless-example-shown', 1, /Remote edit\n {2}stops: local empties it(?!.*savedAt is).*Not compared: savedAt/s],
     [
       'id-map-as-record',
       3,
-      /Remote edit\n {2}\$: only remote adds a key +lost/,
+      /Remote edit\n {2}the value: only remote adds a key +lost/,
       /only remote adds a key +lost +intended/,
     ],
     ['mostly-declined-pass', 1, /^(?!.*winner).*both add the same item +duplicated/s],
@@ -96,7 +92,7 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
       'no-suggestion',
       3,
       /"plants":\{"type":"map","tombstones":"removed"\},"plants.\*":\{"type":"lww"/,
-      /height: both change it/,
+      /height in plants: the later side wins/,
     ],
     ['path-alias', 0, /Called mergeStock/],
     ['pouchdb-without-rev', 1, /^Counterexample.*_rev/],
@@ -118,6 +114,51 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
       expect(await run('check-merge', ...args, '--accept')).toEqual({
         exit: 0,
         output: expect.stringMatching(accepted),
+      });
+  });
+});
+
+describe('a report that starts from the user’s conflict', { tags: 'long' }, () => {
+  /** Each case has its exit code, what its output must and must not say, and the same for `--accept`. */
+  test.each<[string, number, RegExp, RegExp, [number, RegExp]?]>([
+    ['duplicate-called-lost', 1, /^.*\n.*\n {2}duplicated +item "ink" appears 2 times/, / lost {2}|missing/],
+    ['impossible-edit-convicted', 3, /none lost[\s\S]*Do clients change day/, /^ {2}day|another field/m],
+    [
+      'lost-move-has-no-row',
+      3,
+      /moves an item +lost[\s\S]*excuses, in your own conflict: local set the order/,
+      /"waive"/,
+      [0, /moves an item +lost[\s\S]*excuses, in your own conflict: local set the order/],
+    ],
+    ['measurement-summed', 1, /lost +local set oak.density to 0.7/, /wrong result/],
+    ['optional-argument-omitted', 3, /leaves out localSetAt, remoteSetAt/, /--accept/],
+    [
+      'own-loss-buried',
+      1,
+      /^.*\n.*\n {2}lost +local set stamps[\s\S]*Remote edit\n {2}stamps[\s\S]*the later side wins/,
+      /later[\s\S]*later/,
+    ],
+    ['reset-field-convicted', 3, /Should localSeq be ignored[\s\S]*"localSeq":"ignore"/, /should be/, [0, /^Passed/]],
+    ['rxdb-async-is-equal', 1, /^Counterexample.*isEqual must not be async/, /_deleted/],
+    ['rxdb-ignores-deleted', 1, /^Counterexample.*isEqual ignores _deleted/, /async/],
+    [
+      'waiver-hides-divergence',
+      3,
+      /without a tie[\s\S]*local changes another field, remote sets it +lost/,
+      /"waive"/,
+      [3, /without a tie/],
+    ],
+  ])('%s exits with %i', async (name, exit, said, unsaid, accepted) => {
+    const path = (file: string) => fixturePath('cases/ada1fe61/merging', name, file);
+    const args = [path('conflict.json'), '--module', path('merge.mjs')] as const;
+    const first = await run('check-merge', ...args);
+    expect(first).toEqual({ exit, output: expect.stringMatching(said) });
+    expect(first.output).not.toMatch(unsaid);
+    expect(first.output.replace(/^Suggestion.*/m, '')).not.toMatch(/\$|\[\]\.|register|lww|sibling \d/i);
+    if (accepted !== undefined)
+      expect(await run('check-merge', ...args, '--accept')).toEqual({
+        exit: accepted[0],
+        output: expect.stringMatching(accepted[1]),
       });
   });
 });

@@ -140,7 +140,10 @@ export const withRxdbHandlerSupport = (script: string): string =>
   `((call) => (own, given) => call(own?.resolve?.bind?.(own) ?? own, given))(${script})`;
 
 /** Calls the `isEqual` method of an RxDB conflict handler, if the user's code is one. */
-export const IS_EQUAL_SCRIPT = `(own, given) => '{"value":' + (own?.isEqual?.(...JSON.parse(given)) === true) + '}'`;
+export const IS_EQUAL_SCRIPT = `(own, given) => {
+  const result = own?.isEqual?.(...JSON.parse(given));
+  return '{"value":' + (result?.then ? '"promise"' : Boolean(result)) + '}';
+}`;
 
 /** Like CALL_SCRIPT, but wraps the function in `adapter` first. */
 export const adaptedCallScript = (adapter: string): string =>

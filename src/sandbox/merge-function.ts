@@ -120,9 +120,9 @@ export function callMergeFunction(
 }
 
 /** True if `text` evaluates to an RxDB conflict handler whose `isEqual` returns true for these arguments. */
-export function callIsEqual(run: Sandbox, text: string, args: readonly OptionalJson[]): boolean {
+export function callIsEqual(run: Sandbox, text: string, args: readonly OptionalJson[]): boolean | 'promise' {
   const called = callInSandbox(run, text, IS_EQUAL_SCRIPT, JSON.stringify(args));
-  return 'value' in called && called.value === true;
+  return 'value' in called && (called.value === 'promise' ? 'promise' : called.value === true);
 }
 
 /** Returns the name (empty if anonymous) and source of the function that `text` evaluates to. */

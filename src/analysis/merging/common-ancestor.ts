@@ -24,10 +24,12 @@ export interface SiblingAncestry {
  * Returns undefined if a sibling's value is binary or was lost in a reload, or if the common ancestor is not unique.
  */
 export function findSiblingAncestry(lab: ObservableLab, request: RequestId): SiblingAncestry | undefined {
-  const { requests, versions } = lab.trace.latest();
-  const read = requests.recent.get(request);
-  const key = read === undefined ? undefined : versions.get(read.key);
-  const ids = read?.siblings?.map(({ dot }) => versionId(dot)) ?? [];
+  const read = lab.trace.latest().requests.recent.get(request);
+  return read && findKeyAncestry(lab, read.key, read.siblings?.map(({ dot }) => versionId(dot)) ?? []);
+}
+
+export function findKeyAncestry(lab: ObservableLab, name: string, ids: readonly string[]): SiblingAncestry | undefined {
+  const key = lab.trace.latest().versions.get(name);
   if (key === undefined || ids.length < 2) return undefined;
   const base = findCommonAncestor(lab, key, ids);
   const idOrders = mergeOrders(ids.length).map((order) => order.map((i) => ids[i] as string));

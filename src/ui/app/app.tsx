@@ -33,6 +33,7 @@ const AssignmentPage = lazyComponent(
 const BuilderPage = lazyComponent(async () => (await import('../features/assignments/builder-page')).BuilderPage);
 const GradingPage = lazyComponent(async () => (await import('../features/gradebook/grading-page')).GradingPage);
 const ProblemPage = lazyComponent(async () => (await import('../features/problems/problem-page')).ProblemPage);
+const ConflictPage = lazyComponent(async () => (await import('../features/merging/conflict-page')).ConflictPage);
 const HandoutPage = lazyComponent(async () => (await import('../features/course/handout-page')).HandoutPage);
 
 export function App() {
@@ -54,6 +55,7 @@ export function App() {
       {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}
       {route.is === 'builder' && <BuilderPage />}
       {route.is === 'grading' && <GradingPage />}
+      {route.is === 'debug-conflict' && <ConflictPage />}
       {route.is === 'handout' && <HandoutPage name={route.lesson} />}
       {isCluster && state.is === 'open' && (
         // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.

@@ -28,10 +28,6 @@ import { type Dialog, useUiStore } from '../state/ui-store';
 
 const ImportDialog = lazyComponent(async () => (await import('../features/file-import/import-dialog')).ImportDialog);
 
-const DebugConflictDialog = lazyComponent(
-  async () => (await import('../features/merging/debug-conflict-dialog')).DebugConflictDialog,
-);
-
 /** The dialogs that need no selected node. */
 const DIALOGS = {
   help: HelpDialog,
@@ -52,7 +48,6 @@ const DIALOGS = {
   'what-if': WhatIfDialog,
   placement: PlacementDialog,
   'make-lesson': LessonEditorDialog,
-  'debug-conflict': DebugConflictDialog,
   resolve: ResolveDialog,
 };
 

@@ -10,6 +10,7 @@ import { type Dialog, parseStage, type Stage } from './ui-store';
 export const COURSE_ROUTE = '#lessons';
 export const BUILDER_ROUTE = '#assign';
 export const GRADING_ROUTE = '#grade';
+export const DEBUG_CONFLICT_ROUTE = '#debug-conflict';
 export const CLUSTER_ROUTE = '#cluster';
 export const lessonRoute = (name: string): string => `#lesson=${name}`;
 export const chapterRoute = (number: number): string => `#chapter=${number}`;
@@ -35,12 +36,13 @@ export function parseBackRoute(hash: string): { readonly hash: string; readonly 
 
 /** The top-level page selected by the URL hash. */
 export type Route =
-  | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' }
+  | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' | 'debug-conflict' }
   | { readonly is: 'assignment' | 'coding' | 'problem'; readonly hash: string }
   | { readonly is: 'handout'; readonly lesson: string };
 
 function parseRoute(hash: string): Route {
   if (hash === BUILDER_ROUTE) return { is: 'builder' };
+  if (hash === DEBUG_CONFLICT_ROUTE) return { is: 'debug-conflict' };
   if (hash === GRADING_ROUTE) return { is: 'grading' };
   if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
   if (hash.startsWith('#code=')) return { is: 'coding', hash };
@@ -55,7 +57,7 @@ export const useRoute = (): Route => parseRoute(useSyncExternalStore(onHashChang
 export const parseStageRoute = (hash: string): Stage | undefined =>
   parseStage(/^#stage=(\w+)$/.exec(hash)?.[1]?.toLowerCase());
 
-const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary', 'debug-conflict'];
+const ROUTED_DIALOGS: readonly Dialog[] = ['placement', 'what-if', 'glossary'];
 
 /** Returns undefined for a dialog without an address. */
 export const dialogRoute = (dialog: Dialog | undefined): string | undefined =>

@@ -72,7 +72,6 @@ export type Dialog =
   | 'replace-node'
   | 'remove-node'
   | 'conditions'
-  | 'debug-conflict'
   | 'find-seed'
   | 'placement'
   | 'what-if'

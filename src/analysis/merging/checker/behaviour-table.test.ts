@@ -61,10 +61,10 @@ it('an inferred last-write-wins design passes only after its losses are accepted
   type Note = typeof input.base;
   const module = (a: Note, b: Note) => ((a.ts - b.ts || a.value - b.value) > 0 ? a : b);
   const first = await check(input, module);
-  expect(first.text).toMatch(/^Inconclusive.*\nAccepting that "\$" is lww .* value: both change it \(remote later/s);
-  expect((await check({ ...input, ...first.suggestion }, module)).text).toMatch(
-    /^Passed.*value: both change it \(remote later/s,
+  expect(first.text).toMatch(
+    /^Inconclusive.*\nAccepting excuses: value: the later side wins.*taken whole from the later side/s,
   );
+  expect((await check({ ...input, ...first.suggestion }, module)).text).toMatch(/^Passed.*value: the later side wins/s);
 });
 
 it.each([
@@ -150,7 +150,7 @@ describe('a pass needs evidence', () => {
   it('so a call without a required argument is inconclusive, unless the signature gives it', async () => {
     const module = (base: number, local: number, remote: number, limit: number) =>
       local + remote - base > limit ? 0 : local + remote - base;
-    expect((await check(STOCK, module)).text).toMatch(/^Inconclusive.*The argument "limit" was left out/s);
+    expect((await check(STOCK, module)).text).toMatch(/^Inconclusive.*leaves out limit\./s);
     expect((await check({ ...STOCK, signature: '(base, local, remote, 20)' }, module)).verdict).toBe('counterexample');
     const optional = (base: number, local: number, remote: number, log?: () => void) =>
       log?.() ?? local + remote - base;

@@ -1,24 +1,33 @@
 // Groups similar observations into the rows of the behaviour table, losses first.
 import { groupBy } from '../../../base/collections';
-import type { Field } from '../model/field';
-import { mirrored, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
-import { type ModelSpec, specText } from '../model/model-spec';
+import { locationText } from '../model/diff';
+import { type Field, isPathWithin } from '../model/field';
+import { mirrored, namesPath, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
+import { type ModelSpec, typeText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
 import { ANY_CHANGE, isLoss, isMergedWhole, type Observation, TIMINGS } from './observations';
 import { ELSEWHERE } from './situations';
 
 const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
 
-export interface BehaviourRow extends Pick<Observation, 'paths' | 'outcomes' | 'problem' | 'example' | 'conflict'> {
+export interface BehaviourRow
+  extends Pick<
+    Observation,
+    'paths' | 'outcomes' | 'problem' | 'example' | 'conflict' | 'sideEffect' | 'divergence' | 'isErratic'
+  > {
   /** The title, such as `stops: local empties it, remote adds an item`. List it in `model.intended` to excuse the row. */
   readonly situation: string;
+  /** `situation` without the model's notation for paths. `model.intended` accepts either. */
+  readonly title: string;
+  /** What the function does in general, such as `the later side wins`. The report shows such rows as one. */
+  readonly behaviour: string | undefined;
   /** As for an observation. `intended`: the model excuses the loss or failure. */
   readonly status: (typeof STATUSES)[number];
   /** What excuses the row. For a lost or failed row, it is an assumption that the user has not accepted. */
   readonly excuse: string | undefined;
 }
 
-type Entry = Omit<BehaviourRow, 'situation'> & RowTitle;
+type Entry = Omit<BehaviourRow, 'situation' | 'title' | 'behaviour'> & RowTitle;
 
 const kindOf = (action: string | undefined) => action?.replace(/^(adds|removes) (?!it$).*/, '$1');
 
@@ -27,7 +36,7 @@ export function isCovered(
   titles: readonly RowTitle[],
   { paths, actions, timing, outcomes }: Omit<Entry, 'status' | 'excuse'>,
 ): boolean {
-  const near = titles.filter((title) => title.paths.includes(paths[0] ?? '') && (title.timing ?? timing) === timing);
+  const near = titles.filter((title) => namesPath(title, paths[0] ?? '') && (title.timing ?? timing) === timing);
   const isLostAlone = (i: number) =>
     near.some((title) => title.actions[1 - i] === undefined && kindOf(title.actions[i]) === kindOf(actions[i]));
   const lost = [0, 1].filter((i) => isLoss(outcomes[i]));
@@ -60,7 +69,7 @@ function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winn
   if (excusedBy === 'declines') return excusing('the function reports a conflict (declines)', stated.declines);
   const { path, spec, source } = excusedBy;
   const isInferred = source === 'inferred' && !hasAssumedType(excusedBy) && !needsAcceptance(excusedBy);
-  const excuse = `${path === seen.paths[0] ? 'the type' : `"${path}"`} is ${isInferred ? 'inferred to be ' : ''}${specText(spec)}`;
+  const excuse = `${path === seen.paths[0] ? 'it' : locationText(path)} is ${isInferred ? 'inferred to be ' : ''}${typeText(spec)}`;
   return excusing(excuse, isInferred || (source === 'given' && stated.fields !== undefined));
 }
 
@@ -71,10 +80,32 @@ const entryKey = (entry: Entry): string => titleText(entry) + resultKey(entry);
 const groupsOf = (entries: Iterable<Entry>, keyOf: (entry: Entry) => string) =>
   [...groupBy(entries, keyOf).values()] as [Entry, ...Entry[]][];
 
-/** `winner` is the side that the stated or the suggested model lets win. */
+function behaviourOf(
+  { paths, status, outcomes, timing, problem, isMirrored, isErratic }: Entry,
+  all: readonly Entry[],
+) {
+  const near = all.filter((one) => one.paths[0] === paths[0]);
+  const loser = outcomes.findIndex(isLoss);
+  const losesToLater = (one: Pick<Entry, 'timing' | 'outcomes'>) =>
+    SIDES.some((side, i) => one.timing === `${side} later` && isLoss(one.outcomes[1 - i]) && !isLoss(one.outcomes[i]));
+  if (status === 'failed') return problem;
+  if (loser < 0 || isErratic) return undefined;
+  if (outcomes.includes('duplicated')) return 'items are duplicated';
+  if (timing === 'same time' ? near.some(losesToLater) : losesToLater({ timing, outcomes }))
+    return 'the later side wins';
+  if (status === 'clash') return undefined;
+  const isEverKept = (kind: RegExp) =>
+    near.some((one) => one.status === 'kept' && one.outcomes[loser] && kind.test(one.actions[loser] ?? ''));
+  const side = isMirrored ? '' : `${SIDES[loser]} `;
+  if (!isEverKept(/./)) return `${side}edits are lost`;
+  return outcomes.includes('lost') || isEverKept(/^(removes|empties)/) ? undefined : `${side}removals are undone`;
+}
+
+/** `winner` is the side that the stated or the suggested model lets win. Losses at `ownPaths` come first. */
 export function behaviourTable(
   observations: readonly Observation[],
   stated: ModelSpec,
+  ownPaths: readonly string[],
   winner = stated.winner,
 ): readonly BehaviourRow[] {
   // Name the order of the timestamps only where it matters.
@@ -104,15 +135,20 @@ export function behaviourTable(
         isMirrored: true,
       });
   }
-  const rank = ({ status, excuse, outcomes }: BehaviourRow) =>
-    STATUSES.indexOf(status) +
+  const rank = ({ status, excuse, outcomes, paths, isErratic }: BehaviourRow) =>
+    (isErratic && status === 'lost' ? -2 : STATUSES.indexOf(status)) +
+    (paths.some((path) => ownPaths.some((own) => isPathWithin(path, own))) && status === 'lost' ? -0.5 : 0) +
     (excuse !== undefined && isProblem({ status }) ? 1.2 : 0) +
-    (outcomes.includes('lost') ? 0 : 0.1);
+    (outcomes.includes('duplicated') ? -0.1 : outcomes.includes('lost') ? 0 : 0.1);
   return groupsOf(rows.values(), (entry) => entryKey({ ...entry, paths: [] }))
     .map((group): BehaviourRow => {
       const { actions, timing, isMirrored, ...row } = group[0];
       const paths = group.flatMap((entry) => entry.paths);
-      return { ...row, paths, situation: titleText({ paths, actions, timing, isMirrored }) };
+      const [situation = '', title = ''] = [paths, paths.map(locationText)].map((names) =>
+        titleText({ paths: names, actions, timing, isMirrored }),
+      );
+      const [behaviour, ...others] = new Set(group.map((entry) => behaviourOf(entry, excused)));
+      return { ...row, paths, situation, title, behaviour: others.length === 0 ? behaviour : undefined };
     })
     .sort((a, b) => rank(a) - rank(b));
 }

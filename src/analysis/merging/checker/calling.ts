@@ -1,5 +1,6 @@
 // Chooses the signature with which to call the merge function, and detects a wrong one.
 import { type Steps, wait } from '../../../base/maybe-promise';
+import { parseParameters } from '../../../base/text/main-function';
 import {
   isSideName,
   likelySignature,
@@ -160,26 +161,35 @@ export function* findSignatureProblem(call: Call): Steps<string | undefined> {
     : undefined;
 }
 
-/** Names a parameter that the signature leaves undefined, although the function uses it without a default or a test. */
-export function findOmittedArgument({ check, code, signature }: Call): string | undefined {
+/** Lists the parameters, destructured ones included, that the function uses but the signature leaves undefined. */
+export function findOmittedParameters({
+  check,
+  code,
+  signature,
+}: Call): readonly { name: string; isOptional: boolean }[] {
   const { parameters, functionSource } = code;
-  if (parseSignature(signature)?.framework !== undefined) return undefined;
-  const roles = argumentRoles(signature);
-  const omitted = parameters.find((name, i) => {
-    if (!/^\w+$/.test(name) || (roles[i] !== undefined && (roles[i] !== '_' || check.signature !== undefined)))
-      return false;
-    const word = `(?<![\\w$.])${name}\\b`;
-    const test = `([(=,:&|?;{]|=>|return)\\s*${word}\\s*(\\?|\\|\\||&&|[!=]==?\\s*(undefined|null|void))`;
-    const isTested = new RegExp(`${test}|${word}\\?\\.|(!|typeof |if ?\\(|\\.\\.\\.)${word}\\s*[^.[(<>\\s]`).test(
-      functionSource,
-    );
-    return !isTested && functionSource.split(new RegExp(word)).length > 2;
+  const { framework, args = [] } = parseSignature(signature) ?? {};
+  const omitted = parameters.flatMap((parameter, i) => {
+    const argument = args[i];
+    if (argument === undefined || ('literal' in argument && check.signature === undefined))
+      return /^[{[]/.test(parameter) ? destructured(parameter).map((one) => `${one}=`) : parameter;
+    if (!('fields' in argument)) return [];
+    const unpacked = [...functionSource.matchAll(/(\{[^{}]*\})\s*=\s*(\w+)/g)].find(([, , name]) => name === parameter);
+    const isSupplied = (one: string) => argument.fields.some(([key]) => key === /^\w*/.exec(one)?.[0]);
+    return destructured(unpacked?.[1] ?? parameter).filter((one) => !isSupplied(one));
   });
-  return (
-    omitted &&
-    `The argument "${omitted}" was left out of the call ${signature}. Give it a constant in the signature, write _ if it is optional, or check a wrapper that supplies it.`
-  );
+  return (framework === undefined ? omitted : []).flatMap((parameter) => {
+    const [, name = '', alias = name] = /^(\w+)(?:\s*:\s*(\w+))?/.exec(parameter) ?? [];
+    const word = `(?<![\\w$.])${alias}\\b`;
+    const test = `([(=,:&|?;{]|=>|return)\\s*${word}\\s*(\\?|\\|\\||&&|[!=]==?\\s*(undefined|null|void))`;
+    const isTested = new RegExp(`${test}|${word}\\?\\.|(!|typeof |if ?\\(|\\.\\.\\.)${word}\\s*[^.[(<>\\s]`);
+    const isUsed = name !== '' && functionSource.split(new RegExp(word)).length > 2;
+    return isUsed ? { name, isOptional: parameter.includes('=') || isTested.test(functionSource) } : [];
+  });
 }
+
+/** The parts of a destructuring pattern. Its brackets enclose them like those of a parameter list. */
+const destructured = (pattern: string) => (/^[{[]/.test(pattern) ? parseParameters(`(${pattern.slice(1)}`) : []);
 
 /** Whether the function may leave a conflict unresolved. PouchDB resolvers do so by returning nothing. */
 export const mayDecline = ({ check, signature }: Call): boolean =>

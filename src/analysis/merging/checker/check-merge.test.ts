@@ -3,8 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../../../base/testing/fixtures';
 import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
 import { parseRun } from '../../../lab/runs/run-file';
-import { resolveModel } from '../model/resolve-model';
-import { mergeFunctionSourceFor } from '../model-template';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';
 
@@ -31,14 +29,6 @@ describe('regression cases', { tags: 'long' }, () => {
     const { verdict, text } = await check({ ...readCase(file), model: type && { fields: { $: type } } });
     expect(verdict, text).toBe(lost ? 'counterexample' : 'passed');
   });
-
-  it('the merge template generated for cart-template.json passes', async () => {
-    const cart = readCase('cart-template.json');
-    const mergeFunction = mergeFunctionSourceFor(resolveModel(cart, {}), cart, {});
-    expect((await check({ ...cart, mergeFunction })).text).toMatch(
-      /^Passed.*keyed-list \(key: "productId"\).*removal against update/s,
-    );
-  });
 });
 
 it.each<[RegExp, Partial<MergeCheckInput>]>([
@@ -53,8 +43,8 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
     { mergeFunction: 'let calls = 0;\nfunction merge(base, [a, b]) { return calls++ > 400 ? 0 : a + b - base; }' },
   ],
   [/^Inconclusive.*\nNo concurrent change was tested/s, { siblings: [10, 10], model: { fields: { $: 'constant' } } }],
-  [/^Inconclusive.\n\nSupply model.invariant/, { model: { edits: { add: (n) => n + 1 } } }],
-  [/^Inconclusive.\n\nNever tested: the edit "idle"/, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
+  [/^Inconclusive.\n.*\n\nSupply model.invariant/s, { model: { edits: { add: (n) => n + 1 } } }],
+  [/^Inconclusive.\n.*\n\nNever tested: the edit "idle"/s, { model: { ...COUNTER.model, edits: { idle: (n) => n } } }],
   [/^Counterexample.*overdrawn/, { model: { ...COUNTER.model, invariant: (n) => n >= 0 || 'overdrawn' } }],
 ])('the checker’s report on a counter merge matches %s', { tags: 'long' }, async (expected, input) => {
   expect((await check({ ...COUNTER, ...input })).text).toMatch(expected);
@@ -64,7 +54,7 @@ describe('a merge function for a number of unknown type', () => {
   const MASK = { base: 5, siblings: [7, 4], mergeFunction: '(o, [a, b]) => (a & b) | ((a | b) & ~o)' };
 
   it('gets an inconclusive verdict if it matches no built-in field type', async () => {
-    expect((await check(MASK)).text).toMatch(/^Inconclusive.*\nSpecify the type of "\$".*model.edits/s);
+    expect((await check(MASK)).text).toMatch(/^Inconclusive.*\nSpecify the type of the value.*model.edits/s);
   });
 
   it('gets a counterexample if it loses a non-conflicting edit', async () => {
@@ -86,9 +76,9 @@ it('the report lists the kinds of value that the checker did not generate, such 
     mergeFunction: '(base) => base',
   });
   expect(notChecked.filter((line) => line.includes('values'))).toEqual([
-    'null or missing values of "owner"',
-    'values lower than your data in "high"',
-    'values higher than your data in "low"',
+    'null or missing values of owner',
+    'values lower than your data in high',
+    'values higher than your data in low',
   ]);
 });
 

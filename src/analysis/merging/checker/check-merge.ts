@@ -12,16 +12,18 @@ import { valueFrom } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { consoleOutput } from '../../../sandbox/merge-function';
 import { isDate, zoneOf } from '../model/clock';
+import { diff, locationText } from '../model/diff';
 import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
-import { ALGEBRAIC_LAWS } from '../model/model-spec';
+import { ALGEBRAIC_LAWS, typeText } from '../model/model-spec';
+import { describeOwnConflict, type MergeOutcome } from '../own-conflict';
 import { behaviourTable } from './behaviour-table';
 import {
   callMerge,
   detectDateArguments,
   detectResultWrapper,
-  findOmittedArgument,
+  findOmittedParameters,
   findSignatureProblem,
   initialSignature,
   otherArgumentOrders,
@@ -30,7 +32,7 @@ import {
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
-import { MAX_OBSERVATIONS } from './observations';
+import { isCoupled, MAX_OBSERVATIONS } from './observations';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
 import {
   baseMayBeMissing,
@@ -41,11 +43,12 @@ import {
   runTrialRelaxingModel,
   type Search,
   waivedLaws,
+  withModel,
 } from './search';
 import { askAboutInferredLosses, findIntendedErrors, reconcileWithTable } from './table-verdict';
 import { timeZonesForEdits } from './timestamps';
 import { type LoadedCode, loadUserCode } from './user-code';
-import { type Decision, decideVerdict } from './verdict';
+import { askForType, type Decision, decideVerdict } from './verdict';
 
 const KEY = 'conflict';
 const STEP_MS = 500;
@@ -87,19 +90,32 @@ export async function runMergeCheck(
   const { trial } = decision;
   const { root, coverage } = trial;
   const observations = decision.isUncallable ? [] : await runSteps(observeTrial(search, trial));
-  const table = behaviourTable(observations, check.model, decision.model?.winner);
+  const merged = await runSteps(mergeAll(search, check));
+  const swapped = await runSteps(mergeAll(search, { ...check, siblings: check.siblings.toReversed() }));
+  const own = describeOwnConflict(check, root, [merged, swapped]);
+  const ownPaths = own.findings.flatMap(({ at, fate }) => (fate === 'overruled' ? [] : at.replace(/\[.*?\]/g, '[]')));
+  const table = behaviourTable(observations, check.model, ownPaths, decision.model?.winner);
   const reconciled = await runSteps(reconcileWithTable(search, askAboutInferredLosses(decision, observations), table));
   const { model = isCallSuggested ? check.model : undefined } = reconciled;
-  const omitted = findOmittedArgument(search);
-  const questions = [...(omitted === undefined ? [] : [omitted]), ...reconciled.questions];
   const violations: Finding[] = [];
   for (const { law, message, ...conflict } of reconciled.violations)
     violations.push({ law, message, ...(await runSteps(mergeConflict(search, conflict))) });
   const [first] = violations;
+  const omitted = findOmittedParameters(search);
+  const isConvicted = first !== undefined && reconciled.questions.length === 0;
+  const names = omitted.map(({ name }) => name);
+  const questions = omitted.some(({ isOptional }) => isConvicted || !isOptional)
+    ? [
+        `The call ${signature} leaves out ${names.join(', ')}. Give each a constant in the signature, write _ if your program leaves it out too, or check a wrapper that supplies it.`,
+        ...reconciled.questions,
+      ]
+    : reconciled.questions;
   const waived = waivedLaws(check.model);
   const report = {
     verdict: questions.length > 0 ? 'inconclusive' : first === undefined ? 'passed' : 'counterexample',
     call: { name: code.name, signature, isDirect: code.isDirect },
+    omitted: names,
+    own,
     conflict: await runSteps(mergeConflict(search, check)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet: [...search.selfSet],
@@ -120,7 +136,7 @@ export async function runMergeCheck(
       ...uncheckedAspects(check, root),
       ...(observations.length < MAX_OBSERVATIONS
         ? []
-        : [`situations after "${observations.at(-1)?.paths[0]}" (the table is full)`]),
+        : [`situations after ${locationText(observations.at(-1)?.paths[0] ?? '')} (the table is full)`]),
     ],
   } as const;
   return { ...report, text: reportText(report) };
@@ -148,7 +164,7 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
     const problem = yield* findSignatureProblem(call);
     const stamped = { ...call, selfSet: yield* findSelfSetFields(call) };
     const probed = { ...stamped, intendedErrors: yield* findIntendedErrors(stamped) };
-    const verdict = problem === undefined ? yield* decideVerdict(probed) : undefined;
+    const verdict = problem === undefined ? yield* decideWithoutGuesses(probed) : undefined;
     const question = code.missingFeature() ?? problem;
     const decision =
       question === undefined && verdict !== undefined
@@ -181,24 +197,65 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
   return first;
 }
 
-/** Merges the siblings from left to right. */
-function* mergeConflict(search: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
-  const { code } = search;
-  const conflict = { base, siblings };
-  let [merged] = siblings;
-  for (const sibling of siblings.slice(1)) {
-    const result = yield* callMerge(search, { base, siblings: [merged, sibling] });
-    if ('error' in result)
-      return asGiven(code, { ...conflict, merged: undefined, error: result.error, places: editedPlaces(conflict) });
-    merged = result.value;
+/** Turns a counterexample into a question if it needs a guessed counter or clock, or an invented second edit. */
+function* decideWithoutGuesses(search: Search): Steps<Decision> {
+  const decision = yield* decideVerdict(search);
+  const { trial, violations, questions } = decision;
+  const [found] = violations;
+  if (found?.law !== 'model' || questions.length > 0) return decision;
+  const { model, siblings } = search.check;
+  const observations = yield* observeTrial(search, trial);
+  const isGuess = ({ source, spec }: Field) => source !== 'given' && (spec.type === 'counter' || isTimeType(spec));
+  const open = new Map<string, 'ignore' | 'constant'>();
+  for (const { path, candidates } of allFields(trial.root))
+    if (candidates.slice(1).some(({ type }) => type === 'constant') && isCoupled(observations, path))
+      open.set(path, 'constant');
+  for (const value of siblings) {
+    const result = yield* mergeAll(search, { base: value, siblings: [value, value] });
+    for (const { field, after } of 'value' in result ? diff(trial.root, value, result.value) : [])
+      if (isGuess(field) && after === 0 && field !== trial.root) open.set(field.path, 'ignore');
   }
-  return asGiven(code, { ...conflict, merged, error: undefined, places: editedPlaces(conflict, { value: merged }) });
+  if (open.size > 0) {
+    const rest = yield* decideVerdict(
+      withModel(search, { ...model, fields: { ...model.fields, ...Object.fromEntries(open) } }),
+    );
+    const asked = [...open].map(([path, type]) =>
+      type === 'ignore'
+        ? `Should ${locationText(path)} be ignored? The function resets it to 0 even if nothing changed.`
+        : `Do clients change ${locationText(path)} on its own? Your conflict does not, and such a change affects other fields.`,
+    );
+    if (rest.violations.length === 0 || rest.questions.length > 0)
+      return { ...rest, questions: [...asked, ...rest.questions], model: rest.model ?? rest.trial.model };
+  }
+  const field = allFields(trial.root).find(({ path }) => path === found.path);
+  if (field === undefined || !isGuess(field)) return decision;
+  const { places } = yield* mergeConflict(search, found);
+  const isObserved =
+    places.some(({ edits }) => edits.length === 0 || edits.some(({ outcome }) => outcome === 'dropped')) ||
+    observations.some(({ status, excusedBy }) => status === 'lost' && excusedBy === undefined);
+  const question = askForType(field.path, `no edit is lost, but the result is wrong if it is ${typeText(field.spec)}`);
+  return isObserved ? decision : { ...decision, questions: [question] };
+}
+
+/** Merges the siblings from left to right. */
+function* mergeAll(search: Search, { base, siblings }: Conflict): Steps<MergeOutcome> {
+  let result: MergeOutcome = { value: siblings[0] };
+  for (const sibling of siblings.slice(1))
+    if ('value' in result) result = yield* callMerge(search, { base, siblings: [result.value, sibling] });
+  return result;
+}
+
+function* mergeConflict(search: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
+  const result = yield* mergeAll(search, { base, siblings });
+  const [merged, error] = 'value' in result ? [result.value] : [undefined, result.error];
+  const places = editedPlaces({ base, siblings }, 'value' in result ? result : undefined);
+  return asGiven(search.code, { base, siblings, merged, error, places });
 }
 
 function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   const fields = allFields(root);
   const listMatchingFields = (label: string, matches: (field: Field) => boolean): readonly string[] => {
-    const paths = fields.filter(matches).map(({ path }) => `"${path}"`);
+    const paths = fields.filter(matches).map(({ path }) => locationText(path));
     return paths.length === 0 ? [] : [`${label} ${paths.join(', ')}`];
   };
   const isInsideLwwObject = ({ path }: Field) =>

@@ -1,5 +1,5 @@
 // Records which situations the generated conflicts covered, so that a verdict claims only what was checked.
-import { type Change, diff } from '../model/diff';
+import { type Change, diff, locationText } from '../model/diff';
 import {
   allFields,
   type Conflict,
@@ -96,7 +96,7 @@ export class Coverage {
                 field.spec.type === 'custom' ||
                 (isEditable(field) && !isRecord(field.spec) && !isMetadata(field) && !this.#contested.has(field)),
             )
-            .map(({ path }) => `concurrent changes to "${path}"`);
+            .map(({ path }) => `concurrent changes to ${locationText(path)}`);
     if (missed.length === 0 && this.#contested.size > 0) return [];
     const advice =
       this.#rejection === undefined

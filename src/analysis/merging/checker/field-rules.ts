@@ -29,7 +29,7 @@ import {
   ROOT,
   textOf,
 } from '../model/field';
-import type { RemovalPolicy } from '../model/model-spec';
+import { type RemovalPolicy, typeText } from '../model/model-spec';
 import { findTextMergeProblem } from '../model/text-edits';
 
 /** The inputs and the result of a merge at one location. */
@@ -157,6 +157,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     case 'custom':
       return undefined;
     case 'counter':
+      if (base === ours || base === theirs) return checkRegister(field, at, merge);
       return expectAllowed(
         [counterSum(merge)],
         `the siblings changed this counter from ${base ?? 0} to ${ours} and ${theirs}`,
@@ -242,10 +243,10 @@ function lastWriteWinners(field: Field, merge: Merge, times: Merge): readonly Op
 function checkRegister(field: Field, at: string, merge: Merge): FieldError | undefined {
   const { base, ours, theirs, merged } = merge;
   const changed = [ours, theirs].filter((value) => !isEquivalent(field, base, value));
-  if (changed.length === 0) return expectOneOf(field, at, merged, [base], 'neither sibling changed this register');
-  if (changed.length === 1) return expectOneOf(field, at, merged, changed, 'one sibling changed this register');
+  if (changed.length === 0) return expectOneOf(field, at, merged, [base], 'neither sibling changed it');
+  if (changed.length === 1) return expectOneOf(field, at, merged, changed, 'one sibling changed it');
   const winner = field.rules.winner === undefined ? '' : `, and the ${field.rules.winner} one wins`;
-  return expectOneOf(field, at, merged, tieWinners(field, merge), `both siblings changed this register${winner}`);
+  return expectOneOf(field, at, merged, tieWinners(field, merge), `both siblings changed it${winner}`);
 }
 
 /** Drops items that are absent from the base but have a tombstone in a sibling: they may be either new or removed. */
@@ -303,7 +304,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
   const { merged } = merge;
   if (!hasEntries(field, merged)) {
     if (!isList(spec) || !isArray(merged))
-      return fieldError(field, at, `is ${valueText(merged)}, which does not fit the type ${spec.type}`);
+      return fieldError(field, at, `is ${valueText(merged)}, but should be ${typeText(spec)}`);
     const duplicate = merged.map((item) => itemId(spec, item)).find((id, i, ids) => ids.indexOf(id) < i);
     return fieldError(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
   }

@@ -84,12 +84,16 @@ export function findLibraryProblem(
   { value, flaw }: Resolution,
 ): string | undefined {
   // RxDB compares these pairs to decide whether to push, whether to report a conflict, and whether to pull.
-  for (const [a, b] of [
+  const pairs = [
     [base, local],
     [remote, base],
     [value, remote],
-  ]) {
-    if (flaw !== undefined || !isPresent(a) || !isPresent(b) || !code.isEqual(a, b)) continue;
+  ];
+  for (const [a, b] of pairs.slice(base === undefined ? 2 : 0)) {
+    const isEqual = flaw === undefined && (isPresent(a) || isPresent(b)) && code.isEqual(a, b);
+    if (isEqual === 'promise') return 'isEqual must not be async: RxDB takes its promise as true, and pushes nothing';
+    if (!isEqual) continue;
+    if (a === undefined || b === undefined) return 'isEqual ignores _deleted, so RxDB does not replicate a deletion';
     const change = diff(root, a, b).find(({ field }) => !isStamp(field));
     if (change !== undefined)
       return `isEqual is true for states that differ in ${locationText(change.at)}, so RxDB does not replicate the change`;

@@ -2,23 +2,27 @@
 // function; the data model decides only whether a loss is excused.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { diff, inSameOrder, valueText } from '../model/diff';
+import { diff, inSameOrder, locationText, valueText } from '../model/diff';
 import { editOutcomeOf } from '../model/edit-outcomes';
 import {
+  allFields,
   type Conflict,
   clockPath,
   entriesOf,
   type Field,
   isArray,
   isCollection,
+  isList,
   isPathWithin,
   isPresent,
   isRecord,
+  isStamp,
   itemId,
   textOf,
 } from '../model/field';
 import type { RowTitle } from '../model/intended';
 import { mapConflict } from '../model/json-strings';
+import { divergenceText } from '../own-conflict';
 import { checkResult } from './field-rules';
 import { findLibraryProblem, type Subject } from './laws';
 import { applyEdit, type Edit, ELSEWHERE, listSituations, type Site, type Situation, valueAt } from './situations';
@@ -33,6 +37,12 @@ export interface Observation extends RowTitle {
   readonly problem: string | undefined;
   /** The field whose type excuses the loss or failure, or the model property that does. */
   readonly excusedBy: Field | 'declines' | undefined;
+  /** What the edit did to a field other than its own. */
+  readonly sideEffect?: string | undefined;
+  /** How the result differs in the other argument order, if it does. */
+  readonly divergence?: string | undefined;
+  /** The results differ although the timestamps do not tie, and no fixed side wins this situation. */
+  readonly isErratic?: boolean;
   /** The values at the path. */
   readonly example: Conflict & { readonly merged: OptionalJson };
   /** The whole values. */
@@ -42,6 +52,21 @@ export interface Observation extends RowTitle {
 export const ANY_CHANGE = 'changes it';
 export const MAX_OBSERVATIONS = 3000;
 export const isLoss = (fate: Fate | undefined): boolean => fate !== undefined && fate !== 'kept' && fate !== 'combined';
+
+/** Finds an item that occurs more than once in a list at or around the site. */
+function findDuplicate(
+  site: Site,
+  merged: OptionalJson,
+  inner?: string,
+): { id: string; isEdited: boolean } | undefined {
+  const { field, parent } = site;
+  const list = valueAt(site, merged);
+  const ids =
+    isList(field.spec) && !field.spec.repeats && isArray(list) ? list.map((one) => itemId(field.spec, one)) : [];
+  const repeated = ids.filter((id, i) => ids.indexOf(id) < i);
+  const id = repeated.find((one) => one === inner) ?? repeated[0];
+  return id === undefined ? parent && findDuplicate(parent.site, merged, parent.id) : { id, isEdited: id === inner };
+}
 
 /** Returns the fate of an edit and, if that is a loss, a sentence that says what is wrong with the result. */
 function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged: OptionalJson): [Fate, string?] {
@@ -99,9 +124,38 @@ function enclosingWinner({ parent, owner }: Site): Field | undefined {
   );
 }
 
-type Judgement = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy'> & {
+type Judgement = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy' | 'sideEffect'> & {
   readonly merged?: OptionalJson;
 };
+
+const isDeletedFlag = ({ parent }: Site): boolean =>
+  parent !== undefined && parent.id === parent.site.field.spec.deletedFlag;
+
+/** Describes what an uncontested edit at `site` did to another field, or to the other side's edit of another field. */
+function* findSideEffect(
+  { root, code }: Subject,
+  site: Site,
+  edits: readonly (Edit | undefined)[],
+  { base, siblings, merged }: Observation['conflict'],
+): Steps<string | undefined> {
+  const side = edits.findIndex((edit) => edit === undefined || edit.action === ELSEWHERE);
+  const other = edits[side];
+  if (side < 0 || isDeletedFlag(site)) return undefined;
+  if (other !== undefined && isLoss(fateOf(other, undefined, base, merged)[0])) {
+    const alone = yield* wait(code.merge({ base, siblings: siblings.with(1 - side, base) }));
+    const isKeptAlone = 'value' in alone && !isLoss(fateOf(other, undefined, base, alone.value)[0]);
+    if (isKeptAlone) return `the edit of ${locationText(other.site.path)} is lost`;
+  }
+  const [changes = [], ...others] = siblings.map((one) => diff(root, one, merged));
+  const change = changes.find(
+    ({ field, at, after }) =>
+      !isStamp(field) &&
+      !isPathWithin(field.path, site.path) &&
+      (after === undefined || !isPathWithin(site.path, field.path)) &&
+      others.flat().some((one) => one.at === at),
+  );
+  return change && `${locationText(change.at)} ${change.after === undefined ? 'disappears' : 'changes too'}`;
+}
 
 /** `edits` holds the situation's edits in the order of the conflict's siblings. */
 function* observe(
@@ -123,9 +177,16 @@ function* observe(
     return { outcomes: [], status, problem: failure, excusedBy: isDeclined ? undefined : ruledOutBy };
   }
   const merged = result.value;
-  const fates = edits.map((edit, i) =>
-    edit && edit.action !== ELSEWHERE ? fateOf(edit, edits[1 - i], base, merged) : [],
-  );
+  const fates = edits.map((edit, i): [Fate?, string?] => {
+    // A soft deletion concerns the other fields of its record too.
+    if (edit === undefined || (edit.action === ELSEWHERE && !isDeletedFlag(site))) return [];
+    const [fate, problem] = fateOf(edit, edits[1 - i], base, merged);
+    const duplicate = findDuplicate(edit.site, merged);
+    if (duplicate === undefined || fate === 'duplicated') return problem ? [fate, problem] : [fate];
+    const twice = `${duplicate.id} appears twice`;
+    return isLoss(fate) && !duplicate.isEdited ? [fate, `${problem} and ${twice}`] : ['duplicated', twice];
+  });
+  const sideEffect = yield* findSideEffect(subject, site, edits, { ...conflict, merged });
   const outcomes = fates.map(([fate]) => fate);
   const losses = [...new Set(fates.flatMap(([, problem]) => problem ?? []))];
   const judged = (status: Judgement['status'], excusedBy?: Judgement['excusedBy'], problem = losses.join(' and ')) => ({
@@ -133,17 +194,20 @@ function* observe(
     status,
     problem: problem || undefined,
     excusedBy,
+    sideEffect,
     merged,
   });
   const isReported = result.reportsConflict && declines;
   const broken =
     ruledOutBy || isReported ? undefined : checkResult(focusOn(root, site.path), conflict, merged, deletes);
   if (isUnknownKey) return losses.length === 0 ? undefined : judged('note');
+  const { spec, source } = allFields(root).find(({ path }) => path === broken?.path) ?? site.field;
+  const isGuess =
+    [source, site.field.source].includes('ambiguous') ||
+    (source !== 'given' && spec.type === 'counter' && edits[0]?.value === edits[1]?.value);
   if (losses.length === 0)
-    return broken && !broken.isExtra && site.field.source !== 'ambiguous'
-      ? judged('failed', undefined, broken.message)
-      : judged('kept');
-  if (broken !== undefined) return judged('lost');
+    return broken && !broken.isExtra && !isGuess ? judged('failed', undefined, broken.message) : judged('kept');
+  if (broken !== undefined || (!site.owner && findDuplicate(site, merged))) return judged('lost');
   // Two changes of a number or of separate lines could be combined, so keeping one of them is a choice of the model.
   const start = valueAt(site, base);
   const isCombinable = typeof start === 'number' || (typeof start === 'string' && start.includes('\n'));
@@ -170,9 +234,11 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
     const sidesFor = (steps: readonly number[]) =>
       [edits[0], edits[1]].map((edit, i) => (edit ? applyEdit(edit, base, i, steps[i]) : base));
     const hasClock = edits.length > 1 && textOf(sidesFor([0, 0])[0]) !== textOf(sidesFor([1, 1])[0]);
+    const first = observations.length;
     for (const steps of hasClock ? TIMINGS : TIMINGS.slice(-1)) {
       const sides = sidesFor(steps);
       if (sides.some((side) => code.checkInvariant(side, { base, siblings: [side, base] }) !== undefined)) continue;
+      const pair: Observation[] = [];
       for (const isSwapped of [false, true]) {
         const inOrder = <T>([a, b]: readonly T[]) => (isSwapped ? [b, a] : [a, b]);
         const conflict = { base, siblings: inOrder(sides) };
@@ -186,9 +252,10 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
           (situation.isClash ||
             (edits.length > 1 &&
               (found.excusedBy === enclosingWinner(site) || ['constant', 'ignore'].includes(site.field.spec.type))));
-        const isAnyChange = mayWin || (found.status === 'clash' && !isCollection(site.field.spec));
+        const isAnyChange =
+          (mayWin && !isDeletedFlag(site)) || (found.status === 'clash' && !isCollection(site.field.spec));
         const lead = (steps[0] - steps[1]) * (isSwapped ? -1 : 1);
-        observations.push({
+        pair.push({
           ...judgement,
           paths: [site.path],
           actions: inOrder(edits).map((edit) =>
@@ -201,19 +268,39 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
           example: { ...mapConflict(conflict, (one) => valueAt(site, one)), merged: valueAt(site, merged) },
         });
       }
+      const [a, b] = pair.filter(({ outcomes }) => outcomes.length > 0);
+      const divergence = a && b && divergenceText(root, a.conflict.merged, b.conflict.merged);
+      observations.push(...pair.map((one) => ({ ...one, divergence })));
     }
+    // A fixed side wins whichever edit is later, so its results differ in either order of the timestamps.
+    const timed = observations.splice(first);
+    const isUntied = ({ timing }: Observation) => timing?.endsWith('later') === true;
+    const dependsOnTime = timed.some((one) => isUntied(one) && !one.divergence);
+    observations.push(
+      ...timed.map((one) => ({ ...one, isErratic: dependsOnTime && isUntied(one) && !!one.divergence })),
+    );
     if (observations.length >= MAX_OBSERVATIONS) break;
   }
-  return observations;
+  // If the function ties a constant field to others, an edit of that field alone is a state that no client writes.
+  const coupled = allFields(root).filter(({ path, spec }) => spec.type === 'constant' && isCoupled(observations, path));
+  return observations.filter(({ paths }) => !coupled.some(({ path }) => path === paths[0]));
 }
 
+export const isCoupled = (observations: readonly Observation[], path: string): boolean =>
+  observations.some(({ paths, sideEffect }) => paths[0] === path && sideEffect !== undefined);
+
 /** True if the function keeps most of the edits at `path` whose action matches, so that clients evidently make them. */
-export function honoursMost(observations: readonly Observation[], path: string, action: RegExp): boolean {
+export function honoursMost(
+  observations: readonly Observation[],
+  path: string,
+  action: RegExp,
+  side?: number,
+): boolean {
   const edits = observations
     .filter(({ paths, status }) => paths[0] === path && status !== 'clash')
     .flatMap(({ actions, outcomes }) =>
       actions.flatMap((one, i) =>
-        one && one !== ELSEWHERE && action.test(one)
+        one && one !== ELSEWHERE && action.test(one) && i === (side ?? i)
           ? { fate: outcomes[i], isContested: actions[1 - i] !== undefined }
           : [],
       ),

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import type { Json } from '../../../protocol/value';
 import { runMergeCheck } from './check-merge';
 import { isLoss } from './observations';
+import { type MergeReport, tableRows } from './report';
 
 type Value = Json | undefined;
 type Merge = (base: Value, a: Value, b: Value) => Value;
@@ -143,11 +144,13 @@ it.each(Object.entries(LOSSES))(
           } = document([...rest, { ...target, merge }], depth);
           return runMergeCheck({ base, siblings, conflicts: 100, ...suggestion }, { module });
         };
-        const plantedRow = ({ table }: Awaited<ReturnType<typeof check>>) =>
+        const plantedRow = ({ table }: MergeReport) =>
           table.find(
             ({ situation, outcomes }) =>
               situation.includes(target.name) && action.test(situation) && outcomes.some(isLoss),
           );
+        const shownTitle = (report: MergeReport) =>
+          tableRows(report).find(({ members }) => members.some((row) => row === plantedRow(report)))?.title;
         const correct = await check(target.merge);
         expect(plantedRow(correct), correct.text).toBeUndefined();
 
@@ -157,9 +160,9 @@ it.each(Object.entries(LOSSES))(
         const accepted = first.suggestion && (await check(plant(target.merge), first.suggestion));
         if (accepted?.verdict !== 'passed') return;
         const acceptances = first.text.split('\n').filter((line) => line.startsWith('Accepting'));
-        expect(acceptances.join(), first.text).toContain(plantedRow(first)?.situation);
+        expect(acceptances.join(), first.text).toContain(shownTitle(first));
         expect(plantedRow(accepted)?.status, accepted.text).toBe('intended');
-        expect(accepted.text).toContain(plantedRow(accepted)?.situation);
+        expect(accepted.text).toContain(shownTitle(accepted));
       }),
       { numRuns: 8, seed: 1, endOnFailure: true },
     );

@@ -1,12 +1,14 @@
 // The result of a merge check, as data and as text.
 
+import { groupBy } from '../../../base/collections';
 import { countOf } from '../../../base/text/count-of';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { locationText, valueText } from '../model/diff';
 import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
-import { SIDES } from '../model/intended';
+import { sideName } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
+import { findingText, type OwnConflict } from '../own-conflict';
 import { type BehaviourRow, isProblem } from './behaviour-table';
 import type { Law } from './laws';
 import { isLoss } from './observations';
@@ -44,6 +46,10 @@ export interface Suggestion {
 export interface MergeReport {
   readonly verdict: 'passed' | 'counterexample' | 'inconclusive';
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
+  /** The parameters that the function uses but did not get. */
+  readonly omitted: readonly string[];
+  /** What happened to each edit of the user's own conflict, in both argument orders. */
+  readonly own: OwnConflict;
   /** The user's own conflict, as given in the input. */
   readonly conflict: MergedConflict;
   /** What the function did with small changes to the user's data, losses first. Empty if the model has its own edits. */
@@ -73,13 +79,27 @@ export interface MergeReport {
 
 type Findings = Omit<MergeReport, 'text'>;
 
-/** The table without its notes, which get a line of their own. */
-export const tableRows = ({ table }: Findings): readonly BehaviourRow[] =>
-  table.filter(({ status }) => status !== 'note');
+/** A row as the report shows it. `members` are the table's rows that it stands for, the example first. */
+export type ShownRow = BehaviourRow & { readonly members: readonly BehaviourRow[] };
+
+/** The table without its notes, which get a line of their own, and with one row per behaviour unless `isFull`. */
+export function tableRows({ table }: Pick<Findings, 'table'>, isFull = false): readonly ShownRow[] {
+  const rows = table.filter(({ status }) => status !== 'note');
+  const keyOf = (row: BehaviourRow) => {
+    const { status, excuse } = (row.status === 'clash' && rows.find((one) => one.behaviour === row.behaviour)) || row;
+    return isFull || row.behaviour === undefined ? rows.indexOf(row) : [row.behaviour, status, excuse].join();
+  };
+  return [...groupBy(rows, keyOf).values()].flatMap((members) => {
+    const paths = [...new Set(members.flatMap((one) => one.paths.map(locationText)))].join(', ');
+    const title = ({ status, behaviour }: BehaviourRow) =>
+      `${paths}: ${status === 'failed' ? 'several edits' : behaviour}`;
+    return members.slice(0, 1).map((row) => ({ ...row, members, title: members.length > 1 ? title(row) : row.title }));
+  });
+}
 
 export function verdictHeadline(findings: Findings): string {
   const { verdict, conflicts, counterexample, call } = findings;
-  const rows = tableRows(findings);
+  const rows = tableRows(findings, true);
   const countRows = (status: BehaviourRow['status']) => rows.filter((row) => row.status === status).length;
   const share = (count: number) => `${count} of ${countOf(rows.length, 'situation')}`;
   const [lost, intended] = [countRows('lost'), countRows('intended')];
@@ -87,7 +107,7 @@ export function verdictHeadline(findings: Findings): string {
     return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model${intended > 0 ? `, which excuses a loss in ${share(intended)}` : ''}.`;
   const loss =
     lost > 0 &&
-    `${/^[\w$.]+$/.test(call.name) && call.name !== 'default' ? call.name : 'The function'} loses data in ${share(lost)}`;
+    `${/^[\w$.]+$/.test(call.name) && call.name !== 'default' ? call.name : 'The function'} ${rows[0]?.outcomes.includes('duplicated') ? 'duplicates or loses' : 'loses'} data in ${share(lost)}`;
   return verdict === 'inconclusive'
     ? `Inconclusive.${loss ? ` ${loss}.` : ''}`
     : `Counterexample. ${loss || counterexample?.message}.`;
@@ -99,7 +119,12 @@ export function outcomeText({ status, outcomes }: BehaviourRow, side: number): s
   return outcomes[side] ?? '';
 }
 
-export function rowRemark({ status, excuse, problem, outcomes }: BehaviourRow): string {
+export function rowRemark(row: BehaviourRow): string {
+  const remarks = [row.isErratic && 'two devices end up different', statusRemark(row), row.sideEffect];
+  return remarks.filter(Boolean).join('; ');
+}
+
+function statusRemark({ status, excuse, problem, outcomes }: BehaviourRow): string {
   if (status === 'clash') return excuse ?? 'one edit must lose';
   const failure = outcomes.length === 0 ? 'fails' : 'wrong result';
   if (excuse === undefined)
@@ -108,20 +133,22 @@ export function rowRemark({ status, excuse, problem, outcomes }: BehaviourRow): 
 }
 
 /** Names every loss that the suggestion would excuse, or that a pass excuses and `shown` lacks. One line per reason. */
-export function excusedLines(
-  { table, verdict, suggestion }: Findings,
-  shown: readonly BehaviourRow[],
-): readonly string[] {
+export function excusedLines(findings: Findings, shown: readonly ShownRow[]): readonly string[] {
+  const { verdict, suggestion, own } = findings;
   const isPass = verdict === 'passed';
-  const rows = table.filter(
+  const rows = tableRows(findings).filter(
     (row) =>
       row.excuse !== undefined &&
-      (isPass ? !shown.includes(row) : suggestion !== undefined && row.status !== 'intended'),
+      (isPass
+        ? !shown.some(({ members }) => members[0] === row.members[0])
+        : suggestion !== undefined && row.status !== 'intended'),
   );
-  return [...new Set(rows.map(({ excuse }) => excuse))].map((excuse) => {
-    const losses = rows.filter((row) => row.excuse === excuse).map(({ situation }) => situation);
-    return `${isPass ? `Also excused because ${excuse}` : `Accepting that ${excuse} excuses these losses`}: ${losses.join('; ')}.`;
+  const lines = [...new Set(rows.map(({ excuse }) => excuse))].map((excuse) => {
+    const losses = rows.filter((row) => row.excuse === excuse).map(({ title }) => title);
+    return `${isPass ? 'Also excused' : 'Accepting excuses'}: ${losses.join('; ')} (reason: ${excuse}).`;
   });
+  const yours = `${isPass ? 'The model excuses' : 'Accepting excuses'}, in your own conflict: ${own.findings.map(findingText).join('; ')}.`;
+  return own.findings.length > 0 && (isPass || (suggestion && !suggestion.signature)) ? [yours, ...lines] : lines;
 }
 
 export function noteLines({ table, selfSet, model }: Findings): readonly string[] {
@@ -136,28 +163,19 @@ export function noteLines({ table, selfSet, model }: Findings): readonly string[
     ...(records.length === 0
       ? []
       : [`Note: a new key in ${records.join(', ')} can be dropped, which matters only if the keys are not fixed.`]),
-    ...(skipped.length === 0 ? [] : [`Not compared: ${skipped.join(', ')}, which the function sets itself.`]),
+    ...(skipped.length === 0
+      ? []
+      : [`Not compared: ${skipped.map(locationText).join(', ')}, which the function sets itself.`]),
   ];
 }
 
-export const callLine = ({ call: { name, signature, isDirect } }: Findings): string =>
-  `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}.`;
+export const callLine = ({ call: { name, signature, isDirect }, omitted }: Findings): string =>
+  `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}${omitted.length > 0 ? `, without ${omitted.join(', ')}` : ''}.`;
 
 export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
 
-/** Labels a sibling. If the signature has sides, the first sibling is local and the second is remote. */
-export function siblingName(index: number, signature = ''): string {
-  const side = /local|remote|ours|rxdb|watermelondb/.test(signature) ? [' (local)', ' (remote)'][index] : '';
-  return `sibling ${index + 1}${side ?? ''}`;
-}
-
-export const inputRows = ({ base, siblings }: Conflict, signature: string): readonly (readonly [string, string])[] => [
-  ['base', JSON.stringify(base) ?? '(none)'],
-  ...siblings.map((sibling, i) => [siblingName(i, signature), JSON.stringify(sibling) ?? '(deleted)'] as const),
-];
-
-export const isUserConflict = ({ conflict }: Findings, { base, siblings }: Conflict): boolean =>
+const isUserConflict = ({ conflict }: Findings, { base, siblings }: Conflict): boolean =>
   [base, ...siblings].map(textOf).join('\n') === [conflict.base, ...conflict.siblings].map(textOf).join('\n');
 
 export function coverageLines({ laws, situations, notChecked, verdict, conflicts }: Findings): readonly string[] {
@@ -172,57 +190,46 @@ export function coverageLines({ laws, situations, notChecked, verdict, conflicts
   ];
 }
 
-export const modelRows = ({ model }: Findings): readonly (readonly [string, string])[] =>
-  model.map(({ path, spec, source }) => [path, `${specText(spec)}, ${source}`]);
-
 const MAX_LINES = 40;
 const MAX_TITLE_WIDTH = 72;
 
 /** Formats a conflict and its result. Long values are cut to the part that differs from the base. */
-function exampleLines(
-  { base, siblings, merged }: BehaviourRow['example'],
-  names: readonly string[],
-  remark = '',
-): readonly string[] {
+function exampleLines({ base, siblings, merged }: BehaviourRow['conflict'], remark = ''): readonly string[] {
   const edited = siblings.find((one) => textOf(one) !== textOf(base));
   const format = (value: OptionalJson, absent: string) =>
     value === undefined ? absent : valueText(value, textOf(value) === textOf(base) ? edited : base);
-  const rows = [
+  return [
     ['base', format(base, '(none)')],
-    ...siblings.slice(0, 3).map((one, i) => [names[i], format(one, '(deleted)')]),
-    ['merged', `${format(merged, '(none)')}${remark && `  ← ${remark}`}`],
-  ];
-  const width = Math.max(...names.map((name) => name.length), 'merged'.length);
-  return rows.map(([name = '', text]) => `      ${name.padEnd(width)}  ${text}`);
+    ...siblings.slice(0, 3).map((one, i) => [sideName(i), format(one, '(deleted)')]),
+    ['result', `${format(merged, '(none)')}${remark && `  ← ${remark}`}`],
+  ].map(([name = '', text]) => `      ${name.padEnd(6)}  ${text}`);
 }
 
 function tableLines(rows: readonly BehaviourRow[], examples: number): readonly string[] {
-  const width = Math.min(MAX_TITLE_WIDTH, Math.max(...rows.map(({ situation }) => situation.length)));
+  const width = Math.min(MAX_TITLE_WIDTH, Math.max(...rows.map(({ title }) => title.length)));
   const line = (title: string, local: string, remote: string, remark = '') =>
-    `  ${title.padEnd(width)}  ${local.padEnd(12)}  ${remote.padEnd(12)}  ${remark}`.trimEnd();
-  const lines = rows.flatMap((row, i) => {
-    const isRepeat = row.status === 'failed' && rows.slice(0, i).some((one) => rowRemark(one) === rowRemark(row));
-    return [
-      line(row.situation, outcomeText(row, 0), outcomeText(row, 1), isRepeat ? 'fails likewise' : rowRemark(row)),
-      ...(i < examples && isProblem(row)
-        ? exampleLines(row.example, SIDES, row.status === 'lost' ? row.problem : '')
-        : []),
-    ];
-  });
-  return rows.length === 0 ? [] : ['', line('Situation', 'Local edit', 'Remote edit'), ...lines];
+    `${title.padEnd(width + 2)}  ${local.padEnd(12)}  ${remote.padEnd(12)}  ${remark}`.trimEnd();
+  const lines = rows.flatMap((row, i) => [
+    line(`  ${row.title}`, outcomeText(row, 0), outcomeText(row, 1), rowRemark(row)),
+    ...(i < examples && isProblem(row) ? exampleLines(row.conflict, row.status === 'lost' ? row.problem : '') : []),
+  ]);
+  return rows.length === 0 ? [] : ['', line('Also tried', 'Local edit', 'Remote edit'), ...lines];
 }
 
 /** Joins the lines beyond `limit` into the last one. */
 const fold = (lines: readonly string[], limit: number): readonly string[] =>
   lines.length > limit ? [...lines.slice(0, limit - 1), lines.slice(limit - 1).join(' ')] : lines;
 
-function ownConflictLine({ conflict: { places, error } }: Findings): string {
-  const edits = places.flatMap(({ at, edits }) => edits.map((edit) => ({ ...edit, at })));
-  const lost = edits
-    .filter(({ outcome }) => outcome === 'dropped')
-    .map(({ at, sibling }) => `${locationText(at)} of ${siblingName(sibling)}`);
-  const listed = lost.length > 5 ? [...lost.slice(0, 5), '…'] : lost;
-  return `Your own conflict: ${error === undefined ? `${countOf(edits.length, 'edit')}, ${lost.length} dropped${lost.length > 0 ? ` (${listed.join(', ')})` : ''}` : `no result (${error})`}.`;
+function ownConflictLines({ own, conflict: { merged, base, error } }: Findings, limit: number): readonly string[] {
+  const line = (label: string, text: string) => `  ${label.padEnd(12)}  ${text}`;
+  const findings = own.findings.map((one) => line(one.fate, findingText(one)));
+  return [
+    `Your conflict: ${own.summary}`,
+    ...findings.slice(0, limit),
+    ...(findings.length > limit ? [`  ${findings.length - limit} more; --all lists them.`] : []),
+    ...(own.divergence === undefined ? [] : [line('different', own.divergence)]),
+    ...(error === undefined ? [line('result', merged === undefined ? '(deleted)' : valueText(merged, base))] : []),
+  ];
 }
 
 /** True if the counterexample only shows that the first guess of the model was wrong. */
@@ -230,47 +237,49 @@ export const isExplainedBySuggestion = ({ suggestion, counterexample, table }: F
   suggestion !== undefined && (counterexample?.law === 'model' || table[0]?.status === 'lost');
 
 function counterexampleLines(findings: Findings): readonly string[] {
-  const { counterexample, verdict, call, table } = findings;
+  const { counterexample, verdict, table } = findings;
   if (counterexample === undefined || isExplainedBySuggestion(findings)) return [];
   const { message, siblings, logs, runFile, link } = counterexample;
-  const names = siblings.map((_, i) => siblingName(i, call.signature));
+  const isOwn = isUserConflict(findings, counterexample);
   const isInTable = isProblem(table[0]) && JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);
   return [
-    `${verdict === 'inconclusive' ? 'Possible counterexample. ' : ''}${message}${isInTable ? '.' : isUserConflict(findings, counterexample) ? ', in your own conflict:' : ', in this conflict:'}`,
-    ...(isInTable ? [] : exampleLines(counterexample, names)),
+    `${verdict === 'inconclusive' ? 'Possible counterexample. ' : ''}${message}${isOwn ? ', in your own conflict.' : isInTable ? '.' : ', in this conflict:'}`,
+    ...(isOwn || isInTable ? [] : exampleLines(counterexample)),
     ...(logs.length === 0 ? [] : [logs.map((line) => `      console  ${line}`).join(' ')]),
     ...fold(otherViolationLines(findings), 2),
     ...(runFile ? [`Minimised run: ${link ?? 'too long for a link; save it with --save FILE'}`] : []),
   ];
 }
 
-/** `isFull` lifts the limit of 40 lines: it prints every row, an example of every loss, and the coverage. */
+/** `isFull` lifts the limit of 40 lines: it prints every row, an example of every loss, the model and the coverage. */
 export function reportText(findings: Findings, isFull = false): string {
-  const { questions, suggestion, verdict } = findings;
-  const rows = tableRows(findings);
-  const details = (shown: readonly BehaviourRow[]) => [
+  const { questions, suggestion, verdict, model } = findings;
+  const rows = tableRows(findings, isFull);
+  const top = [
+    verdictHeadline(findings),
+    ...ownConflictLines(findings, isFull ? Infinity : 5),
+    ...questions.slice(0, 1).flatMap((question) => ['', question]),
+  ];
+  const details = (shown: readonly ShownRow[]) => [
     '',
-    ...fold(questions, isFull ? Infinity : 3),
     ...fold(excusedLines(findings, shown), isFull ? Infinity : 3),
     ...(suggestion
       ? [`Suggestion (add it to the input, or run again with --accept): ${JSON.stringify(suggestion)}`]
       : []),
-    ...(rows[0]?.status === 'lost' ? ['If a loss is intended, add its situation to the list model.intended.'] : []),
+    ...(rows[0]?.status === 'lost' ? ['If a loss is intended, copy its row from --all to model.intended.'] : []),
     ...counterexampleLines(findings),
     ...noteLines(findings),
-    ownConflictLine(findings),
     callLine(findings),
-    `Model: ${modelRows(findings)
-      .map(([path, type]) => `${path}: ${type}`)
-      .join('; ')}.`,
+    ...(isFull ? ['Model:', ...model.map(({ path, spec, source }) => `  ${path}: ${specText(spec)}, ${source}`)] : []),
     ...fold(coverageLines(findings), isFull ? Infinity : verdict === 'passed' ? 3 : 1),
   ];
-  // One line each is for the verdict, the rows left out and the command's --accept; six are for the header and example.
-  const shown = isFull ? rows : rows.slice(0, Math.min(12, MAX_LINES - 9 - details([]).length));
+  // One line each is for the rows left out and the command's --accept; six are for the header and the example.
+  const room = Math.max(1, MAX_LINES - 8 - top.length - details([]).length);
+  const shown = isFull ? rows : rows.slice(0, Math.min(12, room));
   const rest = rows.slice(shown.length);
   const lossy = rest.filter(({ status }) => ['lost', 'failed', 'intended'].includes(status)).length;
   return [
-    verdictHeadline(findings),
+    ...top,
     ...tableLines(shown, isFull ? Infinity : 1),
     ...(rest.length === 0
       ? []

@@ -5,6 +5,7 @@ import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isDate, isHlc, isWallTime } from '../model/clock';
 import { looksLikeMap } from '../model/designs';
+import { inSameOrder } from '../model/diff';
 import {
   childPath,
   compareFieldValues,
@@ -238,7 +239,10 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
   const remove = edit(`removes ${noun}`, without(removed));
   const removeOther = edit(remove.action, without(without(removed).at(-1)?.[0]));
   const empty = edit('empties it', []);
-  const move = field.spec.moves ? edit('moves an item', [...entries.slice(1), ...entries.slice(0, 1)]) : undefined;
+  const isMoved =
+    isList(field.spec) && field.samples.some((one) => !inSameOrder(new Map(own), entriesOf(field.spec, one)));
+  const rotated = fromEntries(field, [...entries.slice(1), ...entries.slice(0, 1)]);
+  const move = field.spec.moves || isMoved ? editOf(site, 'moves an item', rotated, !field.spec.moves) : undefined;
   /** `actions` renames the edits. A single name applies to both. */
   const pair = (a: Edit | undefined, b: Edit | undefined, ...actions: string[]): Situation[] => {
     if (a === undefined || b === undefined) return [];

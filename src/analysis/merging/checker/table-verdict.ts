@@ -2,12 +2,12 @@
 import type { Steps } from '../../../base/maybe-promise';
 import { allFields, textOf } from '../model/field';
 import { parseTitle, type RowTitle } from '../model/intended';
-import { specText } from '../model/model-spec';
+import { typeText } from '../model/model-spec';
 import { type BehaviourRow, isCovered, isProblem, needsAcceptance } from './behaviour-table';
 import { checkConflict, LAWS, type Law, type Violation } from './laws';
 import type { Observation } from './observations';
 import { buildSubject, newTrial, observeTrial, type Search, withModel } from './search';
-import { type Decision, modelWithExplicitTypes } from './verdict';
+import { askForType, type Decision, modelWithExplicitTypes } from './verdict';
 
 /** Returns the titles in `model.intended` of the situations in which the function gives no result. */
 export function* findIntendedErrors(search: Search): Steps<readonly RowTitle[]> {
@@ -26,7 +26,7 @@ export function askAboutInferredLosses(decision: Decision, observations: readonl
     ...decision,
     questions: [
       ...questions,
-      ...open.map(({ path, spec }) => `Specify the type of "${path}": the function passes if it is ${specText(spec)}.`),
+      ...open.map(({ path, spec }) => askForType(path, `the function passes if it is ${typeText(spec)}`)),
     ],
     model: { ...(model ?? trial.model), fields: modelWithExplicitTypes(trial, fields).fields },
   };
@@ -39,7 +39,9 @@ export function* reconcileWithTable(
   table: readonly BehaviourRow[],
 ): Steps<Decision> {
   const { trial, questions } = decision;
-  const rows = table.filter(({ excuse, status }) => status === 'clash' || (excuse === undefined && status !== 'note'));
+  const rows = table.filter(
+    ({ excuse, status, isErratic }) => isErratic || status === 'clash' || (excuse === undefined && status !== 'note'),
+  );
   function* findInTable(skipped: readonly Law[]): Steps<Violation | undefined> {
     const subject = buildSubject({ ...withModel(search, trial.model), skipped }, trial.root);
     for (const { conflict } of rows) {
@@ -54,7 +56,7 @@ export function* reconcileWithTable(
     const isOwn = found.siblings.every((one) => own.includes(textOf(one)));
     violations.push((isOwn ? undefined : yield* findInTable(LAWS.filter((law) => law !== found.law))) ?? found);
   }
-  const loss = rows.find(isProblem);
+  const loss = rows.find((row) => isProblem(row) && row.excuse === undefined);
   if (loss === undefined || violations.length + questions.length > 0) return { ...decision, violations };
   // The random search missed this loss, so it never tried other types for the field.
   const isGiven = allFields(trial.root).some(({ path, source }) => source === 'given' && loss.paths.includes(path));
@@ -62,6 +64,6 @@ export function* reconcileWithTable(
   return {
     ...decision,
     violations: missed === undefined ? [] : [missed],
-    questions: isGiven && missed ? [] : [`Fix "${loss.situation}", mark it as intended, or specify the field's type.`],
+    questions: isGiven && missed ? [] : [`Fix "${loss.title}", mark it as intended, or specify the field's type.`],
   };
 }

@@ -56,8 +56,8 @@ export interface LoadedCode {
 export interface UserCode {
   readonly editNames: readonly string[];
   merge(conflict: Conflict): MaybePromise<MergeResult>;
-  /** True if the function is part of an RxDB conflict handler that considers the two documents equal. */
-  isEqual(a: OptionalJson, b: OptionalJson): boolean;
+  /** What the `isEqual` of an RxDB conflict handler says about two documents. Undefined stands for a deleted one. */
+  isEqual(a: OptionalJson, b: OptionalJson): boolean | 'promise';
   /** Throws LabError `bad-config` if the operation fails. */
   edit(name: string, value: OptionalJson, args: EditArguments): OptionalJson;
   /** Returns a message if the invariant rejects the result. Deletions are never rejected. */
@@ -186,11 +186,12 @@ export async function loadUserCode(
     },
     isEqual(...values) {
       if (!signature.startsWith('rxdb')) return false;
-      const states = values.map((one) => json?.print(one) ?? one).filter(isObject);
-      const args = [...states.map((state) => ({ _deleted: false, ...state })), 'upstream-check-if-equal'];
+      const states = values.map((one) => json?.print(one) ?? one);
+      const stateOf = (one: OptionalJson) => ({ _deleted: one === undefined, ...[one, ...states].find(isObject) });
+      const args = [...states.map(stateOf), 'upstream-check-if-equal'];
       if (direct === undefined) return merge.includes('isEqual') && callIsEqual(run, merge, args);
       const result = direct.isEqual?.call(args, signature.endsWith(WITH_DATES));
-      return result !== undefined && 'value' in result && result.value === true;
+      return isPromise(result) ? 'promise' : result !== undefined && 'value' in result && Boolean(result.value);
     },
     edit(name, value, { tick, ...args }) {
       const context = { ...args, time: startTime + tick };

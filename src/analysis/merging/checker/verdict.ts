@@ -2,8 +2,9 @@
 
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import type { Steps } from '../../../base/maybe-promise';
-import { allFields, type Field, isPathWithin, isRecord, isTimeType } from '../model/field';
-import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText } from '../model/model-spec';
+import { locationText } from '../model/diff';
+import { allFields, type Field, isPathWithin, isRecord, isTimeType, ROOT } from '../model/field';
+import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText, typeText } from '../model/model-spec';
 import { type Assumptions, hasAssumedType } from '../model/resolve-model';
 import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
@@ -41,7 +42,9 @@ export interface Decision {
 }
 
 const candidateTypesText = ({ candidates }: Field): string =>
-  [...new Set(candidates.map(({ type }) => type))].join(' or ');
+  [...new Set(candidates.map(({ type }) => typeText({ type })))].join(' or ');
+export const askForType = (path: string, reason: string): string =>
+  `Specify the type of ${locationText(path)}: ${reason}.`;
 const isAlgebraic = (law: Law | undefined): boolean => ALGEBRAIC_LAWS.some((one) => one === law);
 const trialViolations = (trial: Trial): readonly Violation[] =>
   trial.violation === undefined ? [] : [trial.violation];
@@ -59,9 +62,7 @@ export function* decideVerdict(search: Search): Steps<Decision> {
     if (loss?.violation !== undefined) best = loss;
   }
   if (best === undefined) {
-    const questions = first.guesses.map(
-      (field) => `Specify the type of "${field.path}": it could be ${candidateTypesText(field)}.`,
-    );
+    const questions = first.guesses.map((field) => askForType(field.path, `it could be ${candidateTypesText(field)}`));
     return { trial: first, violations: trialViolations(first), questions };
   }
   if (best.violation !== undefined)
@@ -73,12 +74,18 @@ export function* decideVerdict(search: Search): Steps<Decision> {
   const ordered = isSided ? yield* runTrialRelaxingModel(withModel(search, best.model), best.assumptions) : best;
   const asymmetry = ordered.violation && (yield* suggestOrderSetting(search, best, ordered.violation));
   const passed = ordered.violation === undefined ? ordered : best;
-  const assumptions = [...assumptionQuestions(search.check.model, passed), ...(asymmetry ? [asymmetry.question] : [])];
+  const assumptions = assumptionQuestions(search.check.model, passed);
+  // The user must see a disagreement that no suggestion waives before any question about types.
+  const isOpen = asymmetry !== undefined && asymmetry.model === undefined;
+  const questions = asymmetry ? assumptions.toSpliced(isOpen ? 0 : Infinity, 0, asymmetry.question) : assumptions;
   return {
     trial: passed,
-    violations: [...trialViolations(first), ...trialViolations(ordered)],
-    questions: [...assumptions, ...coverageGaps(passed)],
-    model: assumptions.length === 0 ? undefined : { ...modelWithExplicitTypes(passed), ...asymmetry?.model },
+    violations: [...(isOpen ? [] : trialViolations(first)), ...trialViolations(ordered)],
+    questions: [...questions, ...coverageGaps(passed)],
+    model:
+      assumptions.length === 0 && !asymmetry?.model
+        ? undefined
+        : { ...modelWithExplicitTypes(passed), ...asymmetry?.model },
   };
 }
 
@@ -92,8 +99,8 @@ function* counterexampleDecision(search: Search, trial: Trial, found: Violation)
       ? yield* findLostEdit({ ...base, skipped: ALGEBRAIC_LAWS }, trial.root)
       : found;
   if (violation === undefined) {
-    const question = `Specify the type of "${found.path}": the function fails if the field is ${field && candidateTypesText(field)}. If it is none of these, supply model.edits and model.invariant.`;
-    return { trial, violations: [found], questions: [question] };
+    const question = `the function fails if it is ${field && candidateTypesText(field)}. If it is none of these, supply model.edits and model.invariant`;
+    return { trial, violations: [found], questions: [askForType(found.path ?? ROOT, question)] };
   }
   const violations = [violation];
   const check = { ...base.check, conflicts: Math.min(base.check.conflicts, FURTHER_CONFLICTS) };
@@ -118,30 +125,36 @@ function* tryWholeDocumentWinner(search: Search, failed: Trial): Steps<Decision 
   const trial = yield* runTrialRelaxingModel(
     withModel(search, { ...model, fields: { $: { type: 'record', atomic: true } }, winner }),
   );
-  const question = `Specify the type of "$" and model.winner if the whole ${winner} document is meant to win every conflict.`;
+  const question = `Is the whole ${winner} document meant to win every conflict? If so, accept the suggestion.`;
   return trial.violation === undefined
     ? { trial, violations: trialViolations(failed), questions: [question], model: trial.model }
     : undefined;
 }
 
-/** Finds the `winner` or `waive` setting under which an order-dependent function passes. */
+/** Suggests `winner` or `waive` for an order-dependent function, but only for ties and where a fixed side wins. */
 function* suggestOrderSetting(
   search: Search,
   passed: Trial,
-  { law }: Violation,
-): Steps<{ model: ModelSpec; question: string }> {
+  { law, message }: Violation,
+): Steps<{ model?: ModelSpec; question: string }> {
   const risk = 'That is safe with one server, but replicas that merge in different orders diverge.';
-  const winner = law === 'commutativity' ? favouredSide(yield* observeTrial(search, passed)) : undefined;
+  const observations = law === 'commutativity' ? yield* observeTrial(search, passed) : [];
+  const erratic = observations.find(({ isErratic }) => isErratic);
+  const winner = erratic ? undefined : favouredSide(observations);
   if (winner !== undefined) {
     const trial = yield* runTrialRelaxingModel(withModel(search, { ...passed.model, winner }), passed.assumptions);
     if (trial.violation === undefined && trial.model.declines === passed.model.declines)
       return {
         model: { winner },
-        question: `Set model.winner if the ${winner} side is meant to win conflicts and ties. ${risk}`,
+        question: `Set model.winner if ${winner} is meant to win conflicts and ties. ${risk}`,
       };
   }
-  const waive = [...new Set([...(passed.model.waive ?? []), ...ORDER_LAWS])];
-  return { model: { waive }, question: `Set model.waive if the result may depend on the order of merging. ${risk}` };
+  const question = `Set model.waive if the result may depend on the order of merging. ${risk}`;
+  if (erratic || !observations.some(({ divergence }) => divergence))
+    return {
+      question: `${erratic ? `Two devices end up different without a tie: ${erratic.divergence}` : message}. ${question}`,
+    };
+  return { model: { waive: [...new Set([...(passed.model.waive ?? []), ...ORDER_LAWS])] }, question };
 }
 
 /** Returns a question to the user for each assumption (field type or model option) that the passing trial needed. */
@@ -150,9 +163,9 @@ function assumptionQuestions(stated: ModelSpec, { root, model }: Trial): readonl
     const { path, spec, source, candidates } = field;
     const [first = spec] = candidates;
     if (hasAssumedType(field))
-      return `Specify the type of "${path}": the function fails if the field is ${specText(first)}, but not if it is ${specText(spec)}.`;
+      return askForType(path, `the function fails if it is ${typeText(first)}, but not if it is ${typeText(spec)}`);
     if (source !== 'ambiguous') return [];
-    return `Specify the type of "${path}": the function passes if the field is ${spec.type}, but the data fits ${candidateTypesText(field)}.`;
+    return askForType(path, `the function passes if it is ${typeText(spec)}, but the data also fits other types`);
   });
   const properties = {
     declines: 'the function may leave a conflict unresolved',
@@ -209,9 +222,8 @@ function isContradicted(observations: readonly Observation[], { path, spec }: Fi
     spec.type === 'map' &&
     isRecord(other) &&
     observations.some((one) => one.paths[0] === path && one.status === 'lost');
-  return (
-    (other.growOnly === true || hidesLoss) && honoursMost(observations, path, /^(removes a|empties|lowers|clears)/)
-  );
+  const sides = other.growOnly ? [0, 1] : hidesLoss ? [undefined] : [];
+  return sides.some((side) => honoursMost(observations, path, /^(removes a|empties|lowers|clears)/, side));
 }
 
 /** Returns a cache key for the resolved model, or undefined if an assumed type contradicts the user's model. */

@@ -124,4 +124,11 @@ export const valueText = (value: OptionalJson, other?: OptionalJson): string =>
     textOf(value).length > MAX_SHOWN_LENGTH && textOf(value) !== textOf(other) ? other : undefined,
   ).join('');
 
-export const locationText = (at: string): string => (at === ROOT ? 'the value' : at);
+/** Words a location, such as `["tea"].qty`, or a model path, such as `items[].qty`, without the model's notation. */
+export function locationText(at: string): string {
+  const [, id, name] = /^\[("[^"]*"|[^\]"]+)\](?:\.(.+))?$/.exec(at) ?? [];
+  if (id !== undefined) return `${name === undefined ? '' : `${name} of `}item ${id}`;
+  const parts = at === ROOT ? ['the value'] : at.split(/\.?(?:\[\]|(?<![^.])\*(?![^.[]))\.?/);
+  const names = parts.slice(parts[0] === '' ? 1 : 0).map((part) => part || 'each item');
+  return names.reverse().join(' in ');
+}

@@ -13,12 +13,14 @@ import {
   isArray,
   isObject,
   isPresent,
+  itemId,
   itemPath,
   ROOT,
   textOf,
 } from './field';
 import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
+import { NAMES } from './occurrences';
 import { containsEdit, isInterleaving } from './text-edits';
 
 export type EditOutcome = 'kept' | 'combined' | 'dropped';
@@ -40,6 +42,8 @@ export interface EditedPlace {
   /** Empty if the merge changed this location but no sibling did. */
   readonly edits: readonly SiblingEdit[];
   readonly merged: OptionalJson;
+  /** `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. */
+  readonly kind?: 'duplicated' | 'order';
 }
 
 /** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
@@ -59,7 +63,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
     const isAddition = holders < 2 && (at === ROOT || distinct(present).length < 2);
     const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (result && merged === undefined);
-    const spec = isWhole ? undefined : inferContainerSpec(present);
+    const spec = isWhole ? undefined : inferContainerSpec(present, merged);
     if (spec === undefined) {
       const isEdit = (value: OptionalJson) =>
         isUnknown
@@ -83,15 +87,18 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     const [old, sides, now] = [entriesOfValue(base), siblings.map(entriesOfValue), entriesOfValue(merged)];
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
     const [clock] = spec.type === 'record' ? findClocks([{ base, siblings }]) : [];
-    const places = [...ids].flatMap((id) =>
-      collectEditedPlaces(
-        spec.type === 'record' ? childPath(at, id) : itemPath(at, id),
-        old.get(id),
-        sides.map((side) => side.get(id)),
-        now.get(id),
-        clock?.isLikely === true && clock.path === id,
-      ),
-    );
+    const places = [...ids].flatMap((id): EditedPlace[] => {
+      const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, id);
+      const [before, values] = [old.get(id), sides.map((side) => side.get(id))];
+      const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
+      if (copies.length < 2)
+        return collectEditedPlaces(place, before, values, now.get(id), clock?.isLikely === true && clock.path === id);
+      const edits = values.flatMap((value, sibling): SiblingEdit[] => {
+        const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
+        return textOf(value) === textOf(before) ? [] : [{ sibling, value, outcome }];
+      });
+      return [{ at: place, base: before, edits, merged: copies, kind: 'duplicated' }];
+    });
     const itemOrder = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
     const moves = [...sides.entries()]
       .filter(([, side]) => spec.type !== 'record' && !inSameOrder(old, side))
@@ -100,26 +107,22 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
         return { sibling, value: itemOrder(side), outcome: result && outcome };
       });
     if (moves.length === 0) return places;
-    return [
-      ...places,
-      { at: at === ROOT ? 'order' : `order of ${at}`, base: itemOrder(old), edits: moves, merged: itemOrder(now) },
-    ];
+    const order = at === ROOT ? 'order' : `order of ${at}`;
+    return [...places, { at: order, base: itemOrder(old), edits: moves, merged: itemOrder(now), kind: 'order' }];
   };
   return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 
-export function limitPreferringDropped(places: readonly EditedPlace[], limit: number): readonly EditedPlace[] {
-  const droppedRank = ({ edits }: EditedPlace) => Number(edits.some(({ outcome }) => outcome === 'dropped'));
-  return places.length > limit ? places.toSorted((a, b) => droppedRank(b) - droppedRank(a)).slice(0, limit) : places;
-}
-
 /** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
-function inferContainerSpec(values: readonly Json[]): FieldSpec | undefined {
+function inferContainerSpec(values: readonly Json[], merged: OptionalJson): FieldSpec | undefined {
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;
-  const [key] = findItemKeyFields(values);
+  // The result may have duplicated items, so it has no say in what identifies one, unless that is only a guess.
+  const inputs = merged === undefined ? values : values.slice(0, -1);
+  const [id] = findItemKeyFields(inputs).filter(NAMES.id);
+  const [key] = id === undefined ? findItemKeyFields(values.map(distinct)) : [id];
   if (key !== undefined) return { type: 'keyed-list', key };
-  return values.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
+  return inputs.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
 }
 
 /** `edits` holds the values of all siblings that changed this location, including `value`. */

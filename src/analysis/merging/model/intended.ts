@@ -1,6 +1,6 @@
 // The title of a row in the behaviour table. `model.intended` lists such titles to excuse those rows.
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { inSameOrder } from './diff';
+import { inSameOrder, locationText } from './diff';
 import { type Conflict, entriesOf, entryParts, type Field, isPathWithin, textOf } from './field';
 import { TITLE } from './model-spec';
 
@@ -15,6 +15,7 @@ export interface RowTitle {
 }
 
 export const SIDES = ['local', 'remote'] as const;
+export const sideName = (index: number): string => SIDES[index] ?? `sibling ${index + 1}`;
 const MIRRORED = 'or vice versa';
 
 export function titleText({ paths, actions, timing, isMirrored }: RowTitle): string {
@@ -26,6 +27,10 @@ export function titleText({ paths, actions, timing, isMirrored }: RowTitle): str
   const notes = [timing, isMirrored && MIRRORED].filter(Boolean).join(', ');
   return `${paths.join(', ')}: ${text}${notes && ` (${notes})`}`;
 }
+
+/** A title may give a path in the model's notation or in the report's words. */
+export const namesPath = ({ paths }: RowTitle, path: string): boolean =>
+  paths.includes(path) || paths.includes(locationText(path));
 
 export const mirrored = (title: RowTitle): RowTitle => ({
   ...title,
@@ -64,10 +69,7 @@ function includesAction({ spec }: Field, action: string | undefined, before: Opt
 /** True if two siblings are in the row's situation, at a path that contains `path` or lies within it. */
 export function isInSituation(title: RowTitle, field: Field, { base, siblings }: Conflict, path: string): boolean {
   if (!isPathWithin(path, field.path) && !isPathWithin(field.path, path)) return false;
-  if (
-    title.paths.includes(field.path) &&
-    title.actions.every((one, i) => includesAction(field, one, base, siblings[i]))
-  )
+  if (namesPath(title, field.path) && title.actions.every((one, i) => includesAction(field, one, base, siblings[i])))
     return true;
   return entryParts(field, [base, ...siblings]).some(([child, [old, ...sides]]) =>
     isInSituation(title, child, { base: old, siblings: sides }, path),

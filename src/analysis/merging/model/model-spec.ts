@@ -173,3 +173,23 @@ export function specText({ type, ...options }: FieldSpec): string {
     .map(([name, value]) => (value === true ? name : `${name}: ${JSON.stringify(value)}`));
   return shown.length === 0 ? type : `${type} (${shown.join(', ')})`;
 }
+
+const TYPE_WORDS: Partial<Record<FieldType, string>> = {
+  register: 'replaced as a whole',
+  constant: 'never edited',
+  ignore: 'ignored',
+  text: 'text',
+  custom: 'of your own type',
+  record: 'merged field by field',
+  lww: 'taken whole from the later side',
+  max: 'a maximum',
+  min: 'a minimum',
+  'ordered-list': 'an ordered list',
+  'keyed-list': 'an unordered list',
+};
+
+/** Words a field type so that it can follow "is", such as `an unordered list that only grows (key: "sku")`. */
+export function typeText({ growOnly, atomic, ...spec }: FieldSpec): string {
+  const words = TYPE_WORDS[atomic ? 'register' : spec.type] ?? `a ${spec.type}`;
+  return `${words}${growOnly ? ' that only grows' : ''}${specText(spec).slice(spec.type.length)}`;
+}

@@ -9,7 +9,7 @@ import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useLastFault } from '../../state/fault-history';
-import { COURSE_ROUTE } from '../../state/routes';
+import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { type Dialog, showTab, useUiStore } from '../../state/ui-store';
 import { useScreen } from '../../state/use-screen';
 import { AppearanceItems } from './appearance-menu';
@@ -54,7 +54,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <MenuItem onSelect={createDialogOpener('settings')}>All settings</MenuItem>
         </MenuGroup>
         <MenuGroup label="Investigate">
-          <MenuItem onSelect={createDialogOpener('debug-conflict')}>Debug a conflict…</MenuItem>
+          <MenuItem onSelect={() => navigate(DEBUG_CONFLICT_ROUTE)}>Debug a conflict</MenuItem>
           <MenuItem onSelect={() => void branchHere()} hint="b">
             Branch from here
           </MenuItem>

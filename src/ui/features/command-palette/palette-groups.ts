@@ -12,7 +12,7 @@ import { truncateMiddle } from '../../format/truncate';
 import { summarizeKey } from '../../selectors/key-summary';
 import { DEFAULT_FORM, MAX_CLIENTS } from '../../state/client-form';
 import { activateClient, addClient, focusClientForm } from '../../state/clients';
-import { COURSE_ROUTE, exerciseRoute, lessonRoute } from '../../state/routes';
+import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../state/routes';
 import { useRuns } from '../../state/runs';
 import type { StepMode } from '../../state/step-modes';
 import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../state/ui-store';
@@ -119,7 +119,7 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
     { label: 'Undo last fault', key: 'u', disabled, run: () => void actions.undoLastFault() },
     { label: 'Add a node…', words: ['join'], disabled, run: () => openDialog('add-node') },
     { label: 'New cluster…', run: () => openDialog('new-cluster') },
-    { label: 'Debug a conflict…', run: () => openDialog('debug-conflict') },
+    { label: 'Debug a conflict', run: () => navigate(DEBUG_CONFLICT_ROUTE) },
     { label: 'Find a seed in which …', run: () => openDialog('find-seed') },
     { label: 'Compare placement strategies', run: () => openDialog('placement') },
     { label: 'All settings of this cluster', run: () => openDialog('settings') },

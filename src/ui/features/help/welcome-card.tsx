@@ -7,7 +7,7 @@ import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useActiveClientForm } from '../../state/clients';
-import { COURSE_ROUTE, DEMO_ROUTE } from '../../state/routes';
+import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
 import { MAX_NODES_WITH_LINKS } from '../../views/ring/geometry/ring-geometry';
 
@@ -31,7 +31,7 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       icon: Bug,
       label: 'Debug a conflict',
       detail: 'Check your merge function against your own data.',
-      open: () => choose({ dialog: 'debug-conflict' }),
+      open: () => navigate(DEBUG_CONFLICT_ROUTE),
     },
   ];
   return (

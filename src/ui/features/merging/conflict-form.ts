@@ -1,30 +1,86 @@
-// State of the "Debug a conflict" form, and parsing of the text that the user pastes or drops into it.
+// The saved state of the "Debug a conflict" form, and parsing of the text that the user pastes or drops into it.
+import { z } from 'zod';
 import { create } from 'zustand';
 import { parseMergeCheck } from '../../../analysis/merging/checker/check-input';
-import type { ConflictExample } from '../../../analysis/merging/examples';
 import { type Conflict, isObject } from '../../../analysis/merging/model/field';
+import { sideName } from '../../../analysis/merging/model/intended';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { LabError } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { detectDatabaseExport } from '../../../interop/data/database-export';
+import { readStored, writeStored } from '../../browser/local-storage';
+import type { ConflictExample } from './examples';
 
-export interface ConflictForm {
-  readonly base: string;
-  readonly siblings: readonly string[];
-  readonly model: string;
+const STORAGE_KEY = 'ringside.conflict';
+
+const formSchema = z.object({
+  base: z.string(),
+  siblings: z.array(z.string()).min(2),
+  model: z.string(),
   /** The merge function's source. Undefined means that the function generated from the data model is used. */
-  readonly code: string | undefined;
+  code: z.string().optional(),
   /** Tells the user which key and format the last import read. */
-  readonly note: string;
+  note: z.string(),
+});
+type ConflictForm = z.output<typeof formSchema>;
+
+/** A cart whose merge is a union, so a removed item comes back. */
+const STARTER: ConflictForm = {
+  base: '{"items":["jam","tea"]}',
+  siblings: ['{"items":["jam"]}', '{"items":["jam","oil","tea"]}'],
+  model: '',
+  code: `(base, [local, remote]) => ({
+  items: [...new Set([...local.items, ...remote.items])].sort(),
+});`,
+  note: '',
+};
+
+interface FormState extends ConflictForm {
+  /** Counts the times that the whole form was replaced. */
+  readonly generation: number;
+  /** The user's work before an example, a file or a key's siblings replaced it. */
+  readonly replaced: ConflictForm | undefined;
+  /** True if the form holds anything that the user typed. */
+  readonly isEdited: boolean;
 }
 
-/** The form's state. It outlives the dialog, so that the user can open a counterexample and come back. */
-export const useConflictForm = create<ConflictForm>()(() => ({
-  base: '',
-  siblings: ['', ''],
-  model: '',
-  code: undefined,
-  note: '',
+const stored = readStored(STORAGE_KEY, formSchema);
+
+export const useConflictForm = create<FormState>()(() => ({
+  ...(stored ?? STARTER),
+  generation: 0,
+  replaced: undefined,
+  isEdited: stored !== undefined,
 }));
+
+useConflictForm.subscribe((state) => writeStored(STORAGE_KEY, formSchema.parse(state)));
+
+export const editForm = (change: Partial<ConflictForm>): void =>
+  useConflictForm.setState({ ...change, isEdited: true });
+
+/** Loads other work, and keeps the user's edits for `restoreForm`. The starter's function goes with its data. */
+export function replaceForm(next: Partial<ConflictForm>): void {
+  useConflictForm.setState((now) => ({
+    code: now.code === STARTER.code ? undefined : now.code,
+    ...next,
+    generation: now.generation + 1,
+    replaced: now.isEdited ? formSchema.parse(now) : now.replaced,
+    isEdited: false,
+  }));
+}
+
+export function restoreForm(): void {
+  useConflictForm.setState(({ replaced, generation }) => ({
+    code: undefined,
+    ...replaced,
+    generation: generation + 1,
+    replaced: undefined,
+    isEdited: true,
+  }));
+}
+
+export const modelText = (model: ModelSpec): string =>
+  Object.keys(model).length === 0 ? '' : JSON.stringify(model, undefined, 2);
 
 /** The word that the user types in place of a deleted sibling's JSON. */
 const DELETED = 'deleted';
@@ -36,7 +92,7 @@ const toBaseAndSiblingFields = (base: unknown, siblings: readonly unknown[]) => 
 
 export const formFromExample = ({ base, siblings, model, mergeFunction }: ConflictExample): ConflictForm => ({
   ...toBaseAndSiblingFields(base, siblings),
-  model: Object.keys(model).length === 0 ? '' : JSON.stringify(model, undefined, 2),
+  model: modelText(model),
   code: mergeFunction || undefined,
   note: '',
 });
@@ -47,7 +103,7 @@ const readJson = (text: string, name: string): unknown => parseJsonFile(text, 'b
 export function readConflict(baseText: string, siblingTexts: readonly string[]): Conflict | undefined {
   const value = baseText.trim() === '' ? undefined : readJson(baseText, 'the base');
   const values = siblingTexts.flatMap((text, i) =>
-    text.trim() === '' ? [] : [text.trim() === DELETED ? undefined : readJson(text, `sibling ${i + 1}`)],
+    text.trim() === '' ? [] : [text.trim() === DELETED ? undefined : readJson(text, sideName(i))],
   );
   if (values.length < 2) return undefined;
   const { base, siblings } = parseMergeCheck({

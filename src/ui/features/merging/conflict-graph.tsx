@@ -1,15 +1,15 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
-import type { ReactNode } from 'react';
-import { siblingName } from '../../../analysis/merging/checker/report';
-import { excerptAroundDifference, locationText } from '../../../analysis/merging/model/diff';
+import { type ReactNode, useMemo } from 'react';
+import { excerptAroundDifference, locationText, valueText } from '../../../analysis/merging/model/diff';
 import {
   type EditedPlace,
   type EditOutcome,
-  limitPreferringDropped,
+  editedPlaces,
+  type SiblingEdit,
 } from '../../../analysis/merging/model/edit-outcomes';
-import { type Conflict, textOf } from '../../../analysis/merging/model/field';
-import { countOf } from '../../../base/text/count-of';
-import { CURRENT_LOOKS } from '../../views/versions/version-status';
+import { type Conflict, isArray, textOf } from '../../../analysis/merging/model/field';
+import { sideName } from '../../../analysis/merging/model/intended';
+import type { MergeOutcome } from '../../../analysis/merging/own-conflict';
 
 const MAX_PLACES = 12;
 
@@ -23,28 +23,33 @@ const OUTCOMES: Readonly<
 const NEUTRAL_MARK = 'bg-ink/10';
 
 interface ConflictGraphProps {
-  readonly label: string;
+  readonly title: string;
   readonly conflict: Conflict;
-  readonly places: readonly EditedPlace[];
-  readonly signature: string | undefined;
-  /** The text to show when the merge gave no result. */
-  readonly noResult: string | undefined;
+  readonly result: MergeOutcome;
+  /** Controls beside the title. */
+  readonly children: ReactNode;
 }
 
-export function ConflictGraph({
-  label,
-  conflict: { base, siblings },
-  places,
-  signature,
-  noResult,
-}: ConflictGraphProps) {
-  const shown = limitPreferringDropped(places, MAX_PLACES);
+const isWrong = ({ kind, edits }: EditedPlace): boolean =>
+  kind === 'duplicated' || edits.some(({ outcome }) => outcome === 'dropped');
+
+function outcomeWord({ kind, value, outcome }: EditedPlace & SiblingEdit): string | undefined {
+  if (outcome !== 'dropped') return outcome;
+  return value === undefined ? 'brought back' : kind === 'order' ? 'reordered' : 'lost';
+}
+
+export function ConflictGraph({ title, conflict, result, children }: ConflictGraphProps) {
+  const { base, siblings } = conflict;
+  const places = useMemo(() => editedPlaces(conflict, 'value' in result ? result : undefined), [conflict, result]);
+  const shown =
+    places.length > MAX_PLACES
+      ? places.toSorted((a, b) => Number(isWrong(b)) - Number(isWrong(a))).slice(0, MAX_PLACES)
+      : places;
   const edits = places.flatMap((place) => place.edits);
-  const countOutcome = (outcome: EditOutcome) => edits.filter((edit) => edit.outcome === outcome).length;
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
-  const names = siblings.map((_, i) => siblingName(i, signature));
+  const names = siblings.map((_, i) => sideName(i));
   const renderEdges = (isFork: boolean) => (
-    <svg aria-hidden="true" className="block h-6 w-full">
+    <svg aria-hidden="true" className="block h-5 w-full">
       {names.map((name, i) => (
         <line
           key={name}
@@ -60,19 +65,14 @@ export function ConflictGraph({
     </svg>
   );
   return (
-    <figure aria-label={label} className="overflow-x-auto text-xs">
-      <figcaption className="mb-2 text-sm font-medium">
-        {countOf(edits.length, 'edit')}
-        {noResult === undefined && edits.length > 0 && (
-          <>
-            : {countOutcome('kept')} kept, {countOutcome('combined')} combined,{' '}
-            <span className={countOutcome('dropped') > 0 ? 'text-bad' : ''}>{countOutcome('dropped')} dropped</span>
-          </>
-        )}
+    <figure aria-label="Version graph" className="overflow-x-auto text-xs">
+      <figcaption className="mb-1.5 flex min-h-7 flex-wrap items-center justify-between gap-x-3 text-sm font-semibold wrap-anywhere">
+        {title}
+        {children}
       </figcaption>
       <div style={{ minWidth: `${8 * names.length}rem` }}>
         <div className="mx-auto w-3/4">
-          <VersionBox name="base">
+          <VersionBox name="base" whole={base}>
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
               : shown.map(({ at, base: value, edits: [edit], merged }) => (
@@ -93,12 +93,13 @@ export function ConflictGraph({
             const own = shown.flatMap((place) =>
               place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
             );
+            const words = own.map(outcomeWord);
             return (
-              <VersionBox key={name} name={name} look={CURRENT_LOOKS.sibling}>
+              <VersionBox key={name} name={name} whole={siblings[i]} look="border-warn bg-warn-soft">
                 {own.length === 0 && (
                   <p className="text-ink-2">No edits{shown.length < places.length && ' in these places'}.</p>
                 )}
-                {own.map(({ at, base: before, value, outcome }) => (
+                {own.map(({ at, base: before, value, outcome }, row) => (
                   <FieldValueDiff
                     key={at}
                     at={at}
@@ -109,7 +110,7 @@ export function ConflictGraph({
                   >
                     {outcome && (
                       <span className={`ml-auto font-medium whitespace-nowrap ${OUTCOMES[outcome].colour}`}>
-                        <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {outcome}
+                        <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {words[row]}
                       </span>
                     )}
                   </FieldValueDiff>
@@ -120,15 +121,21 @@ export function ConflictGraph({
         </div>
         {renderEdges(false)}
         <div className="mx-auto w-3/4">
-          <VersionBox name="merged">
-            {noResult ??
-              shown.map(({ at, base: before, edits: own, merged }) => {
+          <VersionBox name="result" whole={'value' in result ? result.value : undefined}>
+            {'error' in result && <p className="text-bad">No result: {result.error}.</p>}
+            {'value' in result &&
+              shown.map((place) => {
+                const { at, base: before, edits: own, merged, kind } = place;
                 const lost = own.find(({ outcome }) => outcome === 'dropped');
                 const other = lost && textOf(before) === textOf(merged) ? lost.value : before;
-                const mark = OUTCOMES[lost || own.length === 0 ? 'dropped' : 'kept'].mark;
+                const mark = OUTCOMES[isWrong(place) || own.length === 0 ? 'dropped' : 'kept'].mark;
                 return (
                   <FieldValueDiff key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
-                    {own.length === 0 && <span className="ml-auto text-warn">no sibling changed this</span>}
+                    {kind === 'duplicated' && isArray(merged) ? (
+                      <span className="ml-auto font-medium text-bad">duplicated: {merged.length} copies</span>
+                    ) : (
+                      own.length === 0 && <span className="ml-auto text-warn">no side changed this</span>
+                    )}
                   </FieldValueDiff>
                 );
               })}
@@ -136,7 +143,7 @@ export function ConflictGraph({
         </div>
         {places.length > MAX_PLACES && (
           <p className="mt-1 text-ink-2">
-            Showing {MAX_PLACES} of {places.length} changes, with dropped edits first.
+            Showing {MAX_PLACES} of {places.length} changes, with lost edits first.
           </p>
         )}
       </div>
@@ -146,14 +153,23 @@ export function ConflictGraph({
 
 interface VersionProps {
   readonly name: string;
+  /** The whole value, shown beside the name. */
+  readonly whole: Conflict['base'];
   readonly look?: string;
   readonly children: ReactNode;
 }
 
-function VersionBox({ name, look = 'border-line bg-panel', children }: VersionProps) {
+function VersionBox({ name, whole, look = 'border-line bg-panel', children }: VersionProps) {
   return (
     <div className={`min-w-0 space-y-1 rounded-lg border-2 px-2 py-1.5 break-words ${look}`}>
-      <p className="font-semibold first-letter:uppercase">{name}</p>
+      <p className="flex gap-2">
+        <span className="shrink-0 font-semibold first-letter:uppercase">{name}</span>{' '}
+        {typeof whole === 'object' && (
+          <span className="truncate font-mono text-ink-2" title={JSON.stringify(whole)}>
+            {valueText(whole)}
+          </span>
+        )}
+      </p>
       {children}
     </div>
   );

@@ -1,20 +1,20 @@
 // Fields for the base and the siblings. Each accepts one value or a whole conflict, pasted or dropped.
 import { useCallback, useEffect, useState } from 'react';
-import { EXAMPLES } from '../../../analysis/merging/examples';
+import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
-import { FileButton, TextArea } from '../../components/fields';
-import { formFromExample, importConflict, useConflictForm } from './conflict-form';
+import { FileButton, Select, TextArea } from '../../components/fields';
+import { editForm, formFromExample, importConflict, replaceForm, restoreForm, useConflictForm } from './conflict-form';
+import { EXAMPLES } from './examples';
 import { fitToContent } from './fit-to-content';
 
 const MAX_FILE_MIB = 2;
 
 /** Field 0 is the base; the siblings follow. */
 function setField(index: number, text: string): void {
-  useConflictForm.setState(({ siblings }) =>
-    index === 0 ? { base: text } : { siblings: siblings.toSpliced(index - 1, 1, text) },
-  );
+  const { siblings } = useConflictForm.getState();
+  editForm(index === 0 ? { base: text } : { siblings: siblings.toSpliced(index - 1, 1, text) });
 }
 
 /**
@@ -28,20 +28,20 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
     const whole = importConflict(text);
     const free = [...useConflictForm.getState().siblings, ''].indexOf('') + 1;
-    if (whole !== undefined) useConflictForm.setState(whole);
+    if (whole !== undefined) replaceForm(whole);
     else
       setField((files.length === 1 ? target : undefined) ?? (/\b(base|ancestor)\b/i.test(file.name) ? 0 : free), text);
   }
 }
 
 export function ConflictInputs({ error }: { readonly error: string | undefined }) {
-  const { base, siblings, note } = useConflictForm();
+  const { base, siblings, note, replaced } = useConflictForm();
   const [importError, setImportError] = useState<string>();
   const load = useCallback((files: Iterable<File>, target?: number) => {
     setImportError(undefined);
     loadFiles([...files], target).catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
   }, []);
-  // While the dialog is open, intercept all file drops so that the page's own drop handler does not get them.
+  // Intercept all file drops, so that the laboratory's drop handler does not get them.
   useEffect(() => {
     const onDrag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;
@@ -57,17 +57,24 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
   }, [load]);
   const onInput = (index: number, text: string) => {
     setImportError(undefined);
-    setField(index, text);
     try {
-      useConflictForm.setState(importConflict(text) ?? {});
+      const whole = importConflict(text);
+      if (whole === undefined) setField(index, text);
+      else replaceForm(whole);
     } catch (thrown) {
+      setField(index, text);
       setImportError(`Import failed: ${thrownMessage(thrown)}`);
     }
   };
-  const fields = [base, ...siblings].map((text, i) => ({ text, label: i === 0 ? 'Base' : `Sibling ${i}` }));
+  const fields = [base, ...siblings].map((text, i) => ({
+    text,
+    label: i === 0 ? 'Base' : sideName(i - 1).replace(/./, (first) => first.toUpperCase()),
+  }));
   return (
-    // The padding leaves room for a focus ring, which the scrolling area would clip.
-    <div className="-m-1 min-h-0 space-y-2 p-1 lg:overflow-y-auto">
+    <div className="space-y-2">
+      <p className="text-xs text-ink-2">
+        Paste or drop JSON values, CouchDB leaves, Riak siblings or a check-merge file.
+      </p>
       <div className="space-y-1.5">
         {fields.map(({ text, label }, i) => (
           <label key={label} className="grid grid-cols-[3.75rem_minmax(0,1fr)] items-baseline text-xs text-ink-2">
@@ -91,21 +98,24 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
           Add a sibling
         </Button>
         <FileButton size="tiny" label="Open files" multiple onFiles={load} />
-        <span className="text-ink-2 sm:ml-auto">Examples</span>
-        {Object.entries(EXAMPLES).map(([name, example]) => (
-          <Button
-            key={name}
-            size="tiny"
-            aria-label={`Load example: ${name}`}
-            onClick={() => {
+        <div className="ml-auto w-44">
+          <Select
+            aria-label="Load an example"
+            value=""
+            options={[['', 'Load an example'], ...Object.keys(EXAMPLES)]}
+            onChange={(name) => {
               setImportError(undefined);
-              useConflictForm.setState(formFromExample(example));
+              if (EXAMPLES[name] !== undefined) replaceForm(formFromExample(EXAMPLES[name]));
             }}
-          >
-            {name}
-          </Button>
-        ))}
+            className="h-7"
+          />
+        </div>
       </div>
+      {replaced !== undefined && (
+        <Button look="link" className="text-xs" onClick={restoreForm}>
+          Restore your previous work
+        </Button>
+      )}
       {note !== '' && (
         <p role="status" className="text-xs break-words text-ink-2">
           {note}

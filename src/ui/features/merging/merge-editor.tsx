@@ -1,11 +1,12 @@
 // The merge function's source, with its templates, signature and console output.
-import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
+
 import type { Preview } from '../../../analysis/merging/preview';
 import { declaredSignature, SIGNATURES, signatureWarning, withSignature } from '../../../base/text/merge-signature';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';
 import { CodeEditor } from './code-editor';
+import { CRDT_TEMPLATES } from './examples';
 
 interface MergeEditorProps {
   readonly text: string;
@@ -25,7 +26,7 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
   return (
     <>
       <div className="flex flex-wrap items-center justify-between gap-2">
-        <h3 className="font-semibold">Merge function</h3>
+        <h2 className="font-semibold">Merge function</h2>
         <label className="flex items-center gap-2 text-xs text-ink-2">
           Signature
           <Select

@@ -1,129 +1,93 @@
-// Shows the merge checker's verdict, its counterexample and what it covered.
-import { Fragment } from 'react';
+// Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
 import {
   callLine,
   coverageLines,
   excusedLines,
-  inputRows,
   isExplainedBySuggestion,
-  isUserConflict,
-  type MergeReport,
-  modelRows,
   noteLines,
   otherViolationLines,
   type Suggestion,
   tableRows,
-  verdictHeadline,
 } from '../../../analysis/merging/checker/report';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import { withSignature } from '../../../base/text/merge-signature';
 import { parseRun } from '../../../lab/runs/run-file';
-import { scrollIntoViewRef } from '../../browser/reveal';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { usePage } from '../../context/page-context';
 import { useUiStore } from '../../state/ui-store';
 import { BehaviourTable } from './behaviour-table';
-import { ConflictGraph } from './conflict-graph';
-
-const COLOURS = { passed: 'text-ok', counterexample: 'text-bad', inconclusive: 'text-warn' } as const;
+import { editForm, modelText } from './conflict-form';
+import type { Checked } from './use-merge-check';
 
 interface MergeVerdictProps {
-  readonly report: MergeReport;
-  /** The model and the function's source that were checked. */
-  readonly model: ModelSpec;
-  readonly source: string;
-  readonly onAccept: (suggestion: Suggestion) => void;
+  readonly checked: Checked;
+  /** The user has edited the input since, so a suggestion would overwrite that edit. */
+  readonly isStale: boolean;
+  readonly selected: string;
+  readonly onSelect: (key: string) => void;
 }
 
-export function MergeVerdict({ report, model, source, onAccept }: MergeVerdictProps) {
+export function MergeVerdict({ checked: { report, request }, isStale, selected, onSelect }: MergeVerdictProps) {
   const { openRun } = usePage();
-  const { verdict, questions, counterexample, suggestion, call } = report;
+  const { verdict, questions, counterexample, suggestion } = report;
   const rows = tableRows(report);
-  // The first question says why the verdict is inconclusive, so a long table must not push it out of view.
-  const [reason, ...otherQuestions] = questions;
-  const openCounterexample = async (file: string) => {
+  const accept = ({ model, signature }: Suggestion) =>
+    editForm({ model: modelText(model), ...(signature && { code: withSignature(request.text, signature) }) });
+  const replay = async (file: string) => {
     const run = parseRun(file);
-    const { choose, select } = useUiStore.getState();
-    choose({ dialog: undefined });
-    if (await openRun(run)) select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
+    navigate('#'); // unlike the cluster's own address, this one does not switch to the main cluster
+    if (await openRun(run))
+      useUiStore.getState().select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
   };
+  const excused = excusedLines(report, rows).map((line) => <p key={line}>{line}</p>);
   return (
     <div className="space-y-2 text-xs break-words">
-      <p ref={scrollIntoViewRef} className={`text-base font-semibold ${COLOURS[verdict]}`}>
-        {verdictHeadline(report)}
-      </p>
-      {reason !== undefined && <p>{reason}</p>}
+      {questions[0] !== undefined && (
+        <section aria-label="Question" className="space-y-1.5 rounded-md border border-warn px-2.5 py-2">
+          <p className="text-sm">{questions[0]}</p>
+          {excused}
+          {suggestion !== undefined && (
+            <Button size="small" disabled={isStale} onClick={() => accept(suggestion)}>
+              Accept the suggestion
+            </Button>
+          )}
+        </section>
+      )}
       {rows.length > 0 && (
         <BehaviourTable
           rows={rows}
-          model={model}
-          source={source}
-          onChange={(changed) => onAccept({ model: changed })}
+          model={request.model}
+          source={request.text}
+          selected={selected}
+          onSelect={onSelect}
+          onChange={isStale ? undefined : (model) => accept({ model })}
         />
       )}
-      {[...otherQuestions, ...excusedLines(report, rows)].map((line) => (
-        <p key={line}>{line}</p>
-      ))}
-      {suggestion !== undefined && <Button onClick={() => onAccept(suggestion)}>Accept and check again</Button>}
-      {otherViolationLines(report).map((line) => (
-        <p key={line} className="font-medium text-warn">
-          {line}
-        </p>
-      ))}
+      {verdict === 'passed' && excused}
       {counterexample !== undefined && (
-        <details open={rows[0]?.status !== 'lost' && !isExplainedBySuggestion(report)} className="space-y-1.5">
-          <summary className="cursor-pointer py-1">
-            {verdict === 'inconclusive' && 'Possible counterexample. '}
-            {counterexample.message}.
-          </summary>
-          <p className="text-ink-2">
-            {isUserConflict(report, counterexample) ? 'In your own conflict:' : 'In this generated conflict:'}
-          </p>
-          <ConflictGraph
-            label="Counterexample"
-            conflict={counterexample}
-            places={counterexample.places}
-            signature={call.signature}
-            noResult={counterexample.error && `No result: ${counterexample.error}.`}
-          />
-          <details>
-            <summary className="cursor-pointer py-1 text-ink-2">Full values</summary>
-            <LabelledRows
-              rows={[
-                ...inputRows(counterexample, call.signature),
-                ['merged', JSON.stringify(counterexample.merged) ?? '(none)'],
-              ]}
-            />
-          </details>
-          {counterexample.logs.length > 0 && <LabelledRows rows={[['console', counterexample.logs.join('\n')]]} />}
-        </details>
+        <section aria-label="Counterexample" className="space-y-1">
+          {!isExplainedBySuggestion(report) &&
+            [`${counterexample.message}.`, ...otherViolationLines(report)].map((line) => <p key={line}>{line}</p>)}
+          <div className="flex flex-wrap gap-2">
+            <Button
+              size="small"
+              aria-pressed={selected === 'counterexample'}
+              onClick={() => onSelect('counterexample')}
+            >
+              Draw the {verdict === 'inconclusive' && 'possible '}counterexample
+            </Button>
+            <Button size="small" onClick={() => void replay(counterexample.runFile)}>
+              Replay on a cluster
+            </Button>
+          </div>
+        </section>
       )}
-      {counterexample !== undefined && (
-        <Button look="link" onClick={() => void openCounterexample(counterexample.runFile)}>
-          Open the run
-        </Button>
-      )}
-      {[...noteLines(report), callLine(report), ...coverageLines(report)].map((line) => (
-        <p key={line} className="text-ink-2">
-          {line}
-        </p>
-      ))}
-      <details>
-        <summary className="cursor-pointer py-1 text-ink-2">Model used</summary>
-        <LabelledRows rows={modelRows(report)} />
+      <details className="text-ink-2">
+        <summary className="cursor-pointer py-1">What was checked</summary>
+        {[...noteLines(report), callLine(report), ...coverageLines(report)].map((line) => (
+          <p key={line}>{line}</p>
+        ))}
       </details>
     </div>
-  );
-}
-
-function LabelledRows({ rows }: { readonly rows: readonly (readonly [string, string])[] }) {
-  return (
-    <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3">
-      {rows.map(([name, text]) => (
-        <Fragment key={name}>
-          <dt className="text-ink-2">{name}</dt>
-          <dd className="font-mono break-all whitespace-pre-wrap">{text}</dd>
-        </Fragment>
-      ))}
-    </dl>
   );
 }

@@ -2,18 +2,17 @@
 import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
-import type { Conflict } from '../../../analysis/merging/model/field';
-import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
 import { findResurrected, proposeMerge, resurrectedText } from '../../selectors/merge-proposal';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { useUiStore } from '../../state/ui-store';
-import { MergeChecker } from './merge-checker';
 import { MergeEditor } from './merge-editor';
 import { type MergeResult, MergeResults } from './merge-results';
 import { ModelEditor, useDataModel } from './model-editor';
+import { mergeFunctionSourceFor } from './model-template';
+import { conflictFromRead } from './open-siblings';
 import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';
 
@@ -34,7 +33,8 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   const template = useMemo(() => mergeFunctionSourceFor(root, conflict, model), [root, conflict, model]);
   const text = draft ?? template;
   const orders = useMemo(() => ancestry?.orders ?? ordersWithBase(conflict), [ancestry, conflict]);
-  const { preview, retry } = usePreview({ text, orders, root });
+  const { previewed, retry } = usePreview(useMemo(() => ({ text, orders, root }), [text, orders, root]));
+  const preview = previewed?.preview;
   const result = preview?.result;
   const isMerged = result?.ok === true && result.value !== undefined && ancestry?.base !== undefined;
   const custom = customMergeResult(preview, isMerged ? findResurrected(ancestry.base, siblings, result.value) : []);
@@ -44,16 +44,9 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
       <MergeEditor text={text} template={template} preview={preview} onChange={write} onRetry={retry} />
       <MergeResults results={[custom, ...builtInMergeResults(siblings, ancestry)]} onTake={onTake} />
       <ModelEditor state={state} />
-      <MergeChecker text={text} state={state} preview={preview} onChange={write} />
       <ReplayWithMergeButton text={text} works={result?.ok === true} />
     </section>
   );
-}
-
-/** Builds the conflict from a read's values, adding back the tombstones that the read omits. */
-function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
-  const length = Math.max(2, values.length, 1 + (ancestry?.orders[0]?.rest.length ?? 0));
-  return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
 function builtInMergeResults(

@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import { parseModel } from '../../../analysis/merging/checker/check-input';
+import { locationText } from '../../../analysis/merging/model/diff';
 import { allFields, type Conflict, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
 import { findJsonStrings, mapConflict } from '../../../analysis/merging/model/json-strings';
 import { type FieldSpec, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
@@ -39,7 +40,8 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
   ] as const;
   return (
     <section aria-label="Data model" className="space-y-2">
-      <h3 className="font-semibold">Data model</h3>
+      <h2 className="font-semibold">Data model</h2>
+      <p className="text-xs text-ink-2">Confirm how each field should merge to turn the check into a test.</p>
       <ul className="max-h-56 space-y-1 overflow-auto">
         {allFields(root).map((field) => (
           <FieldRow key={field.path} field={field} onChange={(spec) => setType(field, spec)} />
@@ -60,7 +62,7 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
           Conflicts are won by
           <Select
             value={model.winner ?? ''}
-            options={[['', 'no fixed side'], ...WINNERS.map((one, i) => [one, `${one} (sibling ${i + 1})`] as const)]}
+            options={[['', 'no fixed side'], ...WINNERS]}
             onChange={(side) => updateModel({ winner: WINNERS.find((one) => one === side) })}
             className="h-7 w-auto"
           />
@@ -96,21 +98,21 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
 function FieldRow({ field, onChange }: { readonly field: Field; readonly onChange: (spec: FieldSpec) => void }) {
   const { path, spec, source, candidates } = field;
   const choices = new Map([...candidates, ...mergeTypeChoicesFor(field)].map((one) => [specText(one), one]));
-  const name = path === '$' ? '$ (whole value)' : path.endsWith('[]') ? `${path} (each item)` : path;
+  const name = locationText(path);
   return (
     <li className="grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_4.25rem] items-center gap-2 text-xs">
       <span className="font-mono break-words">
         {name} {source === 'ambiguous' && <span className="font-sans text-warn">ambiguous</span>}
       </span>
       <Select
-        aria-label={`Type of ${path}`}
+        aria-label={`Type of ${name}`}
         value={specText(spec)}
         options={[...choices.keys()]}
         onChange={(label) => onChange(choices.get(label) ?? spec)}
         className="h-7"
       />
       {source !== 'given' && candidates.length > 1 ? (
-        <Button size="tiny" aria-label={`Confirm the type of ${path}`} onClick={() => onChange(spec)}>
+        <Button size="tiny" aria-label={`Confirm the type of ${name}`} onClick={() => onChange(spec)}>
           Confirm
         </Button>
       ) : (
@@ -144,7 +146,7 @@ function mergeTypeChoicesFor({ samples: [sample], samples }: Field): readonly Fi
   );
 }
 
-export interface ModelState {
+interface ModelState {
   readonly conflict: Conflict;
   /** The model as JSON; empty if everything is inferred. */
   readonly text: string;

@@ -7,7 +7,7 @@ import type { MergeResult } from './merge-results';
 type MergeOutput = Preview['result'];
 
 /** Formats an error as a sentence, prefixed with its line number if known. */
-function errorText({ message, line }: Extract<MergeOutput, { ok: false }>['error']): string {
+export function errorText({ message, line }: Extract<MergeOutput, { ok: false }>['error']): string {
   const whole = line === undefined ? message : `line ${line}: ${message}`;
   return `${whole.charAt(0).toUpperCase()}${whole.slice(1)}${/[.?!…]$/.test(whole) ? '' : '.'}`;
 }

@@ -1,7 +1,9 @@
 // Dialog that reads all reachable replicas of a key, then replaces its siblings with a chosen or merged value.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { findSiblingAncestry } from '../../../analysis/merging/common-ancestor';
+import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
+import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
+import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
@@ -111,19 +113,19 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 other={alternativeProposal(proposal)}
                 onChange={setEdited}
               />
-              {isWriting ? (
+              {isWriting && (
                 <MergeWorkbench
                   siblings={siblings}
                   ancestry={ancestry}
                   onTake={(taken) => setEdited(toValueInput(taken))}
                 />
-              ) : (
-                !siblings.some((sibling) => sibling instanceof Uint8Array) && (
-                  <Button data-testid="write-merge" onClick={() => setWriting(true)}>
-                    Write a merge function…
-                  </Button>
-                )
               )}
+              <MergeFunctionButtons
+                keyName={keyName}
+                siblings={siblings}
+                ancestry={ancestry}
+                onWrite={isWriting ? undefined : () => setWriting(true)}
+              />
             </>
           )}
           {unseenWarning !== undefined && (
@@ -137,6 +139,35 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
         </div>
       )}
     </DialogFrame>
+  );
+}
+
+interface MergeFunctionButtonsProps {
+  readonly keyName: string;
+  readonly siblings: readonly PlainValue[];
+  readonly ancestry: SiblingAncestry | undefined;
+  /** Undefined while the editor is open. */
+  readonly onWrite: (() => void) | undefined;
+}
+
+/** Shows nothing for binary siblings, which a merge function cannot take. */
+function MergeFunctionButtons({ keyName, siblings, ancestry, onWrite }: MergeFunctionButtonsProps) {
+  const lab = useLab();
+  if (siblings.some((sibling) => sibling instanceof Uint8Array)) return null;
+  const debug = () =>
+    withChunkRetry(() => import('./open-siblings')).then(
+      ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry)),
+      reportUnlessCancelled,
+    );
+  return (
+    <div className="flex flex-wrap gap-2">
+      {onWrite !== undefined && (
+        <Button data-testid="write-merge" onClick={onWrite}>
+          Write a merge function…
+        </Button>
+      )}
+      {!IS_EMBED && <Button onClick={() => void debug()}>Debug this conflict</Button>}
+    </div>
   );
 }
 

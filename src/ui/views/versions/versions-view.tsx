@@ -2,6 +2,8 @@
 // a conflict or a stale read.
 
 import type { NodeId } from '../../../base/ids';
+import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
+import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
@@ -37,6 +39,7 @@ function KeyVersions({ name }: { readonly name: string }) {
   const action = useConflictAction(name);
   const { model, caveat } = followed;
   const visited = useLastClickedCauseList(name);
+  const { siblings } = model.summary;
   const isEmpty = model.key.versions.size === 0;
   const absence = `No version of ${KEY} ${caveat === undefined ? 'has been written yet' : 'is known'}`;
   const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : keyHeadline(model);
@@ -54,7 +57,14 @@ function KeyVersions({ name }: { readonly name: string }) {
       }
       detail={note === '' ? undefined : <span className="in-[.lesson-stage]:@max-md:hidden">{note}</span>}
       action={isEmpty ? action : undefined}
-      controls={model.summary.siblings.length > 1 ? <ResolveButton name={name} /> : undefined}
+      controls={
+        siblings.length > 1 ? (
+          <>
+            <DebugButton name={name} ids={siblings.map(({ id }) => id)} />
+            <ResolveButton name={name} />
+          </>
+        ) : undefined
+      }
     >
       <WallClocks model={model} isLarge={isEmpty} />
       {!isEmpty && <KeyVersionsLayout key={name} followed={followed} />}
@@ -80,6 +90,20 @@ function ResolveButton({ name }: { readonly name: string }) {
   return (
     <Button look="primary" disabled={!canAct} onClick={openDialog}>
       Resolve…
+    </Button>
+  );
+}
+
+function DebugButton({ name, ids }: { readonly name: string; readonly ids: readonly string[] }) {
+  const lab = useLab();
+  const debug = () =>
+    withChunkRetry(() => import('../../features/merging/open-siblings')).then(
+      ({ debugVersions }) => debugVersions(lab, name, ids),
+      reportUnlessCancelled,
+    );
+  return IS_EMBED ? null : (
+    <Button aria-label="Debug this conflict" className="in-[.lesson-stage]:hidden" onClick={() => void debug()}>
+      Debug
     </Button>
   );
 }

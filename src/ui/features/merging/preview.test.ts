@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { compileCustomMerge } from '../../sandbox/merge-function';
+import { mergeInOrder, ordersWithBase, threeWayMerge } from '../../../analysis/merging/merge-order';
+import type { Conflict } from '../../../analysis/merging/model/field';
+import { resolveModel } from '../../../analysis/merging/model/resolve-model';
+import { buildPreview } from '../../../analysis/merging/preview';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { compileCustomMerge } from '../../../sandbox/merge-function';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
-import { mergeInOrder, ordersWithBase, threeWayMerge } from './merge-order';
-import type { Conflict } from './model/field';
-import { resolveModel } from './model/resolve-model';
 import { mergeFunctionSourceFor } from './model-template';
-import { buildPreview } from './preview';
 
 const preview = async (text: string, conflict: Conflict = { base: undefined, siblings: [1, 2] }) =>
   buildPreview(await compileCustomMerge(text), ordersWithBase(conflict), resolveModel(conflict, {}));
@@ -26,7 +26,7 @@ it.each<[string, OptionalJson]>([
 ])('the merge template generated for the %s example keeps both edits', async (name, value) => {
   const { model, ...conflict } = EXAMPLES[name] ?? expect.unreachable();
   const text = mergeFunctionSourceFor(resolveModel(conflict, model), conflict, model);
-  expect(await preview(text, conflict)).toEqual({ result: { ok: true, value } });
+  expect(await preview(text, conflict)).toEqual({ result: { ok: true, value }, others: [{ ok: true, value }] });
 });
 
 it.each(Object.entries(CRDT_TEMPLATES))(

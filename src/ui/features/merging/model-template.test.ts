@@ -1,9 +1,11 @@
 // For each kind of data, a correct merge passes and the same merge with one subtle bug does not.
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type ConflictExample, EXAMPLES } from '../examples';
-import { resolveModel } from '../model/resolve-model';
-import { mergeFunctionSourceFor } from '../model-template';
-import { runMergeCheck } from './check-merge';
+import { runMergeCheck } from '../../../analysis/merging/checker/check-merge';
+import { resolveModel } from '../../../analysis/merging/model/resolve-model';
+import { fixturePath } from '../../../base/testing/fixtures';
+import { type ConflictExample, EXAMPLES } from './examples';
+import { mergeFunctionSourceFor } from './model-template';
 
 interface Shape extends ConflictExample {
   /** Pairs of [correct text, replacement]. Applying any pair to the merge's source introduces a bug. */
@@ -158,4 +160,12 @@ describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
     expect(verdict, text).toBe('counterexample');
     expect(counterexample?.law, text).not.toBe('error');
   });
+});
+
+it('the merge template generated for cart-template.json passes', { tags: ['long'] }, async () => {
+  const cart = JSON.parse(readFileSync(fixturePath('cases/b12e556/cart-template.json'), 'utf8'));
+  const mergeFunction = mergeFunctionSourceFor(resolveModel(cart, {}), cart, {});
+  const { text, model } = await runMergeCheck({ conflicts: 100, ...cart, mergeFunction });
+  expect(text).toMatch(/^Passed.*removal against update/s);
+  expect(model.map(({ spec }) => spec)).toContainEqual({ type: 'keyed-list', key: 'productId' });
 });

@@ -1,0 +1,34 @@
+// Opens a key's siblings in the conflict debugger.
+import { findKeyAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
+import type { Conflict } from '../../../analysis/merging/model/field';
+import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
+import { navigate } from '../../browser/address';
+import { useMergeFunctionDraft } from '../../state/merge-function-draft';
+import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { openDialog, useUiStore } from '../../state/ui-store';
+import { formFromExample, replaceForm } from './conflict-form';
+
+/** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
+export function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
+  const length = Math.max(2, values.length, 1 + (ancestry?.orders[0]?.rest.length ?? 0));
+  return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
+}
+
+export function debugConflict(lab: ObservableLab, key: string, conflict: Conflict): void {
+  const mergeFunction = lab.config.mergeFunction || useMergeFunctionDraft.getState().text;
+  const note = `These are the siblings of "${key}" on the cluster.`;
+  replaceForm({ ...formFromExample({ ...conflict, model: {}, mergeFunction }), note });
+  useUiStore.getState().choose({ dialog: undefined });
+  navigate(DEBUG_CONFLICT_ROUTE);
+}
+
+/** If the page no longer has the values of the versions `ids`, opens the dialog that reads them from the replicas. */
+export function debugVersions(lab: ObservableLab, key: string, ids: readonly string[]): void {
+  const ancestry = findKeyAncestry(lab, key, ids);
+  const [order] = ancestry?.orders ?? [];
+  if (order === undefined) openDialog('resolve', { selectedKey: key });
+  else {
+    const siblings = [order.first, ...order.rest.map(({ sibling }) => sibling)];
+    debugConflict(lab, key, { base: ancestry?.base, siblings } as Conflict);
+  }
+}

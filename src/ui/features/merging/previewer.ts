@@ -1,0 +1,65 @@
+// Runs previews in a worker, one at a time. While one runs, only the newest request is kept.
+
+import { startMergeWorker } from '../../../analysis/merging/checker-client';
+import type { MergeWorker } from '../../../analysis/merging/merge.worker';
+import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
+import { thrownMessage } from '../../../base/lab-error';
+import { realClock } from '../../../cluster/wall-clock';
+import type { WorkerClient } from '../../../lab/workers/worker-rpc';
+
+/** The sandbox limits only the number of steps. One step, such as a string search, can still be slow. */
+const LIMIT_SECONDS = 10;
+
+export class Previewer<Request extends PreviewRequest> {
+  #worker: WorkerClient<MergeWorker> | undefined;
+  #isBusy = false;
+  #next: Request | undefined;
+  #stopTimer = (): void => {};
+
+  constructor(private readonly onPreview: (request: Request, preview: Preview) => void) {}
+
+  request(request: Request): void {
+    this.#next = request;
+    if (!this.#isBusy) this.#runNext();
+  }
+
+  close(): void {
+    this.#stopTimer();
+    this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#isBusy = false;
+  }
+
+  #runNext(): void {
+    const request = this.#next;
+    if (request === undefined) return;
+    this.#next = undefined;
+    this.#isBusy = true;
+    this.#worker ??= startMergeWorker();
+    const worker = this.#worker;
+    worker
+      .call('preview', request, () => worker === this.#worker && this.#startTimer(request))
+      .then(
+        (preview) => this.#finishPreview(request, preview),
+        (thrown: unknown) => worker === this.#worker && this.#failPreview(request, thrownMessage(thrown)),
+      );
+  }
+
+  #startTimer(request: Request): void {
+    this.#stopTimer = realClock.after(LIMIT_SECONDS * 1000, () =>
+      this.#failPreview(request, `stopped after ${LIMIT_SECONDS} seconds: a merge this slow would block its node`),
+    );
+  }
+
+  #failPreview(request: Request, message: string): void {
+    this.close();
+    this.#finishPreview(request, { result: { ok: false, error: { message, line: undefined } }, others: [] });
+  }
+
+  #finishPreview(request: Request, preview: Preview): void {
+    this.#stopTimer();
+    this.#isBusy = false;
+    if (this.#next === undefined) this.onPreview(request, preview);
+    else this.#runNext();
+  }
+}

@@ -1,0 +1,64 @@
+// Checks the merge function in a worker after each edit, and says what the edit changed.
+import { useEffect, useState } from 'react';
+import type { MergeReport } from '../../../analysis/merging/checker/report';
+import { checkInWorker } from '../../../analysis/merging/checker-client';
+import type { Conflict } from '../../../analysis/merging/model/field';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
+import { thrownMessage } from '../../../base/lab-error';
+import { describeChange } from './report-change';
+
+export interface CheckRequest extends PreviewRequest {
+  readonly conflict: Conflict;
+  readonly model: ModelSpec;
+  /** Reports of different generations are about different work, so they are not compared. */
+  readonly generation: number;
+}
+
+export interface Checked {
+  readonly request: CheckRequest;
+  readonly report: MergeReport;
+  /** Such as `2 fixed, 1 new`. Undefined for a first report. */
+  readonly change: string | undefined;
+}
+
+const TYPING_PAUSE_MS = 400;
+const BLOCKING_CODES = ['merge-syntax', 'merge-not-a-function', 'merge-steps', 'merge-stack', 'merge-memory'];
+
+/** Finds an error that says nothing about how the function merges: it does not compile, or it does not end. */
+export const findBlockingError = ({ result, others }: Preview) =>
+  [result, ...others]
+    .flatMap((one) => (one.ok ? [] : one.error))
+    .find(({ reasonData }) => reasonData === undefined || BLOCKING_CODES.includes(reasonData.code));
+
+/** The last report stays until the next one is complete. `progress` is undefined while no check is pending. */
+export function useMergeCheck(request: CheckRequest | undefined) {
+  const [checked, setChecked] = useState<Checked>();
+  const [failure, setFailure] = useState<{ readonly request: CheckRequest; readonly message: string }>();
+  const [progress, setProgress] = useState(0);
+  useEffect(() => {
+    if (request === undefined) return;
+    const running = new AbortController();
+    const { conflict, model, text, generation } = request;
+    const onReport = (report: MergeReport) =>
+      setChecked((last) => ({
+        request,
+        report,
+        change: last?.request.generation === generation ? describeChange(last.report, report) : undefined,
+      }));
+    setProgress(0);
+    const timer = setTimeout(() => {
+      checkInWorker({ ...conflict, model, mergeFunction: text }, running.signal, setProgress).then(
+        (report) => running.signal.aborted || onReport(report),
+        (thrown: unknown) => running.signal.aborted || setFailure({ request, message: thrownMessage(thrown) }),
+      );
+    }, TYPING_PAUSE_MS);
+    return () => {
+      clearTimeout(timer);
+      running.abort();
+    };
+  }, [request]);
+  const error = failure?.request === request ? failure?.message : undefined;
+  const isPending = request !== undefined && checked?.request !== request && error === undefined;
+  return { checked, error, progress: isPending ? progress : undefined };
+}
