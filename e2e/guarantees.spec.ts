@@ -31,6 +31,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(indicator).toHaveAttribute('data-indicator', 'holds');
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'ink', { via: 'n1' }));
+  await inPage(page, (lab) => lab.runFor(2000));
   await expect(indicator).toHaveText('Replicas differ');
   await indicator.click();
   const agree = guarantee(page, 'replicas agree');

@@ -163,7 +163,7 @@ test('the request and node detail cards are not clipped at 1280×720, and the co
   await operations(page).getByRole('button').first().click();
   await page.keyboard.press('2');
   const card = page.getByRole('complementary', { name: 'node' });
-  await expect(card.getByRole('button', { name: 'Isolate' })).toBeInViewport({ ratio: 1 });
+  await expect(card).toBeInViewport({ ratio: 1 });
   const responses = operations(page).getByRole('table', { name: 'Replica responses' });
   await responses.scrollIntoViewIfNeeded();
   await expect(responses).toBeInViewport({ ratio: 0.99 });

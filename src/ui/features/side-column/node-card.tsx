@@ -24,19 +24,13 @@ const MAX_HINTS = 8;
 
 export function NodeCard() {
   const { view } = useView();
-  const { toggleNode, togglePause, wipeNode, isolateNode, rejoinNode } = useActions();
+  const { wipeNode } = useActions();
   const canAct = useCanAct();
   const node = useUiStore((ui) => ui.selectedNode);
   const select = useUiStore((ui) => ui.select);
   const state = node === undefined ? undefined : view.nodes.get(node);
   if (node === undefined || state === undefined) return null;
   const cuts = [...view.links.cut.values()].filter(({ from, to }) => from === node || to === node);
-  const isLive = state.state === 'live';
-  const actionButton = (label: string, action: (node: NodeId) => unknown) => (
-    <Button size="small" disabled={!canAct} onClick={() => void action(node)}>
-      {label}
-    </Button>
-  );
   return (
     <DetailCard
       label="node"
@@ -59,13 +53,11 @@ export function NodeCard() {
         links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
       }}
     >
-      <div className="mt-2 flex flex-wrap gap-2">
-        {actionButton(isLive ? 'Kill' : 'Start', toggleNode)}
-        {state.state === 'crashed' && actionButton('Wipe its disk', wipeNode)}
-        {isLive && actionButton(state.paused ? 'Resume' : 'Pause', togglePause)}
-        {actionButton('Isolate', isolateNode)}
-        {cuts.length > 0 && actionButton('Heal its links', rejoinNode)}
-      </div>
+      {state.state === 'crashed' && (
+        <Button size="small" className="mt-2" disabled={!canAct} onClick={() => void wipeNode(node)}>
+          Wipe its disk
+        </Button>
+      )}
       <HintList node={node} />
     </DetailCard>
   );

@@ -42,6 +42,7 @@ export function SideTabs() {
   return (
     <Tabs.Root
       value={tab}
+      activationMode="manual" // a closing dialog returns the focus to a tab, which must not undo its choice
       onValueChange={(value) => choose({ sideTab: parseSideTab(value) ?? tab })}
       className="flex h-full flex-1 flex-col bg-panel"
     >

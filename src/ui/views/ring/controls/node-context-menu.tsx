@@ -90,11 +90,12 @@ function placeMenu(
   points: NodeContextMenuProps['points'],
   sizeOf: (columns: number) => { readonly width: number; readonly height: number },
 ): { readonly box: Box; readonly columns: number } {
-  const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
+  const radius = layout.nodeRadius * 1.24 + 2; // a busy node has a halo
+  const discs = [...points.values()].map((centre) => ({ centre, radius }));
   const obstacles = { boxes: [], discs, band: undefined };
   const candidates = COLUMNS.flatMap((columns) => {
     const { width, height } = sizeOf(columns);
-    return candidateBoxesAround(at, layout.nodeRadius + 8, width, height).map(({ box }) => ({ box, columns }));
+    return candidateBoxesAround(at, radius + 4, width, height).map(({ box }) => ({ box, columns }));
   });
   const found = choosePosition(candidates, obstacles, diagramBounds(layout));
   if (found !== undefined) return found;
