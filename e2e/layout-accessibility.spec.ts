@@ -1,19 +1,7 @@
 // Layout and accessibility: no overlaps at any viewport size, and no serious accessibility violations.
 import type { Locator, Page } from '@playwright/test';
 import { seriousViolations } from './support/accessibility';
-import {
-  clickOnRing,
-  client,
-  clientTab,
-  inPage,
-  openLanes,
-  openQuiet,
-  operations,
-  ringNode,
-  showTab,
-  stageView,
-  viewTab,
-} from './support/lab-page';
+import { openQuiet, inPage, ringNode, client, clientTab, operations, nodeRow, viewTab, stageView, showTab, openLanes, clickOnRing } from './support/lab-page';
 import { coveredNodes, horizontalOverflow, nodesUnder, overlappingParts, overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 
@@ -236,11 +224,10 @@ test('selected options remain visible in forced-colours mode', async ({ page }) 
   await openQuiet(page);
   await page.getByRole('button', { name: 'Options', exact: true }).click();
   await page.keyboard.press('2');
-  const nodes = page.getByRole('region', { name: 'Nodes' });
   const chosen = {
     tab: [viewTab(page, 'Ring'), viewTab(page, 'Gossip')],
     client: [clientTab(page, 'phone'), clientTab(page, 'laptop')],
-    node: [nodes.getByRole('button', { name: /^n2 / }), nodes.getByRole('button', { name: /^n3 / })],
+    node: ['n2', 'n3'].map((node) => nodeRow(page, node).getByRole('button').first()),
     format: [client(page).getByRole('radio', { name: 'auto' }), client(page).getByRole('radio', { name: 'JSON' })],
   };
   const backgroundColour = (part: Locator) => part.evaluate((element) => getComputedStyle(element).backgroundColor);

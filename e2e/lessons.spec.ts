@@ -154,9 +154,10 @@ test.describe('on a laptop screen', () => {
     await page.goto('/#lesson=sloppy-quorums/2');
     await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
     await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
-    expect(await nodeWidth()).toBeGreaterThan(110);
+    const enlarged = (await nodeWidth()) ?? 0;
     await press(page, 'Try it here');
     await expect(page.locator('[data-band]')).toHaveCount(5);
+    expect(await nodeWidth()).toBeLessThan(enlarged);
     await expect(page.locator('[data-side]')).toHaveCount(2);
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });

@@ -28,6 +28,7 @@ const ON_DEMAND = [
   'src/ui/features/merging/merge-workbench.tsx',
   'src/ui/embed',
   'src/ui/features/coding',
+  'src/ui/features/problems',
   'src/ui/features/exercises',
   'src/ui/features/assignments',
   'src/ui/features/gradebook',

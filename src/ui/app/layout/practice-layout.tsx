@@ -1,5 +1,5 @@
-// Layout of an exercise or a finished lesson on a desktop or tablet: the task, the stage with its player, and the side
-// column if the task needs it. The student can open and close that column.
+// Layout of an exercise or a finished lesson on a desktop or tablet. The task heads the side column, or on a tablet the
+// page. The client and the story start hidden if the task does not need them.
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
 import { SideBySide } from '../../features/branching/side-by-side';
@@ -27,6 +27,7 @@ export function PracticeLayout() {
     setSide(true);
     useUiStore.getState().choose({ phoneTab: 'ring' });
   }, [isSideWanted]);
+  const side = <SideColumn />;
   return (
     <div className={`flex h-full ${hasColumn ? '' : 'flex-col'}`}>
       <div
@@ -34,25 +35,24 @@ export function PracticeLayout() {
           hasColumn ? 'flex w-[21rem] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel' : 'contents'
         }
       >
-        <CourseCard className={hasColumn ? 'course-column' : 'max-h-[40%]'} />
-        <div className="shrink-0 border-y border-line bg-panel px-2.5 py-1">
-          <Button look="quiet" size="small" onClick={() => setSide(!hasSide)}>
-            {hasSide ? 'Hide' : 'Show'} the client and the story
-          </Button>
-        </div>
+        <CourseCard className={hasColumn ? `course-column ${hasSide ? 'max-h-[55%]' : ''}` : 'max-h-[40%]'} />
+        {!hasSide && (
+          <div className="shrink-0 border-y border-line bg-panel px-2.5 py-1">
+            <Button look="quiet" size="small" onClick={() => setSide(true)}>
+              Show the client and the story
+            </Button>
+          </div>
+        )}
+        {hasColumn && hasSide && <div className="min-h-72 flex-1 basis-0 border-t border-line">{side}</div>}
         {hasColumn && !isRing && compared === 0 && <SmallRing />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <div className="flex min-w-0 flex-1 flex-col">
           <div className="flex min-h-0 flex-1">{compared > 0 ? <SideBySide /> : <StagePanel />}</div>
-          {compared === 0 && !hasSide && <HistoryBanner />}
+          {compared === 0 && <HistoryBanner />}
           {compared > 0 ? <PlainPlayer /> : <PlayerWithLanes />}
         </div>
-        {hasSide && (
-          <div className="w-72 shrink-0 border-l border-line">
-            <SideColumn>{compared === 0 && <HistoryBanner />}</SideColumn>
-          </div>
-        )}
+        {hasSide && !hasColumn && <div className="w-72 shrink-0 border-l border-line">{side}</div>}
       </div>
     </div>
   );
