@@ -1,7 +1,20 @@
 // Layout and accessibility: no overlaps at any viewport size, and no serious accessibility violations.
 import type { Locator, Page } from '@playwright/test';
 import { seriousViolations } from './support/accessibility';
-import { openQuiet, inPage, ringNode, client, clientTab, operations, nodeRow, viewTab, stageView, showTab, openLanes, clickOnRing } from './support/lab-page';
+import {
+  clickOnRing,
+  client,
+  clientTab,
+  inPage,
+  nodeRow,
+  openLanes,
+  openQuiet,
+  operations,
+  ringNode,
+  showTab,
+  stageView,
+  viewTab,
+} from './support/lab-page';
 import { coveredNodes, horizontalOverflow, nodesUnder, overlappingParts, overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 

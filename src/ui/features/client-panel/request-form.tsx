@@ -89,7 +89,7 @@ export function QuickForm() {
     event.preventDefault();
     if (canSend && read.ok) void client.put();
   };
-  const field = { autoComplete: 'off', spellCheck: false, className: 'min-w-0 flex-1' };
+  const field = { autoComplete: 'off', spellCheck: false, className: 'h-8 min-w-0 flex-1' };
   return (
     <form
       onSubmit={submit}

@@ -26,7 +26,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isFirstScreen ? '' : 'max-sm:sr-only'}>{countText(nodes.length, 'node')} · </span>
+        <span className={isFirstScreen ? '' : 'max-sm:hidden'}>{countText(nodes.length, 'node')} · </span>
         {isFirstScreen ? `${countText(lab.config.n, 'replica')} per key` : brief.mode}
         {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
         {!isFirstScreen && ' ·'}
