@@ -191,6 +191,7 @@ test('a write that misses its quorum shows which replicas responded and how many
 test('the gossip tab shows who suspects a killed node, who confirmed it, and that it is up again', async ({ page }) => {
   await openQuiet(page);
   await showTab(page, 'Gossip');
+  await page.getByRole('radio', { name: 'Matrix and plot' }).click();
   await inPage(page, (lab) => lab.runFor(2000));
   await page.locator('td[data-subject][tabindex="0"]').focus();
   for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);

@@ -45,6 +45,7 @@ test('suspicions, confirmations and refutations are described and drawn, also in
 }) => {
   await openQuiet(page);
   await showTab(page, 'Gossip');
+  await page.getByRole('radio', { name: 'Matrix and plot' }).click();
   await page.getByText('All suspicions').click();
   const stories = page.getByRole('region', { name: 'Suspicions' });
   await expect(stories).toContainText('None so far');
@@ -269,7 +270,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   const midway = await inPage(page, (lab) => lab.now());
 
   await inPage(page, (lab) => lab.whenIdle());
-  await expect(nodeRow(page, 'n6')).toContainText(/^n6cap 2× · \d+ keys/);
+  await expect(nodeRow(page, 'n6')).toContainText(/^n6.*cap 2×.*\d+ keys/);
   await expect(page.getByText('Last change: n6 joined the ring.', { exact: true })).toBeVisible();
   await expect(page.locator('[data-band="n6"]')).toHaveCount(1);
 
