@@ -82,7 +82,7 @@ async function actRandomly(page: Page, random: ReturnType<typeof randomStream>):
 async function viewText(page: Page, view: string): Promise<string> {
   await page.getByLabel('View', { exact: true }).getByText(view, { exact: true }).click();
   const stage = page.locator(`[data-stage=${view.toLowerCase()}]`);
-  await expect(stage.locator('[data-headline]')).toBeAttached();
+  await expect(stage.locator('[data-headline], [data-card]').first()).toBeAttached();
   await expect(stage.locator('[aria-busy=true]')).toHaveCount(0);
   return stage.evaluate((root, ignored) => {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
