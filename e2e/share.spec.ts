@@ -21,7 +21,7 @@ const snapshotView = (page: Page): Promise<string> =>
     );
     const parts = 'main section:not([aria-label=Timeline]), main [role=tabpanel], [data-testid=lab-clock]';
     const texts = [...document.querySelectorAll(parts)];
-    return [...texts.map((part) => part.textContent), ...ring].join('\n');
+    return [...texts.map((part) => part.textContent.replace(/ · \d runs$/, '')), ...ring].join('\n');
   });
 
 const hash = (page: Page): Promise<string> => inPage(page, (lab) => lab.traceHash());
