@@ -17,7 +17,12 @@ const EQUAL_COUNTS_ONCE = ['a + b - base', 'a === b ? a : a + b - base'] as cons
 const example = (name: string, ...bugs: Shape['bugs']): Shape => ({ ...(EXAMPLES[name] as ConflictExample), bugs });
 
 const SHAPES: Record<string, Shape> = {
-  cart: example('Cart', EQUAL_COUNTS_ONCE, ['a + b - base', 'Math.min(99, a + b - base)']),
+  cart: example('Cart', ['a + b - base', 'Math.min(99, a + b - base)']),
+  // No edit is lost by this bug, so only a stated counter convicts it.
+  'cart with a model': {
+    ...example('Cart', EQUAL_COUNTS_ONCE),
+    model: { fields: { $: { type: 'keyed-list', key: 'sku' }, '[].qty': 'counter' } },
+  },
   set: example('Set', ['.sort(byKey)', '.slice(0, 20)'], ['text(keyOf(item))', 'item.toLowerCase()']),
   counter: example(
     'Counter',
