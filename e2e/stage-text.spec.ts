@@ -48,11 +48,11 @@ async function actAtRandom(lab: Lab, seed: number): Promise<void> {
   await lab.runFor(300);
 }
 
-/** Identifies the beat on display, once the stage has drawn it. */
-const shownBeat = (page: Page): Promise<string> =>
+/** The position in the story of the beat on display, once the stage has drawn it. */
+const shownBeat = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
-    return document.querySelector('[data-caption]')?.textContent ?? '';
+    return document.querySelector<HTMLInputElement>('.scrubber')?.valueAsNumber ?? 0;
   });
 
 for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
@@ -65,15 +65,15 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
       await page.setViewportSize({ width, height });
       const before = await shownBeat(page);
       await inPage(page, actAtRandom, 1 + i * SIZES.length + j);
-      await expect(page.locator('[data-caption]')).not.toHaveText(before);
+      await expect.poll(() => shownBeat(page)).toBeGreaterThan(before + 1);
       // Go back beat by beat, to the last one of the previous size.
-      for (let [beat, later] = [await shownBeat(page), '']; beat !== before && beat !== later; checked++) {
+      for (let [beat, later] = [await shownBeat(page), -1]; beat >= before && beat !== later; checked++) {
         const problems = await Promise.all([
           overlappingTexts(page, STAGE),
           clippedTexts(page, STAGE),
           smallTexts(page, 12, STAGE),
         ]);
-        expect(problems.flat(), `${width}×${height}: ${beat}`).toEqual([]);
+        expect(problems.flat(), `${width}×${height}, beat ${beat}`).toEqual([]);
         await page.keyboard.press('PageUp');
         [beat, later] = [await shownBeat(page), beat];
       }

@@ -114,6 +114,7 @@ test('the story has one line for each request, fault and repair, and the scrubbe
     /^n5 crashes/,
     /^put cart = penok.* · 1 hint$/,
     /^n5 restarts/,
+    /^Storage: n5 replays/,
     /^Hinted handoff: /,
     /^get cart → penok/,
   ]);
