@@ -81,7 +81,7 @@ test('stepping back 20 events and forward again shows the same states in every v
   await openBusyCluster(page);
   for (const tab of ['Versions', 'Gossip', 'Merkle', 'Storage', 'Events']) {
     await showTab(page, tab);
-    await page.locator(':focus').blur(); // otherwise the arrow keys would switch tabs
+    await page.evaluate(() => (document.activeElement as HTMLElement).blur()); // otherwise the arrow keys would switch tabs
     await page.mouse.move(0, 0);
     const states = [await visibleState(page)];
     for (let i = 1; i <= 20; i++) {
