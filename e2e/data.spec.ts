@@ -26,7 +26,7 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
   await showTab(page, 'Versions');
   await page.getByRole('region', { name: 'Value' }).getByRole('button', { name: /img/ }).click();
-  await expect(page.locator('[data-whole-value]')).toContainText(JSON.stringify(MARKUP));
+  await expect(page.getByRole('dialog', { name: 'Whole value' })).toContainText(JSON.stringify(MARKUP));
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Share' }).click();

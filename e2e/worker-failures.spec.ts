@@ -1,5 +1,5 @@
 // Background workers that fail to load: the failure is reported, and the cluster keeps working.
-import { inPage, liveNodes, openPage, openQuiet, toast } from './support/lab-page';
+import { openPage, openQuiet, inPage, liveNodes, guaranteeIndicator, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ allowedErrors: /Failed to load resource|history worker failed/ });
@@ -7,7 +7,10 @@ test.use({ allowedErrors: /Failed to load resource|history worker failed/ });
 test('the page reports a failed guarantee check worker, and the cluster keeps working', async ({ page }) => {
   await page.route('**/guarantees.worker-*', (route) => route.abort());
   await openQuiet(page);
+  await expect(guaranteeIndicator(page)).toHaveText('Guarantees not checked');
+  await guaranteeIndicator(page).click();
   await expect(page.getByText('The guarantee check worker failed')).toBeVisible();
+  await page.keyboard.press('Escape');
   expect(await inPage(page, (lab) => lab.put('key', 'value'))).toMatchObject({ outcome: 'ok' });
 });
 
