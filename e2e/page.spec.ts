@@ -216,7 +216,7 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   });
   const belief = page.locator(`tr[data-believer=${suspectingNode}] td[data-subject=n3]`);
   await expect(belief).toHaveAttribute('data-state', 'suspected');
-  await expect(belief).toHaveText(/suspected/);
+  await expect(belief).toHaveText(/◐/);
   await belief.click();
   await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
   await expect(belief).toHaveAccessibleName(
