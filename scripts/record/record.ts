@@ -121,7 +121,7 @@ async function playHandoff(page: Page): Promise<void> {
     await page.waitForTimeout(ms);
   };
   const press = async (name: string) => {
-    await page.getByRole('button', { name, exact: true }).click();
+    await page.getByRole('main').getByRole('button', { name, exact: true }).click();
     await page.mouse.move(0, 0);
   };
   await page.waitForTimeout(1000);
