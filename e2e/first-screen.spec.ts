@@ -124,9 +124,7 @@ test('a cluster that is created on the first screen shows its settings at once',
   await expect(page.getByRole('banner')).toContainText('CP strict');
 });
 
-test('with a write on each side of a partition, a laptop shows a large ring and the outcome', async ({
-  page,
-}) => {
+test('with a write on each side of a partition, a laptop shows a large ring and the outcome', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   await inPage(page, async (lab) => {

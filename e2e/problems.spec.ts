@@ -42,7 +42,10 @@ async function solveRing(page: Page): Promise<string[]> {
 
 test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
   await page.goto('/#lessons');
-  await page.locator('[data-chapter="4"]').getByRole('link', { name: /Preference lists$/ }).click();
+  await page
+    .locator('[data-chapter="4"]')
+    .getByRole('link', { name: /Preference lists$/ })
+    .click();
   await button(page, 'Use my own numbers').click();
   await page.getByLabel('Nodes and their tokens').fill('A 22 51, B 5, C 45 51');
   await expect(page.getByRole('dialog')).toContainText('token 51 of C already belongs to A');

@@ -28,7 +28,10 @@ const visibleState = async (page: Page): Promise<string> => {
   await expect(page.locator('[data-view] [aria-busy=true]')).toHaveCount(0);
   return page.evaluate(() => {
     const ring = [...document.querySelectorAll('[data-ring] svg *')].map((part) =>
-      [...part.attributes].map(({ name, value }) => `${name}=${value}`).join(' '),
+      [...part.attributes]
+        .map(({ name, value }) => `${name}=${value}`)
+        .sort()
+        .join(' '),
     );
     const texts = [...document.querySelectorAll('main section, main form, main [role=tabpanel], header')];
     return [...texts.map((part) => part.textContent), ...ring].join('\n').replaceAll('follow live', '');

@@ -93,7 +93,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await page.getByRole('button', { name: 'Add the node' }).click();
   await inPage(page, (lab) => lab.whenIdle());
   await expect(page.getByText('n6 joined the ring')).toBeVisible();
-  await nodeRow(page, 'n6').getByRole('button').last().click();
+  await page.getByRole('button', { name: 'More actions for n6' }).click();
   await page.getByRole('menuitem', { name: 'Remove from the ring…' }).click();
   await page.getByRole('button', { name: 'Remove n6' }).click();
   await inPage(page, (lab) => lab.whenIdle());

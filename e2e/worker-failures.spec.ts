@@ -1,5 +1,5 @@
 // Background workers that fail to load: the failure is reported, and the cluster keeps working.
-import { openPage, openQuiet, inPage, liveNodes, guaranteeIndicator, toast } from './support/lab-page';
+import { guaranteeIndicator, inPage, liveNodes, openPage, openQuiet, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test.use({ allowedErrors: /Failed to load resource|history worker failed/ });

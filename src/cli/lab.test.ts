@@ -95,5 +95,7 @@ test('the lab command prints the beats of a run with --story, as text and as JSO
   );
   await run(['examples/hinted-handoff.json', '--story', '--json'], { as: 'lab', usage: '' });
   const { story } = JSON.parse(String(log.mock.lastCall?.[0]));
-  expect(story.map(({ text }: { text: string }) => text)).toEqual(lines.slice(0, -2).map((line) => line.slice(12)));
+  expect(
+    story.flatMap(({ text, detail = [] }: { text: string; detail?: string | string[] }) => [text, detail].flat()),
+  ).toEqual(lines.slice(0, -2).map((line) => line.slice(12)));
 });
