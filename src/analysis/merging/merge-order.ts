@@ -40,3 +40,5 @@ export const threeWayMerge: CustomMerge = (base, [ours, theirs]) => {
   const where = first.path === '' ? 'the value' : first.path;
   return { ok: false, error: { message: `both siblings changed ${where}`, line: undefined } };
 };
+
+export { type CustomMergeResult, formatMergeError } from '../../protocol/versions/custom-merge';

@@ -17,7 +17,6 @@ import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS, typeText } from '../model/model-spec';
-import { describeOwnConflict, type MergeOutcome } from '../own-conflict';
 import { behaviourTable } from './behaviour-table';
 import {
   callMerge,
@@ -33,6 +32,7 @@ import { type MergeCheck, parseMergeCheck } from './check-input';
 import { CLIENTS } from './edits';
 import { type CallListener, findModuleFunction } from './module-function';
 import { isCoupled, MAX_OBSERVATIONS } from './observations';
+import { describeOwnConflict, type MergeOutcome } from './own-conflict';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
 import {
   baseMayBeMissing,

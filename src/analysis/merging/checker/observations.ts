@@ -22,9 +22,9 @@ import {
 } from '../model/field';
 import type { RowTitle } from '../model/intended';
 import { mapConflict } from '../model/json-strings';
-import { divergenceText } from '../own-conflict';
 import { checkResult } from './field-rules';
 import { findLibraryProblem, type Subject } from './laws';
+import { divergenceText } from './own-conflict';
 import { applyEdit, type Edit, ELSEWHERE, listSituations, type Site, type Situation, valueAt } from './situations';
 
 export type Fate = 'kept' | 'combined' | 'lost' | 'brought back' | 'duplicated';

@@ -8,10 +8,10 @@ import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
-import { findingText, type OwnConflict } from '../own-conflict';
 import { type BehaviourRow, isProblem } from './behaviour-table';
 import type { Law } from './laws';
 import { isLoss } from './observations';
+import { findingText, type OwnConflict } from './own-conflict';
 
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;

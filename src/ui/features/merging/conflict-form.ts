@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { create } from 'zustand';
 import { parseMergeCheck } from '../../../analysis/merging/checker/check-input';
+import type { ConflictExample } from '../../../analysis/merging/examples';
 import { type Conflict, isObject } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
@@ -9,7 +10,6 @@ import { LabError } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { detectDatabaseExport } from '../../../interop/data/database-export';
 import { readStored, writeStored } from '../../browser/local-storage';
-import type { ConflictExample } from './examples';
 
 const STORAGE_KEY = 'ringside.conflict';
 

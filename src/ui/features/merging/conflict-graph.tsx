@@ -1,5 +1,6 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 import { type ReactNode, useMemo } from 'react';
+import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import { excerptAroundDifference, locationText, valueText } from '../../../analysis/merging/model/diff';
 import {
   type EditedPlace,
@@ -9,7 +10,6 @@ import {
 } from '../../../analysis/merging/model/edit-outcomes';
 import { type Conflict, isArray, textOf } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
-import type { MergeOutcome } from '../../../analysis/merging/own-conflict';
 
 const MAX_PLACES = 12;
 

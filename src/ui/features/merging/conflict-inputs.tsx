@@ -1,12 +1,12 @@
 // Fields for the base and the siblings. Each accepts one value or a whole conflict, pasted or dropped.
 import { useCallback, useEffect, useState } from 'react';
+import { EXAMPLES } from '../../../analysis/merging/examples';
 import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
 import { FileButton, Select, TextArea } from '../../components/fields';
 import { editForm, formFromExample, importConflict, replaceForm, restoreForm, useConflictForm } from './conflict-form';
-import { EXAMPLES } from './examples';
 import { fitToContent } from './fit-to-content';
 
 const MAX_FILE_MIB = 2;

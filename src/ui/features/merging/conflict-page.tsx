@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
 import type { Conflict } from '../../../analysis/merging/model/field';
+import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { thrownMessage } from '../../../base/lab-error';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
@@ -11,7 +12,6 @@ import { ConflictInputs } from './conflict-inputs';
 import { ConflictResults } from './conflict-results';
 import { MergeEditor } from './merge-editor';
 import { ModelEditor, useDataModel } from './model-editor';
-import { mergeFunctionSourceFor } from './model-template';
 import { errorText } from './preview-text';
 import { type CheckRequest, findBlockingError } from './use-merge-check';
 import { usePreview } from './use-preview';

@@ -1,9 +1,9 @@
 // Lays out the conflict debugger: the diagram of the selected situation stays in view, and the rest scrolls.
 import { type ReactNode, useMemo, useState } from 'react';
+import { describeOwnConflict, findingText, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import { tableRows, verdictHeadline } from '../../../analysis/merging/checker/report';
+import { type CustomMergeResult, formatMergeError } from '../../../analysis/merging/merge-order';
 import type { Conflict } from '../../../analysis/merging/model/field';
-import { describeOwnConflict, findingText, type MergeOutcome } from '../../../analysis/merging/own-conflict';
-import { type CustomMergeResult, formatMergeError } from '../../../protocol/versions/custom-merge';
 import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
 import { ConflictGraph } from './conflict-graph';

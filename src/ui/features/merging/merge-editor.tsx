@@ -1,12 +1,12 @@
 // The merge function's source, with its templates, signature and console output.
 
+import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
 import type { Preview } from '../../../analysis/merging/preview';
 import { declaredSignature, SIGNATURES, signatureWarning, withSignature } from '../../../base/text/merge-signature';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';
 import { CodeEditor } from './code-editor';
-import { CRDT_TEMPLATES } from './examples';
 
 interface MergeEditorProps {
   readonly text: string;

@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import { ordersWithBase } from '../../../analysis/merging/merge-order';
+import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
@@ -11,7 +12,6 @@ import { useUiStore } from '../../state/ui-store';
 import { MergeEditor } from './merge-editor';
 import { type MergeResult, MergeResults } from './merge-results';
 import { ModelEditor, useDataModel } from './model-editor';
-import { mergeFunctionSourceFor } from './model-template';
 import { conflictFromRead } from './open-siblings';
 import { customMergeResult } from './preview-text';
 import { usePreview } from './use-preview';

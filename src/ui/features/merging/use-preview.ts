@@ -1,7 +1,7 @@
 // Previews a merge function in a worker as the user types.
 import { useEffect, useRef, useState } from 'react';
 import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
-import { Previewer } from './previewer';
+import { Previewer } from '../../../analysis/merging/previewer';
 
 export interface Previewed<Request> {
   readonly request: Request;

@@ -1,6 +1,6 @@
 // Example conflicts with their models, and templates for two CRDTs whose state has a fixed shape.
-import type { Conflict } from '../../../analysis/merging/model/field';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import type { Conflict } from './model/field';
+import type { ModelSpec } from './model/model-spec';
 
 export const CRDT_TEMPLATES = {
   'PN-counter': `// Each client counts its own increments in p and its decrements in n. The value is sum(p) - sum(n).

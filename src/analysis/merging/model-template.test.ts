@@ -1,10 +1,10 @@
 // For each kind of data, a correct merge passes and the same merge with one subtle bug does not.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runMergeCheck } from '../../../analysis/merging/checker/check-merge';
-import { resolveModel } from '../../../analysis/merging/model/resolve-model';
-import { fixturePath } from '../../../base/testing/fixtures';
+import { fixturePath } from '../../base/testing/fixtures';
+import { runMergeCheck } from './checker/check-merge';
 import { type ConflictExample, EXAMPLES } from './examples';
+import { resolveModel } from './model/resolve-model';
 import { mergeFunctionSourceFor } from './model-template';
 
 interface Shape extends ConflictExample {

@@ -1,11 +1,11 @@
 // Runs previews in a worker, one at a time. While one runs, only the newest request is kept.
 
-import { startMergeWorker } from '../../../analysis/merging/checker-client';
-import type { MergeWorker } from '../../../analysis/merging/merge.worker';
-import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
-import { thrownMessage } from '../../../base/lab-error';
-import { realClock } from '../../../cluster/wall-clock';
-import type { WorkerClient } from '../../../lab/workers/worker-rpc';
+import { thrownMessage } from '../../base/lab-error';
+import { realClock } from '../../cluster/wall-clock';
+import type { WorkerClient } from '../../lab/workers/worker-rpc';
+import { startMergeWorker } from './checker-client';
+import type { MergeWorker } from './merge.worker';
+import type { Preview, PreviewRequest } from './preview';
 
 /** The sandbox limits only the number of steps. One step, such as a string search, can still be slow. */
 const LIMIT_SECONDS = 10;

@@ -1,10 +1,10 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
-import { countOf } from '../../base/text/count-of';
-import type { OptionalJson } from '../../protocol/versions/three-way';
-import { diff, locationText, valueText } from './model/diff';
-import { type EditedPlace, editedPlaces } from './model/edit-outcomes';
-import { type Conflict, type Field, isArray, textOf } from './model/field';
-import { sideName } from './model/intended';
+import { countOf } from '../../../base/text/count-of';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { diff, locationText, valueText } from '../model/diff';
+import { type EditedPlace, editedPlaces } from '../model/edit-outcomes';
+import { type Conflict, type Field, isArray, textOf } from '../model/field';
+import { sideName } from '../model/intended';
 
 const FATES = ['no result', 'duplicated', 'brought back', 'lost', 'reordered', 'overruled'] as const;
 

@@ -1,18 +1,10 @@
 // Generates a merge function for a data model from one small helper per field type.
 
-import { hlcFields, isDate, isHlc } from '../../../analysis/merging/model/clock';
-import {
-  type Conflict,
-  clockPath,
-  entriesOf,
-  type Field,
-  fieldAt,
-  isArray,
-  keyFields,
-} from '../../../analysis/merging/model/field';
-import type { ModelSpec, RemovalPolicy } from '../../../analysis/merging/model/model-spec';
-import { separatorOf } from '../../../analysis/merging/model/text-edits';
-import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { hlcFields, isDate, isHlc } from './model/clock';
+import { type Conflict, clockPath, entriesOf, type Field, fieldAt, isArray, keyFields } from './model/field';
+import type { ModelSpec, RemovalPolicy } from './model/model-spec';
+import { separatorOf } from './model/text-edits';
 
 /** Each helper may call only the helpers listed before it. */
 const HELPERS = {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { mergeInOrder, ordersWithBase, threeWayMerge } from '../../../analysis/merging/merge-order';
-import type { Conflict } from '../../../analysis/merging/model/field';
-import { resolveModel } from '../../../analysis/merging/model/resolve-model';
-import { buildPreview } from '../../../analysis/merging/preview';
-import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { compileCustomMerge } from '../../../sandbox/merge-function';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { compileCustomMerge } from '../../sandbox/merge-function';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
+import { mergeInOrder, ordersWithBase, threeWayMerge } from './merge-order';
+import type { Conflict } from './model/field';
+import { resolveModel } from './model/resolve-model';
 import { mergeFunctionSourceFor } from './model-template';
+import { buildPreview } from './preview';
 
 const preview = async (text: string, conflict: Conflict = { base: undefined, siblings: [1, 2] }) =>
   buildPreview(await compileCustomMerge(text), ordersWithBase(conflict), resolveModel(conflict, {}));
