@@ -21,7 +21,7 @@ export interface Ring extends Placement {
   readonly nodes: readonly NodeId[];
   /** The datacenter of every current or former member. */
   readonly datacenters: Datacenters;
-  /** Set if the ring has chosen numbers. Its `tokens` are 64-bit all the same. */
+  /** Set if the ring has chosen numbers. Its `tokens` are still 64-bit. */
   readonly tokenRange: TokenRange | undefined;
   tokenOf(key: string): bigint;
   /** Returns a key's or a node's token as the user knows it: a number in `tokenRange`, or else the token itself. */

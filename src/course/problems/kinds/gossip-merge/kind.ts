@@ -98,7 +98,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
         explain: (given) =>
           about(firstDifference(names, given, risen), ({ name, own, sent, rises }) =>
             rises
-              ? `${name}’s heartbeat rises from ${own} to ${sent}, so its time becomes ${NOW} s, whoever brought the news.`
+              ? `${name}’s heartbeat rises from ${own} to ${sent}, so its time becomes ${NOW} s, whichever node sent it.`
               : `${name}’s heartbeat ${sent} is not larger than ${own}. Old news does not show that ${name} is alive, so its time stays.`,
           ),
       },
