@@ -163,6 +163,13 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(51316080)).toEqual([]);
   });
 
+  it.each([52005642, 52005981])(
+    'a restored node may keep a purged value beside a later write (seed %i; rule 31)',
+    (seed) => {
+      expect(findingsOfSavedPlan(seed)).toEqual([]);
+    },
+  );
+
   it('a tombstone may be purged by the commit whose failure crashes its node (seed 51103249; rule 28)', () => {
     expect(findingsOfSavedPlan(51103249)).toEqual([]);
   });

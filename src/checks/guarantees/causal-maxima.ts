@@ -2,10 +2,11 @@
 // (rules 9–13). The expected set is recomputed from the write contexts for every stored replica and read response. In
 // `cp` mode only the newest version may be present. Must hold at all times, except that clock truncation can cause
 // false siblings (rule 14).
+import { getOrInsert } from '../../base/collections';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurgedTombstoneTest, type KeyHistory } from '../trace-model/key-history';
+import { deletedByPurgedTombstoneTest, type KeyHistory, versionKey } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { type CheckResult, nodeOf, type Subject, type Violation } from '../trace-model/verdict';
 
@@ -17,22 +18,24 @@ interface ObservedSiblings {
 }
 
 export function checkCausalMaxima({ events, histories, settings }: Run): CheckResult {
-  /** By key: the tombstones purged so far without confirmation from the other replicas. */
-  const reaped = new Map<string, Dot[]>();
-  const mayComeBack = settings.tombstoneReap === 'grace-only';
+  const purges = new Purges();
   const reported = new Set<string>();
   const violations: Violation[] = [];
   const examined: Subject[] = [];
   for (const event of events) {
-    if (mayComeBack && event.kind === 'TombstoneReaped' && event.because === 'grace-only') {
-      reaped.set(event.key, [...(reaped.get(event.key) ?? []), ...event.dots]);
-    }
+    purges.apply(event);
     const observed = siblingsObservedIn(event);
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');
     if (observed === undefined || history === undefined) continue;
     if (observed.siblings.length > 0) examined.push(event);
-    const purgedVersionPredicate = (): ((dot: Dot) => boolean) =>
-      deletedByPurgedTombstoneTest(settings, { ...history, reaped: reaped.get(history.key) ?? [] });
+    const purgedVersionPredicate = (returned: Dot): ((dot: Dot) => boolean) =>
+      deletedByPurgedTombstoneTest(settings, {
+        ...history,
+        reaped:
+          settings.tombstoneReap === 'grace-only' || purges.missedAfterRestore(event, history.key, returned)
+            ? purges.tombstonesOf(history.key)
+            : [],
+      });
     const wrong =
       settings.consistency === 'cp'
         ? checkRegister(history, observed)
@@ -47,6 +50,42 @@ export function checkCausalMaxima({ events, histories, settings }: Run): CheckRe
     }
   }
   return { examined, violations };
+}
+
+/** Tracks the tombstones purged so far, and which disks have a record of the purge (rules 28, 31). */
+class Purges {
+  readonly #tombstones = new Map<string, Dot[]>();
+  /** By node: the keys that it has purged since its disk was last replaced. */
+  readonly #recorded = new Map<string, Set<string>>();
+  readonly #restoredNodes = new Set<string>();
+  readonly #restoredVersions = new Set<string>();
+  readonly #responders = new Map<string, string[]>();
+
+  apply(event: LabEvent): void {
+    if (event.kind === 'TombstoneReaped') {
+      getOrInsert(this.#tombstones, event.key, () => []).push(...event.dots);
+      getOrInsert(this.#recorded, event.node, () => new Set()).add(event.key);
+    } else if (event.kind === 'DiskImported' || event.kind === 'DiskWiped') {
+      this.#recorded.delete(event.subject);
+      if (event.kind === 'DiskImported') this.#restoredNodes.add(event.subject);
+    } else if (event.kind === 'VersionStored' && event.cause === 'recovered' && this.#restoredNodes.has(event.node)) {
+      for (const { dot } of event.siblings) this.#restoredVersions.add(versionKey(event.key, dot));
+    } else if (event.kind === 'ReplicaAnswered' && event.found !== undefined) {
+      getOrInsert(this.#responders, event.request, () => []).push(event.replica);
+    }
+  }
+
+  tombstonesOf(key: string): Dot[] {
+    return this.#tombstones.get(key) ?? [];
+  }
+
+  /** True if the version came from a restored disk, and no replica behind this event has a record of the purge. */
+  missedAfterRestore(event: LabEvent, key: string, dot: Dot): boolean {
+    const replicas = event.kind === 'RequestAnswered' ? (this.#responders.get(event.request) ?? []) : [event.node];
+    return (
+      this.#restoredVersions.has(versionKey(key, dot)) && !replicas.some((node) => this.#recorded.get(node)?.has(key))
+    );
+  }
 }
 
 function siblingsObservedIn(event: LabEvent): ObservedSiblings | undefined {
@@ -65,14 +104,14 @@ interface SiblingError {
 function checkSiblings(
   { ancestry, reaped }: KeyHistory,
   { clock, siblings }: ObservedSiblings,
-  forgottenByNow: () => (dot: Dot) => boolean,
+  forgottenByNow: (returned: Dot) => (dot: Dot) => boolean,
 ): readonly SiblingError[] {
   const seen = ancestry.ancestorsOfCoveredVersions(clock);
   const present = new Set([...siblings.map(({ dot }) => dot), ...reaped].map(versionId));
-  // True if every version that supersedes `seenDot` has been deleted and purged. In `grace-only` mode replicas forget
-  // purged versions, so `seenDot` may legitimately reappear.
+  // True if every version that supersedes `seenDot` has been purged and forgotten, by `grace-only` purging or by a
+  // restore from an older backup. A later write's counter covers the tombstone, but its context does not.
   const isSupersededOnlyByPurged = (seenDot: Dot): boolean => {
-    const isForgotten = forgottenByNow();
+    const isForgotten = forgottenByNow(seenDot);
     return clock.every(({ actor, counter }) =>
       ancestry
         .versionsBetween(actor, 0, counter)

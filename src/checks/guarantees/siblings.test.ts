@@ -95,6 +95,45 @@ describe('checkCausalMaxima (rules 9–13)', () => {
     expect(violationMessages(trace, checkCausalMaxima)).toEqual([]);
   });
 
+  describe('a deleted value beside a write made after the purge (rules 28, 31)', () => {
+    const later = sibling('n2:2', 'c');
+    const purgedAndRewritten = () => {
+      const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
+      put(trace, { request: 2, at: 'n2', key: 'k', text: 'b', dot: 'n2:1', context: 'n1:1', clock: 'n1:1 n2:1' });
+      for (const name of ['n1', 'n2', 'n3'])
+        trace.by(name, { kind: 'TombstoneReaped', key: 'k', dots: [dot('n2:1')], because: 'confirmed' });
+      return put(trace, { request: 3, at: 'n2', key: 'k', text: 'c', dot: 'n2:2', clock: 'n2:2' });
+    };
+    const restored = () =>
+      purgedAndRewritten()
+        .by('lab', { kind: 'DiskImported', subject: node('n3'), files: 1, bytes: 1, records: 1 })
+        .by('n3', stored('k', 'n1:1', [A], 'recovered'));
+    const storedOn = (trace: ReturnType<typeof opened>, name: string) =>
+      violationMessages(trace.by(name, stored('k', 'n1:1 n2:2', [A, later])), checkCausalMaxima);
+    const readFrom = (...replicas: string[]) => {
+      const trace = restored();
+      for (const replica of replicas.map(node))
+        trace.by('n3', { kind: 'ReplicaAnswered', request: req(9), replica, answered: 1, needed: 1, found: true });
+      return violationMessages(trace.by('n3', found('n1:1 n2:2', [A, later])), checkCausalMaxima);
+    };
+
+    it('passes on a node restored from an older backup, and in a read of that node alone', () => {
+      expect(storedOn(restored(), 'n3')).toEqual([]);
+      expect(readFrom('n3')).toEqual([]);
+    });
+
+    it('fails on a node that recorded the purge, and in a read that such a node answered', () => {
+      expect(storedOn(restored(), 'n1')).toHaveLength(1);
+      expect(readFrom('n3', 'n1')).toHaveLength(1);
+    });
+
+    it('fails if no backup was restored', () => {
+      expect(storedOn(purgedAndRewritten().by('lab', { kind: 'DiskWiped', subject: node('n3') }), 'n3')).toHaveLength(
+        1,
+      );
+    });
+  });
+
   it('in cp mode, requires a replica to hold only its newest version (rule 18)', () => {
     const cp = { consistency: 'cp' } as const;
     expect(violationMessages(twoBlind(cp).by('n3', stored('k', 'n1:1 n2:1', [B])), checkCausalMaxima)).toEqual([]);
