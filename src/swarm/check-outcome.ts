@@ -121,12 +121,15 @@ function findCrashLoops({ steps }: Plan, events: readonly LabEvent[]): Finding[]
 }
 
 // Reports a deleted value that reappeared without a KeyResurrected event since the purge. A node emits one per purge.
+// A purge in the commit of a crash is not traced, so the lab cannot know that a value has returned after it.
 function unreportedResurrections({ events, settings }: PlanOutcome): Finding[] {
   if (settings.conflicts === 'last-write-wins' || settings.versioning === 'plain') return [];
   const reports = events.filter((event) => event.kind === 'KeyResurrected');
   const truncations = events.filter((event) => event.kind === 'ClockTruncated');
+  const purges = events.filter((event) => event.kind === 'TombstoneReaped');
   const missed = findResurrections(events).find(
     ({ key, at, purgedAt }) =>
+      purges.some((purge) => purge.key === key && purge.at === purgedAt) &&
       !reports.some((report) => report.key === key && report.at >= purgedAt) &&
       !truncations.some((truncation) => truncation.key === key && truncation.at <= at),
   );

@@ -174,6 +174,10 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(51103249)).toEqual([]);
   });
 
+  it('that purge may come just after a restart, and with `grace-only` the value may then return (seed 52020685; rule 28)', () => {
+    expect(findingsOfSavedPlan(52020685)).toEqual([]);
+  });
+
   it('a cluster becomes idle even if its anti-entropy rounds always overlap (seed 3203944; rule 30)', () => {
     expect(findingsOfSavedPlan(3203944)).toEqual([]);
   });

@@ -6,7 +6,12 @@ import { getOrInsert } from '../../base/collections';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
-import { deletedByPurgedTombstoneTest, type KeyHistory, versionKey } from '../trace-model/key-history';
+import {
+  deletedByPurgedTombstoneTest,
+  type KeyHistory,
+  versionKey,
+  withUntracedPurges,
+} from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import { type CheckResult, nodeOf, type Subject, type Violation } from '../trace-model/verdict';
 
@@ -22,7 +27,7 @@ export function checkCausalMaxima({ events, histories, settings }: Run): CheckRe
   const reported = new Set<string>();
   const violations: Violation[] = [];
   const examined: Subject[] = [];
-  for (const event of events) {
+  for (const event of withUntracedPurges(events, histories, settings)) {
     purges.apply(event);
     const observed = siblingsObservedIn(event);
     const history = observed === undefined || !('key' in event) ? undefined : histories.get(event.key ?? '');

@@ -1,7 +1,7 @@
 // The history of each key in a trace: its versions, its home replicas, and each node's final state. Unlike the UI's
 // projections it evicts nothing, so it grows with the trace.
 
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert, groupBy } from '../../base/collections';
 import { type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
@@ -16,10 +16,44 @@ export interface KeyHistory {
   readonly byRequest: Map<RequestId, CreatedVersion[]>;
   /** Tombstones that some node has purged, and which may therefore be absent (rule 28). */
   readonly reaped: Dot[];
+  /** The purges among these that reached a disk in the commit of a crash, and so are missing from the trace. */
+  readonly untracedPurges: UntracedPurge[];
   /** The home replicas, in the newest ring. */
   primaries: readonly NodeId[];
   /** Returns the node's replica at the end of the trace, excluding hints. */
   held(node: NodeId): TrackedReplica | undefined;
+}
+
+interface UntracedPurge {
+  readonly crash: EventOf<'NodeCrashed'>;
+  readonly dots: readonly Dot[];
+}
+
+/** Returns the events with a `TombstoneReaped` before each crash whose commit purged a tombstone. */
+export function withUntracedPurges(
+  events: readonly LabEvent[],
+  histories: ReadonlyMap<string, KeyHistory>,
+  { tombstoneReap: because }: Settings,
+): readonly LabEvent[] {
+  const purges = [...histories.values()].flatMap(({ key, untracedPurges }) =>
+    untracedPurges.map((one) => ({ ...one, key })),
+  );
+  if (purges.length === 0) return events;
+  const byCrash = groupBy(purges, ({ crash }): LabEvent => crash);
+  return events.flatMap((event) => [
+    ...(byCrash.get(event) ?? []).map(
+      ({ crash: { at, seq, subject }, key, dots }): LabEvent => ({
+        kind: 'TombstoneReaped',
+        at,
+        seq,
+        node: subject,
+        key,
+        dots,
+        because,
+      }),
+    ),
+    event,
+  ]);
 }
 
 export function keyHistories(events: readonly LabEvent[], settings: Settings): ReadonlyMap<string, KeyHistory> {
@@ -51,7 +85,10 @@ export function keyHistories(events: readonly LabEvent[], settings: Settings): R
       recordUntracedVersions(getOrCreateHistory(histories, replicas, event.key), event, events, older);
     }
   }
-  for (const { history, dots } of purges.all()) history.reaped.push(...dots);
+  for (const { history, crash, dots } of purges.all()) {
+    history.reaped.push(...dots);
+    history.untracedPurges.push({ crash, dots });
+  }
   // A coordinator's preference list can come from a custom function, so it is kept unless the ring has changed.
   const changes = ring?.changes ?? [];
   const unplaced = [...histories.values()].filter(({ primaries }) => changes.length > 0 || primaries.length === 0);
@@ -66,6 +103,7 @@ function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: Replic
     ancestry: new Ancestry(),
     byRequest: new Map(),
     reaped: [],
+    untracedPurges: [],
     primaries: [],
     held: (node) => replicas.replicaOn(node, key),
   }));
@@ -101,22 +139,24 @@ class PreexistingVersions {
  * tombstones that were due at that crash and that the next start does not recover.
  */
 class UntracedPurges {
-  #due: { node: NodeId; history: KeyHistory; dots: readonly Dot[]; hasRestarted: boolean }[] = [];
+  #due: (UntracedPurge & { history: KeyHistory; hasRestarted: boolean })[] = [];
 
   constructor(private readonly settings: Settings) {}
 
   apply(event: LabEvent, histories: Iterable<KeyHistory>): void {
     if (event.kind === 'NodeCrashed' && event.code === 'disk-failed') {
       for (const history of histories) {
-        const { siblings = [], since = event.at } = history.held(event.subject) ?? {};
-        const isDue = event.at - since >= usFromMs(this.settings.tombstoneGraceMs);
-        if (isDue && siblings.every(({ value }) => value === undefined))
-          this.#due.push({ node: event.subject, history, dots: siblings.map(({ dot }) => dot), hasRestarted: false });
+        const { siblings = [], clock = [] } = history.held(event.subject) ?? {};
+        // The grace period runs from the delete, not from when this node stored or recovered the tombstone.
+        const deletes = clock.filter(({ actor }) => siblings.some(({ dot }) => dot.actor === actor));
+        const isDue = deletes.every(({ timeMs }) => event.at >= usFromMs(timeMs + this.settings.tombstoneGraceMs));
+        if (isDue && siblings.length > 0 && siblings.every(({ value }) => value === undefined))
+          this.#due.push({ crash: event, history, dots: siblings.map(({ dot }) => dot), hasRestarted: false });
       }
     } else if (event.kind === 'NodeStarted') {
-      for (const one of this.#due) if (one.node === event.subject) one.hasRestarted = true;
+      for (const one of this.#due) if (one.crash.subject === event.subject) one.hasRestarted = true;
     } else if (event.kind === 'VersionStored' && event.cause === 'recovered') {
-      this.#due = this.#due.filter(({ node, history }) => node !== event.node || history.key !== event.key);
+      this.#due = this.#due.filter(({ crash, history }) => crash.subject !== event.node || history.key !== event.key);
     }
   }
 

@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
-import { deletedByPurgedTombstoneTest, keyHistories } from './key-history';
+import { deletedByPurgedTombstoneTest, keyHistories, withUntracedPurges } from './key-history';
 
 export interface Resurrection {
   readonly at: LabTime;
@@ -22,7 +22,7 @@ export function findResurrections(events: readonly LabEvent[]): readonly Resurre
   const resurrections: Resurrection[] = [];
   /** By node and key: for each purged tombstone, a test for whether it deleted a given version. */
   const purged = new Map<string, { readonly at: LabTime; readonly deleted: (dot: Dot) => boolean }[]>();
-  for (const event of events) {
+  for (const event of withUntracedPurges(events, histories, settings)) {
     if (event.kind === 'KeyResurrected') {
       // The report alone proves nothing: a purged tombstone must really have deleted the version.
       const dots = event.dots.filter(deletedByPurgedTombstoneTest(settings, histories.get(event.key)));
