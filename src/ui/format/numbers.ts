@@ -1,4 +1,4 @@
-// Formats lab times, durations, speeds, sizes and counts.
+// Formats lab times, durations, speeds, sizes, counts and lists of nodes.
 import type { Speed } from '../../lab/api/lab-api';
 
 /** Formats a lab time, always in seconds: `12.480 s`. The time can be negative on a skewed clock. */
@@ -37,3 +37,11 @@ const grouped = new Intl.NumberFormat('en');
 /** Formats a count with its noun, such as `1 key` or `3 keys`. */
 export const countText = (count: number, noun: string): string =>
   `${grouped.format(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+const MAX_NAMES = 3;
+
+/** Lists nodes as `n1`, `n1 and n2` or `n1, n2 and n3`, and counts a longer list: `4 nodes`. */
+export function nodeListText(nodes: readonly string[]): string {
+  if (nodes.length > MAX_NAMES) return countText(nodes.length, 'node');
+  return nodes.length < 2 ? nodes.join('') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
+}

@@ -59,17 +59,6 @@ export function ringRole({ ring }: Pick<ClusterView, 'ring'>, node: NodeId): Rin
 export const isRemoved = ({ ring: { members, joining } }: Pick<ClusterView, 'ring'>, node: NodeId): boolean =>
   members.length > 0 && !joining.includes(node) && !members.some(({ id }) => id === node);
 
-/** Whether the node has restarted, and all peers that suspect it or marked it down know only of an earlier incarnation. */
-export function isRestartUnnoticed({ nodes, membership, links }: ClusterView, node: NodeId): boolean {
-  const { incarnation = 0, since = 0 } = nodes.get(node) ?? {};
-  const doubts = [...membership].flatMap(([observer, row]) => {
-    const entry = row.get(node);
-    const isDoubt = entry !== undefined && entry.status !== 'up' && nodes.get(observer)?.state === 'live';
-    return isDoubt ? { ...entry, isCut: links.cut.has(`${node}>${observer}`) } : [];
-  });
-  return since > 0 && doubts.length > 0 && doubts.every((doubt) => !doubt.isCut && doubt.incarnation < incarnation);
-}
-
 /** Whether the node hears from none of its peers. The only member of a ring has no peers to hear from. */
 export const isIsolated = ({ nodes, ring }: ClusterView, node: NodeId): boolean =>
   nodes.get(node)?.selfDoubt === true && ring.members.some(({ id }) => id !== node);

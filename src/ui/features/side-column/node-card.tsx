@@ -16,8 +16,8 @@ import {
   rebuildingText,
   ringRole,
 } from '../../selectors/node-conditions';
-import { summarizeNode } from '../../selectors/node-summary';
 import { useUiStore } from '../../state/ui-store';
+import { nodeStatus } from '../../views/ring/scene/node-status';
 import { DetailCard, WrappedText } from './detail-card';
 
 const MAX_HINTS = 8;
@@ -36,7 +36,7 @@ export function NodeCard() {
       label="node"
       title={
         <>
-          <NodeName node={node} /> · {state.state === 'crashed' ? 'crashed' : summarizeNode(view, node).text}
+          <NodeName node={node} /> · {state.state === 'crashed' ? 'crashed' : nodeStatus(node, view).text}
         </>
       }
       onClose={() => select({ selectedNode: undefined })}

@@ -3,9 +3,8 @@
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Settings } from '../../../trace/events/event';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
-import { countText, durationText } from '../../format/numbers';
+import { countText, durationText, nodeListText } from '../../format/numbers';
 import { isIsolated, isResponsive } from '../../selectors/node-conditions';
-import { nodeListText } from '../../selectors/node-summary';
 import { ageText } from './membership-text';
 
 export interface GossipState {

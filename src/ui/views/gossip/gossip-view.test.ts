@@ -6,7 +6,7 @@ import { nodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
-import { summarizeNode } from '../../selectors/node-summary';
+import { nodeStatus } from '../ring/scene/node-status';
 import { resolveFocus, summarizeGossip } from './gossip-focus';
 import { HeartbeatChart } from './heartbeat-chart';
 import { suspicionSteps } from './suspicion-path';
@@ -30,7 +30,7 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
     ...summarizeGossip(state, focus),
     done: steps.filter((step) => step.state === 'done').map(({ title }) => title),
     captions: steps.map(({ caption }) => caption),
-    listed: summarizeNode(view, focus.subject).text,
+    listed: nodeStatus(focus.subject, view).text,
   };
 }
 

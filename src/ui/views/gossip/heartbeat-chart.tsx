@@ -4,8 +4,7 @@ import { type NodeId, usFromMs } from '../../../base/ids';
 import type { FaultPeriod } from '../../../trace/log/fault-history';
 import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
 import type { Size } from '../../browser/use-size';
-import { countText } from '../../format/numbers';
-import { nodeListText } from '../../selectors/node-summary';
+import { countText, nodeListText } from '../../format/numbers';
 import { type Focus, type GossipState, lastSuspicion, MAX_FULLY_MONITORED } from './gossip-focus';
 
 interface HeartbeatChartProps {

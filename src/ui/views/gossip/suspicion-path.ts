@@ -1,8 +1,7 @@
 // The steps of one node's failure detector for one peer: silent, suspected, confirmed, marked down and up again.
 import type { LabTime } from '../../../base/ids';
 import type { SuspicionView } from '../../../trace/views/views';
-import { durationText } from '../../format/numbers';
-import { nodeListText } from '../../selectors/node-summary';
+import { durationText, nodeListText } from '../../format/numbers';
 import { type Focus, type GossipState, lastSuspicion, recoveryReason } from './gossip-focus';
 import { ageText } from './membership-text';
 

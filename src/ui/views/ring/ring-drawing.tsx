@@ -162,7 +162,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
       scene.beat !== undefined &&
       scene.transfers !== 'keys' &&
       active.size > 0 &&
-      status.isPlain &&
+      status.label === undefined &&
       !involved.has(node);
     return (
       <RingNode

@@ -3,10 +3,9 @@ import type { NodeId } from '../../../../base/ids';
 import type { Settings } from '../../../../trace/events/event';
 import { type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
-import { countText } from '../../../format/numbers';
+import { countText, nodeListText } from '../../../format/numbers';
 import { replicaStatus, summarizeKey } from '../../../selectors/key-summary';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
-import { nodeListText, summarizeNode } from '../../../selectors/node-summary';
 import type { HintAnnotation } from '../scene/annotations';
 import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
@@ -92,14 +91,14 @@ export function cardNotes(
   if (node === departed || shown === undefined)
     return [{ text: node === departed ? 'removed' : 'starting', tone: 'plain' }];
   const hidesBeliefs = hidden.includes('gossip');
-  const { isPlain, label } = nodeStatus(node, view, sides, hidesBeliefs);
-  const summary = isPlain ? undefined : summarizeNode(view, node);
+  const { label, text } = nodeStatus(node, view, sides, hidesBeliefs);
+  const isPlain = label === undefined;
   const isBrief = hidesBeliefs || (cards?.kind === 'rows' && shown.state === 'live');
   const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const remainder = ring.slotOf === undefined ? -1 : ring.tokens.findIndex((slot) => slot.node === node);
   const notes: readonly (CardNote | false | undefined)[] = [
-    summary && { text: isBrief ? label : summary.text, tone: summary.tone === 'bad' ? 'bad' : 'warn' },
+    !isPlain && { text: isBrief ? label : text, tone: shown.state === 'live' ? 'warn' : 'bad' },
     role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
     hint && { text: hintText(hint), tone: 'warn', part: 'hint' },
     remainder >= 0 &&

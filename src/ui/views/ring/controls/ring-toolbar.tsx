@@ -10,10 +10,10 @@ import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { countText } from '../../../format/numbers';
 import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
-import { summarizeNode } from '../../../selectors/node-summary';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
+import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
 
 interface RingToolbarProps {
@@ -118,7 +118,7 @@ function NodeItems({ nodes, view }: { readonly nodes: readonly NodeId[]; readonl
       {nodes.slice(0, MAX_LISTED_NODES).map((node) => (
         <MenuItem
           key={node}
-          hint={summarizeNode(view, node).text}
+          hint={nodeStatus(node, view).text}
           onSelect={() => useUiStore.getState().select({ selectedNode: node })}
         >
           {node}

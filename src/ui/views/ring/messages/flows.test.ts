@@ -4,9 +4,9 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { MessageKind } from '../../../../trace/events/event';
-import { summarizeNode } from '../../../selectors/node-summary';
 import { annotationsOf } from '../scene/annotations';
 import { nodeStatus } from '../scene/node-status';
+import { partitionSides } from '../scene/partition-sides';
 import { type Flow, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
@@ -206,17 +206,31 @@ describe('the ring during a membership change', () => {
   it('calls a node restarted until its peers hear from it, but not one that they marked down while it ran', async () => {
     const lab = await create({}, { seed: 1 });
     const n3 = nodeId('n3');
-    const labels = () => [nodeStatus(n3, lab.trace.latest()).label, summarizeNode(lab.trace.latest(), n3).text];
+    const labels = () => [nodeStatus(n3, lab.trace.latest()).label, nodeStatus(n3, lab.trace.latest()).text];
     await lab.kill('n3');
     await lab.runFor(15_000);
     await lab.start('n3');
     expect(labels()).toEqual(['restarted', 'restarted, not yet seen by 4']);
     await lab.runFor(5000);
-    expect(labels()).toEqual(['0 keys', '0 keys']);
+    expect(labels()).toEqual([undefined, '0 keys']);
     await lab.partition([['n3']]);
     await lab.runFor(15_000);
     await lab.heal();
     expect(nodeStatus(n3, lab.trace.latest()).label).not.toBe('restarted');
+    await lab.close();
+  });
+
+  it('says that a disk is full even if its node is cut off', async () => {
+    const lab = await create({}, { seed: 1 });
+    const n3 = nodeId('n3');
+    await lab.partition([['n3', 'n4']]);
+    await lab.runFor(15_000);
+    const view = lab.trace.latest();
+    const full = { since: lab.now(), reason: 'No space is left.' };
+    const nodes = new Map([...view.nodes].map(([id, node]) => [id, id === n3 ? { ...node, full } : node]));
+    expect(nodeStatus(n3, { ...view, nodes }).text).toBe('up, cut off from 3 nodes · disk full');
+    const sides = partitionSides([...nodes.keys()], view);
+    expect(nodeStatus(n3, { ...view, nodes }, sides)).toMatchObject({ label: 'disk full', text: 'disk full' });
     await lab.close();
   });
 });

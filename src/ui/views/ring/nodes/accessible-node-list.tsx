@@ -7,9 +7,9 @@ import { Button } from '../../../components/button';
 import { useActions, useView, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
-import { summarizeNode } from '../../../selectors/node-summary';
 import { focusClientForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
+import { nodeStatus } from '../scene/node-status';
 
 const MAX_NODES = 100;
 
@@ -42,7 +42,7 @@ interface AccessibleNodeRowProps {
 }
 
 function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
-  const statusText = useViewSelector(({ view }) => summarizeNode(view, node).text);
+  const statusText = useViewSelector(({ view }) => nodeStatus(node, view).text);
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
   const { toggleNode, isolateNode } = useActions();
   const select = useUiStore((ui) => ui.select);

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import { arcPath } from '../geometry/band-path';
 import { adjacentNodeRuns, regionsOf } from '../geometry/region-geometry';
 import type { Point } from '../geometry/ring-geometry';
-import type { Quorum } from '../scene/node-status';
+import type { Quorum } from '../scene/participants';
 import type { RingFrame } from '../scene/use-ring-scene';
 
 const pathThrough = (points: readonly Point[]): string =>

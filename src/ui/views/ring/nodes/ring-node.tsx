@@ -8,7 +8,7 @@ import type { NodeSize } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
 import type { NodeStatus } from '../scene/node-status';
 
-interface RingNodeProps extends Omit<NodeStatus, 'label' | 'isPlain'> {
+interface RingNodeProps extends Omit<NodeStatus, 'label' | 'text'> {
   readonly node: NodeId;
   /** The node's colour index. Undefined if the ring shows no ranges for the colour to identify. */
   readonly index: number | undefined;

@@ -7,7 +7,7 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { annotationsOf, describeAnnotations } from './annotations';
-import { latestQuorums } from './node-status';
+import { latestQuorums } from './participants';
 import { partitionSides } from './partition-sides';
 
 const KEY = 'cart:alice';

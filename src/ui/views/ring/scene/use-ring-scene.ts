@@ -39,7 +39,7 @@ import { computeHeatSlices, type HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { linksToShow, type ShownLink } from './link-lines';
 import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
-import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './node-status';
+import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
 import { partitionSides } from './partition-sides';
 import type { KeyReplicas } from './replica-labels';
 import { type SuspicionLine, suspicionLines } from './suspicion-lines';
