@@ -15,6 +15,8 @@ export interface CardNote {
   readonly tone: 'plain' | 'warn' | 'bad';
   /** The name by which a lesson highlights the note. */
   readonly part?: 'hint' | 'remainder';
+  /** Shorter texts, for a card that has no room for `text`. The longest comes first. */
+  readonly shorter?: readonly string[];
   /** Left out if the card has no room for it. */
   readonly isOptional?: boolean;
 }
@@ -23,6 +25,8 @@ export interface CardValue {
   /** `stored` is neutral: it does not say whether the version is current. */
   readonly status: 'current' | 'sibling' | 'losing' | 'stale' | 'stored' | 'hint';
   readonly short: ShortText;
+  /** A hint that is alone on its line needs no mark, because the note beside it says "hint". */
+  readonly isUnmarked?: boolean;
 }
 
 export interface ValueOptions {
@@ -33,6 +37,8 @@ export interface ValueOptions {
 }
 
 const MAX_PAIR_CHARACTERS = 16;
+/** A key's name appears beside its value only if this much room is left for a note, such as "down". */
+const NOTE_CHARACTERS = 7;
 
 const plain = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
 
@@ -60,7 +66,10 @@ export function cardValues(
     if (naming === 'version') return plain(label);
     const short = shortValue(value, others, room);
     const pair = `${key} = ${short.text}`;
-    const isPair = naming === 'value only' && value !== undefined && pair.length <= Math.min(room, MAX_PAIR_CHARACTERS);
+    const isPair =
+      naming === 'value only' &&
+      value !== undefined &&
+      pair.length <= Math.min(room - NOTE_CHARACTERS, MAX_PAIR_CHARACTERS);
     return isPair ? { text: pair, parts: [...plain(`${key} = `).parts, ...short.parts] } : short;
   };
   const room = Math.floor(characters / (lines < 2 && stored.length > 0 && hinted.length > 0 ? 2 : 1));
@@ -73,7 +82,9 @@ export function cardValues(
   const replica = isHome && stored.length === 0 ? [plain('no value')] : entries(stored);
   return [
     ...replica.map((short): CardValue => ({ status: naming === 'value only' ? 'stored' : status, short })),
-    ...entries(hinted).map((short): CardValue => ({ status: 'hint', short })),
+    ...entries(hinted).map(
+      (short): CardValue => ({ status: 'hint', short, ...(lines < 2 && replica.length === 0 && { isUnmarked: true }) }),
+    ),
   ];
 }
 
@@ -100,7 +111,7 @@ export function cardNotes(
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && { text: isBrief ? label : text, tone: shown.state === 'live' ? 'warn' : 'bad' },
     role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
-    hint && { text: hintText(hint), tone: 'warn', part: 'hint' },
+    hint && hintNote(hint),
     remainder >= 0 &&
       !hidden.includes('remainder') && {
         text: `hash mod ${ring.tokens.length} = ${remainder}`,
@@ -128,5 +139,9 @@ function roleOf(
   return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
 }
 
-const hintText = ({ owners, count, areKept }: HintAnnotation): string =>
-  `◆ ${count === 1 ? 'hint' : countText(count, 'hint')} for ${nodeListText(owners)}${areKept ? ', kept past expiry' : ''}`;
+function hintNote({ owners, count, areKept }: HintAnnotation): CardNote {
+  const target = `for ${nodeListText(owners)}`;
+  const hints = `${count === 1 ? 'hint' : countText(count, 'hint')} ${target}`;
+  const text = `◆ ${hints}${areKept ? ', kept past expiry' : ''}`;
+  return { text, shorter: [hints, `◆ ${target}`], tone: 'warn', part: 'hint' };
+}

@@ -125,14 +125,18 @@ function arrangeNotes({ node, notes, values }: NodeCardContent, area: CardArea, 
   const lines = rooms.map((): CardNote[] => []);
   let current = 0;
   for (const note of notes) {
-    const fits = (i: number) => cardTextWidth(notesText([...(lines[i] ?? []), note]), 400) <= (rooms[i] ?? 0);
+    const fits = (i: number, text = note.text) =>
+      cardTextWidth(notesText([...(lines[i] ?? []), { ...note, text }]), 400) <= (rooms[i] ?? 0);
     // The key count fills an otherwise empty card, and does not make a card with values taller.
     if (note.isOptional && values.length > 0 && (!fits(current) || area.kind === 'rows')) continue;
     const startsBody = current === 0 && values.length === 0 && note.isOptional === true;
     if ((!fits(current) || startsBody) && current + 1 < rooms.length && (current === 0 || lines[current]?.length))
       current++;
     if (fits(current) || note.tone !== 'plain' || (lines[current]?.length === 0 && area.kind === 'columns'))
-      lines[current]?.push(note);
+      lines[current]?.push({
+        ...note,
+        text: [note.text, ...(note.shorter ?? [])].find((text) => fits(current, text)) ?? note.text,
+      });
   }
   return { heading: lines[0] ?? [], below: lines.slice(1).filter((line) => line.length > 0) };
 }
@@ -160,8 +164,8 @@ const STATUSES = {
   hint: { word: '◆', style: 'border-dashed border-warn bg-warn-soft text-warn' },
 };
 
-const statusWord = ({ status, short }: CardValue): string =>
-  /^(\d+ siblings|no value)$/.test(short.text) && status === 'sibling' ? '' : STATUSES[status].word;
+const statusWord = ({ status, short, isUnmarked }: CardValue): string =>
+  isUnmarked || (/^(\d+ siblings|no value)$/.test(short.text) && status === 'sibling') ? '' : STATUSES[status].word;
 
 /** The width of a value with its frame and status, in px at the default size. */
 export const valueWidth = (value: CardValue): number =>

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
-import { baseHeight, type CardArea } from '../geometry/card-layout';
+import { baseHeight, type CardArea, placeClients } from '../geometry/card-layout';
 import type { Box } from '../geometry/label-placement';
 import { distanceToSegment } from '../geometry/link-hits';
 import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
@@ -43,6 +43,7 @@ export function RingCards({ frame, area, scene, view, annotations, hidden }: Rin
     }),
   );
   const { clients } = annotations;
+  const slots = clientSlots(frame, area, clients);
   return (
     <>
       <CardLines {...{ frame, area, cards, clients }} />
@@ -51,7 +52,7 @@ export function RingCards({ frame, area, scene, view, annotations, hidden }: Rin
           <ClientCard
             key={client.name}
             {...{ client, area }}
-            slot={area.clientSlots[i] ?? area.first}
+            slot={slots[i] ?? area.first}
             isPlain={hidden.includes('quorum')}
           />
         ))}
@@ -66,6 +67,13 @@ export function RingCards({ frame, area, scene, view, annotations, hidden }: Rin
     </>
   );
 }
+
+const clientSlots = ({ layout, points }: RingFrame, area: CardArea, clients: Annotations['clients']) =>
+  placeClients(
+    area,
+    layout.centre,
+    clients.map(({ node }) => points.get(node)),
+  );
 
 /** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
 function fittingValues(view: ClusterView, area: CardArea, scene: RingScene, hidden: readonly string[]) {
@@ -118,7 +126,7 @@ const CardLines = memo(function CardLines({ frame, area, cards, clients }: CardL
         const to = points.get(node);
         // From a row, the arrow would cross the whole ring.
         if (to === undefined || !isCurrent || (isRows && frame.hasBand)) return null;
-        const { path, via, end } = route(frame, anchorOf(area.clientSlots[i] ?? area.first), to);
+        const { path, via, end } = route(frame, anchorOf(clientSlots(frame, area, clients)[i] ?? area.first), to);
         const degrees = (Math.atan2(end.y - via.y, end.x - via.x) * 180) / Math.PI;
         return (
           <g key={name} data-request-arrow={name} data-part="request" stroke="var(--accent)" strokeWidth="1.8">

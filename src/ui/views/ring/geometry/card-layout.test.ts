@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
-import { layoutStage, nodesWithCards, placeCards } from './card-layout';
+import { layoutStage, nodesWithCards, placeCards, placeClients } from './card-layout';
 import { boxesOverlap, distanceToBox, isBoxInside } from './label-placement';
 import { nodePoints } from './ring-geometry';
 
@@ -54,6 +54,21 @@ it('on a laptop, five nodes leave a ring of 420 px, and their cards follow them 
     ['n1', 'n2', 'n3'],
     ['n5', 'n4'],
   ]);
+});
+
+it('with two nodes and two clients, every card is on the side of its node', () => {
+  const nodes = nodesOf(2);
+  const content = { hasBand: false, places: 2, nodeCards: 2, nodesOnLeft: 1, clientCards: 2, toolbarWidth: 0 };
+  const { layout, cards } = layoutStage({ width: 982, height: 385 }, content);
+  if (cards === undefined) throw new Error('no cards');
+  const points = nodePoints(layout, nodes);
+  const [left, right] = points.values();
+  const sides = (boxes: readonly { x: number }[]) => boxes.map(({ x }) => (x < layout.centre.x ? 'left' : 'right'));
+  const slots = [...placeCards(cards, layout, nodes, points).values()];
+  expect(sides(slots)).toEqual(['left', 'right']);
+  expect(sides(placeClients(cards, layout.centre, [right, left]))).toEqual(['right', 'left']);
+  expect(sides(placeClients(cards, layout.centre, [left]))[0]).toBe('left');
+  expect(slots.some((slot) => cards.clientSlots.some((other) => boxesOverlap(slot, other)))).toBe(false);
 });
 
 it('above the controls of a lesson on a phone, a ring of six nodes keeps its labels and cards', () => {

@@ -84,15 +84,18 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   const pitchFor = (lines: number) => (CARD.heading + lines * CARD.line + 4) * scale + GAP;
   const slotsFor = (lines: number) => Math.min(MAX_SLOTS_PER_COLUMN, Math.floor(column / pitchFor(lines)));
   // Best is each card on its node's side. If not all nodes can have a card, fewer and fuller cards say more.
+  const onRight = clientCards > 1 && 2 * nodesOnLeft >= nodeCards ? 1 : 0; // client cards
+  const longest = Math.max(nodesOnLeft + clientCards - onRight, nodeCards - nodesOnLeft + onRight);
   const lines =
-    [MAX_LINES, 2].find((count) => slotsFor(count) >= Math.max(nodesOnLeft + clientCards, nodeCards - nodesOnLeft)) ??
+    [MAX_LINES, 2].find((count) => slotsFor(count) >= longest) ??
     [2, 1].find((count) => 2 * slotsFor(count) >= nodeCards + clientCards) ??
     2;
   const [pitch, slotsPerColumn] = [pitchFor(lines), slotsFor(lines)];
   if (slotsPerColumn < 2) return undefined;
   const x = Math.max(margin, Math.round((width - side) / 2 - cardWidth - 4 * margin));
   const first = { x, y: top + GAP, width: cardWidth, height: pitch - GAP };
-  const clientSlots = stack(first, pitch, clientCards);
+  const right = { ...first, x: width - x - cardWidth };
+  const clientSlots = [...stack(first, pitch, clientCards - onRight), ...stack(right, pitch, onRight)];
   const capacity = 2 * slotsPerColumn - clientCards;
   const cards: CardArea = {
     kind: 'columns',
@@ -161,13 +164,14 @@ export function placeCards(
   points: ReadonlyMap<NodeId, Point>,
 ): ReadonlyMap<NodeId, Box> {
   const { kind, first, pitch, slotsPerColumn, clientSlots } = area;
-  const belowClients = first.y + clientSlots.length * pitch;
+  const clientsAt = (x: number) => clientSlots.filter((slot) => slot.x === x).length;
+  const belowClients = (x: number) => first.y + clientsAt(x) * pitch;
   if (kind === 'rows') {
     const perRow = Math.floor(width / first.width);
     const slotAt = (i: number) => ({
       ...first,
       x: first.x + (i % perRow) * (first.width + GAP / 2),
-      y: belowClients + Math.floor(i / perRow) * pitch,
+      y: belowClients(first.x) + Math.floor(i / perRow) * pitch,
     });
     return new Map(nodes.map((node, i) => [node, slotAt(i)]));
   }
@@ -176,8 +180,10 @@ export function placeCards(
   const offset = (node: NodeId) => Math.round(at(node).x - centre.x);
   const fromRight = nodes.toSorted((a, b) => offset(b) - offset(a) || at(a).y - at(b).y);
   const onRight = fromRight.filter((node) => offset(node) >= 0).length;
-  const split = clamp(onRight, nodes.length - slotsPerColumn + clientSlots.length, slotsPerColumn);
-  const column = (members: readonly NodeId[], x: number, top: number) => {
+  const rightX = width - first.x - first.width;
+  const split = clamp(onRight, nodes.length - slotsPerColumn + clientsAt(first.x), slotsPerColumn - clientsAt(rightX));
+  const column = (members: readonly NodeId[], x: number) => {
+    const top = belowClients(x);
     const sorted = members.toSorted((a, b) => at(a).y - at(b).y);
     const level = sorted.map((node) => at(node).y - baseHeight(area) / 2);
     const last = Math.max(first.y + (slotsPerColumn - 1) * pitch, height - 2 * GAP - pitch);
@@ -187,11 +193,14 @@ export function placeCards(
       return [node, { ...first, x, y: Math.round(y) }];
     });
   };
-  const slots = new Map([
-    ...column(fromRight.slice(0, split), width - first.x - first.width, first.y),
-    ...column(fromRight.slice(split), first.x, belowClients),
-  ]);
+  const slots = new Map([...column(fromRight.slice(0, split), rightX), ...column(fromRight.slice(split), first.x)]);
   return new Map(nodes.map((node) => [node, slots.get(node) ?? first]));
+}
+
+/** Returns a slot for each client, given its node's position. Slots in both columns go by the side of that node. */
+export function placeClients({ clientSlots }: CardArea, centre: Point, nodes: readonly (Point | undefined)[]) {
+  const [a = centre, b = centre] = nodes;
+  return clientSlots[0]?.x !== clientSlots[1]?.x && a.x > b.x ? clientSlots.toReversed() : clientSlots;
 }
 
 /** Returns all `nodes` if they fit, and otherwise the first of `wanted` that do. Both keep the order of `nodes`. */

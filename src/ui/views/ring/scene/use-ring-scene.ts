@@ -194,7 +194,7 @@ export function useRingFrame(
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
     const nodesOnLeft = isAtTokens
       ? facts.ring.tokens.filter(({ token }) => angleOf(token) > Math.PI).length
-      : Math.floor((nodes.length - 1) / 2);
+      : [...evenAngles(nodes).values()].filter((angle) => angle < 0 || angle > Math.PI).length;
     const style = { hasBand, nodeScale: scale, isCompact: compact };
     const { layout, cards } = layoutStage(size, {
       ...style,
