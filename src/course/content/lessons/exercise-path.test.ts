@@ -1,11 +1,12 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
+import { create } from '../../../lab/node-lab';
 import type { PagePart } from '../../exercises/exercise';
 import { referenceAttempt } from '../../grading/solvability';
 import { requireTask } from '../../grading/task';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS } from './chapters';
-import { pathAfterExercise } from './exercise-path';
+import { fallbackNote, pathAfterExercise } from './exercise-path';
 
 const TAUGHT_IN: Readonly<Partial<Record<PagePart, number>>> = {
   mode: 6,
@@ -44,6 +45,19 @@ it.each(EXERCISES)('$name shows the controls that its reference solution uses', 
     writers.size > 1 && 'context',
   ];
   expect(needs).toEqual(expect.arrayContaining(used.filter(Boolean)));
+});
+
+it('defines a fallback and a hint when an exercise before their chapter meets them', async () => {
+  const lab = await create({ r: 1, w: 1 });
+  const noteIn = (name: string) => fallbackNote(name, lab.trace.latest());
+  await lab.put('cart:alice', 'old');
+  expect(noteIn('read-the-past')).toBeUndefined();
+  await lab.partition([['n4']]);
+  await lab.put('cart:alice', 'new', { via: 'n1' });
+  await lab.runFor(1500);
+  expect(noteIn('read-the-past')).toMatch(/^n2 acted as a fallback: it took the place of n4.* hint.*chapter 7/);
+  expect(noteIn('strict-and-stale')).toBeUndefined();
+  await lab.close();
 });
 
 it('shows the whole page if a link changes the settings or the actions', () => {

@@ -1,6 +1,7 @@
 // The exercise card: goal, progressive hints and check result.
 
 import { useEffect, useRef } from 'react';
+import { fallbackNote } from '../../../course/content/lessons/exercise-path';
 import { describeAllowedActions } from '../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
@@ -32,6 +33,7 @@ interface OpenExerciseProps {
 /** While the playhead is in the past, the card shows only the header, the goal and the check result. */
 function OpenExerciseCard({ open }: OpenExerciseProps) {
   const live = useViewSelector((shown) => shown.live);
+  const note = useViewSelector(({ view }) => fallbackNote(open.task.exercise.name, view));
   const card = useRef<HTMLElement>(null);
   const { run, isNew } = open;
   // Focus a newly opened exercise for keyboard and screen-reader users.
@@ -63,6 +65,7 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
       {live && !isSolved && <Hints open={open} />}
       {open.check !== undefined && <CheckOutcome open={open} check={open.check} isBrief={!live} />}
       {live && !isSolved && <ExerciseButtons open={open} />}
+      {note !== undefined && <p className="text-xs text-ink-2">{note}</p>}
       {live && !isSolved && open.solution !== undefined && <SavedSolution {...open.solution} />}
     </aside>
   );
