@@ -110,6 +110,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
     await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
     await button(ring, 'Choose rome').click();
+    await expect(ring.locator('[data-act]')).toHaveAttribute('data-act', 'solved');
     await button(ring, 'Next').click();
     await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
       'href',
@@ -195,4 +196,14 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   await expect(exercise.getByRole('list', { name: 'Hints' })).toBeVisible();
   await expect(embedAt(page, 3).getByRole('alert')).toContainText('There is no lesson “missing”');
   expect(await readStorage()).toEqual(before);
+});
+
+test('an embedded lesson keeps one live region while a move replaces its run', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/?embed#chapter=1');
+  const card = page.getByRole('region', { name: 'Lesson', exact: true });
+  const region = await card.locator('[aria-live]').elementHandle();
+  await page.getByRole('button', { name: 'Store it' }).click();
+  await expect(card).toContainText('keeps the value');
+  expect(await region?.evaluate((element) => element.isConnected && element.textContent)).toContain('keeps the value');
 });

@@ -15,7 +15,7 @@ import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
 import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/sharing/shared-view-state';
-import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer } from '../state/lesson-player';
+import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer, useShownLesson } from '../state/lesson-player';
 import { parseLessonRoute } from '../state/routes';
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
@@ -40,6 +40,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   const error = useOpenEmbedContent(hash);
   const run = useRuns(shownRun);
   const isLoading = useIsLessonLoading();
+  const isLesson = useShownLesson() !== undefined; // its page outlasts its runs, and so keeps its live region
   const link = <FullPageLink hash={hash} />;
   return (
     <PageContext value={PAGE}>
@@ -48,7 +49,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
           {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
         </NoticePage>
       ) : (
-        <LabProvider key={run.id} lab={run.lab}>
+        <LabProvider key={isLesson ? 'lesson' : run.id} lab={run.lab}>
           <EmbedPage link={link} />
         </LabProvider>
       )}

@@ -99,7 +99,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
         {link}
       </footer>
       <EmbedDialogs />
-      <Announcer />
+      {lesson === undefined && <Announcer />}
     </div>
   );
 }
