@@ -2,6 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { zipSync } from 'fflate';
+import { lessonProblem } from '../src/course/lessons/lesson-problem';
+import { demonstrationOf } from '../src/course/lessons/problem-demonstration';
+import { getProblemKind } from '../src/course/problems/kinds/index';
+import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { seriousViolations } from './support/accessibility';
 import { dropFile } from './support/drop-file';
 import { openQuiet, operations } from './support/lab-page';
@@ -39,6 +43,18 @@ async function solveRing(page: Page): Promise<string[]> {
     .sort((a, b) => a.distance - b.distance);
   return [...new Set(clockwise.map(({ node }) => node))].slice(0, n);
 }
+
+test('a demonstration shows only the tables of its problem, and names each version once', async ({ page }) => {
+  const watch = (kind: 'gossip-merge' | 'write-clocks') => {
+    const lesson = demonstrationOf(getProblemKind(kind), lessonProblem({ kind, seeds: [1] }, 0));
+    return page.goto(`/#${encodeLessonLink(JSON.stringify(lesson))}`);
+  };
+  await watch('gossip-merge');
+  await expect(page.getByRole('rowheader')).toHaveText(['A', 'B']);
+  await watch('write-clocks');
+  await expect(page.locator('[data-version]').getByText('D1')).toHaveCount(1);
+  await expect(page.getByText('D1 (D1)')).toHaveCount(0);
+});
 
 test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
   await page.goto('/#lessons');

@@ -114,7 +114,10 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
         {rows.map((pairs) => {
           const believer = pairs[0]?.[0];
           return (
-            <tr key={believer} data-believer={detail === 'column' ? undefined : believer}>
+            <tr
+              key={believer}
+              {...(detail !== 'column' && { 'data-believer': believer, 'data-part': `row:${believer}` })}
+            >
               {detail !== 'column' && believer !== undefined && (
                 <th scope="row" title={believer} className="truncate text-left font-semibold">
                   <NodeName node={believer} />

@@ -62,6 +62,7 @@ export function VersionBox({
   const hidden = useContext(HiddenParts) ?? [];
   const isNeutral = hidden.includes('status');
   const isPlain = hidden.includes('label') && hidden.includes('clock');
+  const hasValue = version.value !== undefined && (value.text !== version.label || hidden.includes('label'));
   const status = model.statusOf(version);
   const description = [
     isPlain
@@ -106,7 +107,7 @@ export function VersionBox({
       )}
       <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
         {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
-        {version.value !== undefined && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
+        {hasValue && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
       </span>
     </button>
   );

@@ -70,7 +70,8 @@ export function labelsWithValue(key: KeyView, ids: readonly string[]): string {
   const text = version && valuePreviewText(version.value);
   if (version === undefined || text === undefined || text.length > 7 || /^[[{]/.test(text))
     return shortLabels(key, ids);
-  return `${version.label} (${shortValueText(version.value, 16, valuesOf(key))})`;
+  const value = shortValueText(version.value, 16, valuesOf(key));
+  return value === version.label ? value : `${version.label} (${value})`;
 }
 
 /** Returns CSS variables that scale an element's spacing and text sizes by `unit`. */

@@ -59,7 +59,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
   const show = {
     stage: 'gossip',
     node: 'A',
-    hide: ['network', 'detector', 'plot', 'headline', 'caption'],
+    hide: ['network', 'detector', 'plot', 'headline', 'caption', ...names.slice(1).map((name) => `row:${name}`)],
     highlight: ['by:A'],
   };
   return {
@@ -128,7 +128,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
     steps: [
       {
         setup: setupOf(peers),
-        say: 'Row A is A’s table, and row B is what B will send. To set this up, all other gossip was blocked, so ignore rows C, D and E.',
+        say: 'Row A is A’s table, and row B is what B will send. All other gossip is blocked, so B has not heard from A.',
         show,
       },
       {
