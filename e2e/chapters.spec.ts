@@ -290,6 +290,43 @@ test('on a phone, a card keeps off its node’s links, and the deepest Merkle tr
   await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
 });
 
+test('on a small phone, a step’s text and what it asks about are in view together', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const expectInView = async (...texts: readonly (string | RegExp)[]) => {
+    for (const text of texts) await expect(page.getByText(text).last()).toBeInViewport({ ratio: 0.99 });
+  };
+  await page.goto('/#chapter=13/4');
+  await expectInView('Your turn', 'Lost disk:', 'Open the shop');
+  await page.goto('/#chapter=7/5');
+  await button(page, 'Put').click();
+  await button(page, 'Show the result').click();
+  await expectInView('Not yet.', '5 / 5', 'Your turn', 'Give a tip');
+  await page.goto('/#chapter=7/3');
+  const note = page.locator('[data-card=n4]').getByText('hint for n3');
+  await expect.poll(() => note.evaluate(({ parentElement: box }) => box && box.scrollWidth - box.clientWidth)).toBe(0);
+  await page.goto('/#chapter=12/5');
+  await card(page).getByRole('radio').first().click();
+  await button(page, 'Get “kite”').click();
+  await expectInView('Incorrect.', '5 / 7', /no block read/);
+  await page.goto('/#chapter=10/1');
+  await button(page, 'Run two turns').click();
+  await expect(card(page)).toContainText('second-hand');
+  const { y = 0, height = 0 } = (await page.locator('[data-link="n3>n4"]').boundingBox()) ?? {};
+  expect(y + height).toBeLessThan(await topOf(page, '[data-node=n4] circle'));
+});
+
+test('a node keeps its place between a step with controls and one without', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#chapter=5/1');
+  const place = () => topOf(page, '[data-node=n2] [data-disc]');
+  await expect(button(page, 'Put price = 12')).toBeVisible();
+  const before = await place();
+  await page.goto('/#chapter=5/2');
+  await expect(button(page, 'Get the price')).toBeVisible();
+  await expect.poll(place).toBeCloseTo(before, 0);
+});
+
 const BOTH_WAYS = [1, 10, 13];
 
 for (const hasTouch of [false, true])

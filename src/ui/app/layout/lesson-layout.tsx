@@ -22,6 +22,7 @@ import { CourseCard } from './course-card';
 
 const MIN_COLUMN_WIDTH_PX = 1000;
 const MIN_SPLIT_WIDTH_PX = 600;
+const NODE_STAGES = ['ring', 'gossip', 'system'];
 
 interface LessonLayoutProps {
   readonly lesson: ActiveLesson;
@@ -33,14 +34,22 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const [frame, size] = useSize<HTMLDivElement>();
   const width = size?.width ?? window.innerWidth;
   const scene = currentScene(lesson);
-  const { ask, task, problem, captions = [] } = lesson.story.steps[lesson.step] ?? {};
-  // A task has no captions until the first move, but the diagram must not shift then.
-  const hasCaptions =
-    !lesson.autoplay && (captions.length > 0 || (task !== undefined && !scene.hide?.includes('caption')));
+  const { steps } = lesson.story;
+  const { ask, task, problem, captions = [] } = steps[lesson.step] ?? {};
   const beside = visibleComparisonRuns(lesson);
   const isCompared = beside.length > 0;
   const hasColumn =
     problem === undefined && captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
+  // A node must keep its place, so a diagram of nodes leaves room for the captions and controls of its other steps.
+  const alike = steps.filter(
+    (step, i) =>
+      i === lesson.step ||
+      (hasColumn && NODE_STAGES.includes(scene.stage) && (step.show?.stage ?? 'ring') === scene.stage),
+  );
+  // A task has no captions until the first move.
+  const hasCaptions =
+    !lesson.autoplay &&
+    alike.some((step) => step.captions?.length || (step.task && !step.show?.hide?.includes('caption')));
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
@@ -53,7 +62,12 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
   // Feedback must not move the diagram while the learner is tapping it.
-  const cardHeight = task !== undefined && isNarrow ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
+  const cardHeight =
+    task !== undefined && isNarrow && scene.stage !== 'day'
+      ? 'h-[36%]'
+      : ask !== undefined
+        ? 'max-h-[55%]'
+        : 'max-h-[45%]';
   const cardClass = captionClass ?? (hasColumn ? 'course-column' : `${cardHeight} border-b border-line`);
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
   return (
@@ -73,7 +87,11 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
             {hasCaptions && <LessonCaption captions={captions} />}
-            {task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />}
+            {alike.some((step) => step.task) && (
+              <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>
+                {task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />}
+              </div>
+            )}
             {scene.panels.includes('timeline') && (
               <div className="h-44 max-h-[35%] shrink-0 border-t border-line">
                 <TimelineDiagram />

@@ -70,8 +70,12 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
     ['Median latency', latencyMs, BUDGET.latencyMs, ' ms'],
   ] as const;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it
-    <div data-diagram="day" tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-2 overflow-y-auto p-2 @xl:p-3">
+    <div
+      data-diagram="day"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it
+      tabIndex={0}
+      className="flex min-h-0 flex-1 flex-col gap-1 overflow-y-auto p-1.5 @xl:gap-2 @xl:p-3"
+    >
       <dl className="grid grid-cols-5 gap-1 text-center leading-tight @xl:gap-2">
         {tiles.map(([name, value, limit, unit]) => (
           <div
@@ -80,7 +84,9 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
             className={`rounded-lg border p-1 ${hasRun && value > limit ? 'border-bad bg-bad-soft text-bad' : hasRun && at >= to ? 'border-ok bg-ok-soft text-ok' : 'border-line bg-panel'}`}
           >
             <dt className="text-xs leading-tight @xl:text-sm">{name}</dt>
-            <dd className="font-semibold tabular-nums @xl:text-xl">{hasRun ? `${value}${unit}` : '–'}</dd>
+            <dd className={`font-semibold tabular-nums @xl:text-xl ${hasRun ? '' : '@max-xl:hidden'}`}>
+              {hasRun ? `${value}${unit}` : '–'}
+            </dd>
             <dd className="text-xs">{limit === 0 ? 'goal 0' : `≤ ${limit}${unit}`}</dd>
           </div>
         ))}
@@ -89,9 +95,9 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
         {PERIODS.map(({ title, plan }, i) => (
           <li
             key={title}
-            className={`rounded-lg border bg-panel p-2 ${lesson.phase === 'playing' && periodAt(at) === i ? 'border-accent' : 'border-line'}`}
+            className={`rounded-lg border bg-panel px-1.5 @max-xl:text-xs @xl:p-2 ${lesson.phase === 'playing' && periodAt(at) === i ? 'border-accent' : 'border-line'}`}
           >
-            <p className="mb-1 leading-snug @xl:min-h-32 @3xl:text-[0.9375rem]">
+            <p className="my-0.5 leading-snug @xl:mt-0 @xl:mb-1 @xl:min-h-32 @3xl:text-[0.9375rem]">
               <strong className="font-semibold @xl:block @xl:text-base">
                 {i + 1}. {title}:
               </strong>{' '}
@@ -107,7 +113,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
                   disabled={lesson.phase !== 'finished'}
                   title="Open this moment in the story"
                   onClick={() => openMoment({ result, request, at: moment })}
-                  className={`mt-1 flex min-h-6.5 w-full items-center justify-between gap-1 rounded-md border px-1.5 text-left text-xs hover:border-ink-2 ${RESULTS[result][1]}`}
+                  className={`my-1 flex min-h-6.5 w-full items-center justify-between gap-1 rounded-md border px-1.5 text-left text-xs hover:border-ink-2 ${RESULTS[result][1]}`}
                 >
                   {request.client}: {request.op} {request.key}
                   <strong className="shrink-0 font-semibold">{RESULTS[result][0]} ›</strong>
@@ -116,7 +122,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
           </li>
         ))}
       </ol>
-      <p className="text-center text-ink-2">
+      <p className="text-center text-ink-2 @max-xl:text-xs">
         An order is rejected if a customer’s get or put fails. A round trip takes up to 42 ms, but 80 ms to distant n4,
         the price’s fourth replica.
       </p>

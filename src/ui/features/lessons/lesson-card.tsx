@@ -21,6 +21,7 @@ import {
   mustAnswer,
   replayStep,
   selectAnswer,
+  showSolution,
   toggleSlowPlayback,
   useLessonPlayer,
 } from '../../state/lesson-player';
@@ -34,7 +35,7 @@ import { LessonFooter } from './lesson-footer';
 import { LessonObjective } from './lesson-objective';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
-import { TaskCard } from './task-card';
+import { shownVerdict, TaskCard } from './task-card';
 
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
 
@@ -46,6 +47,9 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const chapter = chapterOf(lesson);
   const back = parseBackRoute(lesson.hash);
   const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
+  const [hints, setHints] = useState({ of: '', count: 0 });
+  const place = `${story.name}/${step}`;
+  const hintCount = hints.of === place ? hints.count : 0;
   return (
     <section
       aria-label="Lesson"
@@ -85,9 +89,16 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
             : narration && 'mt-2 shrink-0 space-y-2 in-[.course-column]:mt-3 in-[.course-column]:min-h-48'
         }
       >
-        {narration !== undefined && <StepContent key={step} lesson={lesson} narration={narration} />}
+        {narration !== undefined && <StepContent key={step} {...{ lesson, narration, hintCount }} />}
       </div>
-      {narration === undefined ? <LessonEnd lesson={lesson} /> : <StepFooter lesson={lesson} narration={narration} />}
+      {narration === undefined ? (
+        <LessonEnd lesson={lesson} />
+      ) : (
+        <StepFooter
+          {...{ lesson, narration, hintCount }}
+          onHint={() => setHints({ of: place, count: hintCount + 1 })}
+        />
+      )}
     </section>
   );
 }
@@ -133,6 +144,8 @@ const STEP_TEXT =
 interface StepContentProps {
   readonly lesson: ActiveLesson;
   readonly narration: ActiveLesson['story']['steps'][number];
+  /** The number of the task's hints that are shown. */
+  readonly hintCount: number;
 }
 
 function StepText({ narration: { say, more, show, spans } }: Pick<StepContentProps, 'narration'>) {
@@ -161,7 +174,7 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
   );
 }
 
-function MainButton({ lesson, narration: { ask, task } }: StepContentProps) {
+function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps, 'hintCount'>) {
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
   const { phase, isLoading } = lesson;
   const isOpen = phase !== 'playing' && hasOpenTask(lesson);
@@ -183,7 +196,7 @@ function MainButton({ lesson, narration: { ask, task } }: StepContentProps) {
   );
 }
 
-function StepContent({ lesson, narration }: StepContentProps) {
+function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   const { step, phase, answers } = lesson;
   const { ask, task, problem } = narration;
   const chosen = answers.get(step);
@@ -197,9 +210,7 @@ function StepContent({ lesson, narration }: StepContentProps) {
   if (task !== undefined)
     return (
       <div className={STEP_TEXT}>
-        <TaskCard lesson={lesson} task={task}>
-          {text}
-        </TaskCard>
+        <TaskCard {...{ lesson, task, hintCount }}>{text}</TaskCard>
       </div>
     );
   const isAnswered = phase === 'finished';
@@ -227,13 +238,38 @@ function StepContent({ lesson, narration }: StepContentProps) {
   );
 }
 
-function StepFooter({ lesson, narration }: StepContentProps) {
+const HELP_BUTTON = 'max-sm:px-1.5 max-sm:text-xs';
+
+function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps & { readonly onHint: () => void }) {
   const { step, phase } = lesson;
   const { task, problem } = narration;
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
   return (
     <LessonFooter>
-      <div className="mr-auto flex items-center gap-2.5">
+      {needsHelp && (
+        <div className="flex items-center gap-2 text-sm max-sm:mr-auto max-sm:gap-1.5 in-[.course-column]:order-last in-[.course-column]:basis-full">
+          {hintCount < task.hints.length && (
+            <Button className={HELP_BUTTON} onClick={onHint}>
+              Give a tip
+            </Button>
+          )}
+          <Button className={HELP_BUTTON} disabled={lesson.isLoading} onClick={showSolution}>
+            Show me
+          </Button>
+          {task.isChecked && !currentAttempt(lesson).wasMet && (
+            <Button
+              look="link"
+              className="ml-auto max-sm:text-xs max-sm:disabled:hidden"
+              disabled={phase === 'playing'}
+              onClick={continueLesson}
+            >
+              Skip the task
+            </Button>
+          )}
+        </div>
+      )}
+      <div className={`mr-auto flex items-center gap-2.5 ${needsHelp ? 'max-sm:hidden' : ''}`}>
         {lesson.hash === DEMO_ROUTE ? (
           <>
             <AutoplaySwitch lesson={lesson} />

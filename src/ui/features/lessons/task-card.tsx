@@ -1,23 +1,25 @@
 // The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
 import { Check } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../course/lessons/narrate-task';
-import { Button } from '../../components/button';
 import { currentAttempt } from '../../state/lesson-attempt';
-import { type ActiveLesson, continueLesson, showSolution } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../state/lesson-player';
 
 interface TaskCardProps {
   readonly lesson: ActiveLesson;
   readonly task: NarratedTask;
+  readonly hintCount: number;
   /** The step's text, which is shown once the goal is met. */
   readonly children: ReactNode;
 }
 
-export function TaskCard({ lesson, task, children }: TaskCardProps) {
+export const shownVerdict = ({ phase, isLoading }: ActiveLesson, task: NarratedTask) =>
+  phase === 'finished' && !isLoading ? task.verdict : undefined;
+
+export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
   const { prompt, hints, isChecked } = task;
-  const [hintCount, setHintCount] = useState(0);
-  const { wasShown, wasMet } = currentAttempt(lesson);
-  const verdict = lesson.phase === 'finished' && !lesson.isLoading ? task.verdict : undefined;
+  const { wasShown } = currentAttempt(lesson);
+  const verdict = shownVerdict(lesson, task);
   const state = verdict === undefined ? 'open' : !verdict.isMet ? 'missed' : wasShown ? 'shown' : 'solved';
   const feedback = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -26,15 +28,23 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
   }, [verdict, hintCount]);
   return (
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
-      <p className={verdict?.isMet ? 'text-[0.875em] text-ink-2 max-sm:hidden' : 'font-semibold'}>
+      <p
+        className={
+          verdict?.isMet
+            ? 'text-[0.875em] text-ink-2 max-sm:hidden'
+            : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
+        }
+      >
         {isChecked && (
-          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline">Your turn </span>
+          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline max-sm:text-[1em]">
+            Your turn{' '}
+          </span>
         )}
         {prompt}
       </p>
       <div ref={feedback}>
         {verdict?.isMet === false && (
-          <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em]">
+          <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em] max-sm:px-2 max-sm:py-1">
             <strong className="font-semibold text-warn">Not yet.</strong> {verdict.text}
           </p>
         )}
@@ -46,26 +56,11 @@ export function TaskCard({ lesson, task, children }: TaskCardProps) {
         )}
         {verdict?.isMet && children}
       </div>
-      {!verdict?.isMet && (
-        <>
-          <div className="space-y-1 text-[0.9em] text-ink-2 empty:hidden">
-            {hints.slice(0, hintCount).map((hint) => (
-              <p key={hint}>Tip: {hint}</p>
-            ))}
-          </div>
-          <div className="flex gap-2 text-sm">
-            {hintCount < hints.length && <Button onClick={() => setHintCount(hintCount + 1)}>Give a tip</Button>}
-            <Button disabled={lesson.isLoading} onClick={showSolution}>
-              Show me
-            </Button>
-            {isChecked && !wasMet && (
-              <Button look="link" className="ml-auto" disabled={lesson.phase === 'playing'} onClick={continueLesson}>
-                Skip the task
-              </Button>
-            )}
-          </div>
-        </>
-      )}
+      {hints.slice(0, verdict?.isMet ? 0 : hintCount).map((hint) => (
+        <p key={hint} className="text-[0.9em] text-ink-2">
+          Tip: {hint}
+        </p>
+      ))}
     </div>
   );
 }

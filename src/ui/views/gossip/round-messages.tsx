@@ -91,9 +91,8 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
         );
       })}
       {drawn
-        .map(({ flight }) => flight)
-        .toSorted((a, b) => Number(a === followed) - Number(b === followed))
-        .map((flight) => (
+        .toSorted((a, b) => Number(a.flight === followed) - Number(b.flight === followed))
+        .map(({ flight, path }) => (
           <g
             key={flight.id}
             data-message={flight.type}
@@ -108,7 +107,7 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
             ) : round.kind === 'confirmation' ? (
               <Pill text={textOf(flight)} tone={toneOf(flight)} />
             ) : flight === followed ? (
-              <CounterCard counters={countersOf(trace, state, round)} changed={flight.changed} />
+              <CounterCard counters={countersOf(trace, state, round)} {...{ layout, path }} changed={flight.changed} />
             ) : (
               flight.end === undefined && <circle r="4" fill="var(--accent)" />
             )}
@@ -188,17 +187,21 @@ function Pill({ text, tone }: { readonly text: string; readonly tone: Tone }) {
 interface CounterCardProps {
   readonly counters: ReadonlyMap<NodeId, Counter>;
   readonly changed: ReadonlyMap<NodeId, Counter>;
+  readonly layout: NetworkLayout;
+  readonly path: LinkPath;
 }
 
 /** The sender's table, one column for each node. After arrival, the counters that were news are marked. */
-function CounterCard({ counters, changed }: CounterCardProps) {
+function CounterCard({ counters, changed, layout, path }: CounterCardProps) {
   const columns = [...counters].map(([node, counter]) => {
     const name = truncateMiddle(node, 4);
     return { node, name, counter, width: Math.max(textWidth(name), textWidth(String(counter), 700)) + 8 };
   });
   const total = columns.reduce((sum, { width }) => sum + width, 0);
+  // A card that is wider than its link would cover both nodes, so it moves off the link, towards the centre.
+  const shift = total + 8 > path.length ? (layout.radius + 22) * (path.at(0).y > layout.height / 2 ? -1 : 1) : 0;
   return (
-    <>
+    <g transform={`translate(0 ${path.at(0).y === path.at(1).y ? shift : 0})`}>
       <rect x={-total / 2 - 4} y="-19" width={total + 8} height="38" rx="7" fill="var(--accent)" />
       {columns.map(({ node, name, counter, width }, i) => {
         const x = columns.slice(0, i).reduce((sum, column) => sum + column.width, (width - total) / 2);
@@ -217,6 +220,6 @@ function CounterCard({ counters, changed }: CounterCardProps) {
           </g>
         );
       })}
-    </>
+    </g>
   );
 }

@@ -152,7 +152,7 @@ function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
   return (
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
       {size !== 'featured' ? (
-        <p className="text-ink-2">
+        <p className="text-ink-2 max-sm:in-[.lesson-stage]:hidden">
           Bloom filter<span data-part="numbers"> of block {block}</span>
         </p>
       ) : (
