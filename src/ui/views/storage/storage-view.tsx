@@ -211,7 +211,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
     void get(undefined, key, { via: node });
   };
   return (
-    <div data-controls="" data-optional="" className="mt-2">
+    <div data-controls="" data-optional="" className={`bg-stage pt-2 ${showsDetails ? '' : 'sticky bottom-0 pb-1'}`}>
       <div className="flex flex-wrap gap-2">
         {stored !== undefined && (
           <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
