@@ -36,6 +36,7 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
   const errors: string[] = [];
   const check = (holds: boolean, what: string) => holds || errors.push(`${what}: ${text}`);
   check(text.split(/\s+/).length <= 20, 'too long');
+  check(!text.endsWith('…'), 'cut off');
   check(!/undefined|NaN|\blab\b|\bD\d/.test(text), 'not in plain words');
   check(last.at === beat.at, 'time');
 

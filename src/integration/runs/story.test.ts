@@ -305,3 +305,20 @@ it('keeps to 20 words with long keys and values', async () => {
   expect(story.length).toBeGreaterThan(8);
   expect(story.filter((text) => text.split(' ').length > 20)).toEqual([]);
 });
+
+it('finishes the sentence when a read repairs all three replicas', async () => {
+  const story = await narrate(
+    async (lab) => {
+      await lab.partition([['n1'], ['n2']]);
+      for (const via of ['n1', 'n2', 'n5']) await lab.client(`client of ${via}`).put('cart', via, { via });
+      await lab.runFor(500);
+      await lab.heal();
+      await lab.get('cart', { via: 'n1' });
+      await lab.runFor(200);
+    },
+    { settings: { w: 1, hintedHandoff: false, antiEntropy: false } },
+  );
+  expect(story.filter((text) => text.includes('each lack a sibling'))).toEqual([
+    expect.stringMatching(/sends them the merged versions \(read repair\)\.$/),
+  ]);
+});

@@ -193,6 +193,7 @@ export class RepairBeats {
         ? [`The read found that ${to} ${finding}, with only ${held}, ${repair}`]
         : []),
       `The read found that ${nodesText(stale)} ${had === undefined ? 'may be stale' : finding}, ${repair}`,
+      `${nodesText(stale)} ${had === undefined ? 'may be stale' : finding}, ${repair}`,
     ];
     const nodes = [...new Set([node, ...stale])];
     this.list.extend(earlier, {

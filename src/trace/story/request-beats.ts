@@ -420,7 +420,10 @@ function replicationText(request: StoryRequest, node: NodeId, others: string, ke
   const { write, needed } = request;
   if (write === undefined)
     return request.counted >= needed
-      ? [`${node} also sends the newest version of ${key} to ${others}, without waiting: a majority already has it.`]
+      ? [
+          `${node} also sends the newest version of ${key} to ${others}, without waiting: a majority already has it.`,
+          `${node} also sends the newest version to ${others}, without waiting: a majority has it.`,
+        ]
       : [`${node} sends the newest version of ${key} to ${others} before it responds.`];
   if (write.keeps !== undefined)
     return [

@@ -11,7 +11,7 @@ export function GuaranteeSlot({ isOverRing = false }: { readonly isOverRing?: bo
   if (useIsFirstScreen() || !isShown) return null;
   return (
     <div
-      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0'}`}
+      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0'}`}
     >
       <GuaranteeIndicator />
     </div>

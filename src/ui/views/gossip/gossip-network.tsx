@@ -141,8 +141,8 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
   const condition = isDown ? 'down' : own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
   const tone = isDown ? 'bad' : condition === undefined ? (isActing ? 'accent' : undefined) : 'warn';
   const colour = `var(--${tone ?? 'ink'})`;
+  const fill = tone === undefined ? 'var(--panel)' : `var(--${tone}-soft)`;
   const isLarge = radius >= 31;
-  const status = condition ?? (isLarge ? `heartbeat ${entries?.get(node)?.heartbeat ?? 0}` : undefined);
   const nameLength = Math.min(table.width > 150 ? 6 : 3, Math.max(...nodes.map(({ length }) => length)));
   return (
     <>
@@ -150,16 +150,16 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
         <title>{node}</title>
         <circle
           r={radius}
-          fill={tone === undefined ? 'var(--panel)' : `var(--${tone}-soft)`}
+          fill={fill}
           stroke={colour}
           strokeWidth={isActing ? 2.5 : 1.5}
           strokeDasharray={isDown ? '4 3' : undefined}
         />
-        <text y={status === undefined ? 4.5 : -1} fontSize={isLarge ? 16 : 14} fontWeight="650" fill={colour}>
+        <text y={condition === undefined ? 4.5 : -1} fontSize={isLarge ? 16 : 14} fontWeight="650" fill={colour}>
           {truncateMiddle(node, Math.floor(radius / 4.5))}
         </text>
-        <text y={isLarge ? 13 : 10} fontSize={status !== undefined && status.length > 11 ? 9 : 10} fill={colour}>
-          {status}
+        <text y={isLarge ? 14 : 11} fill={colour} {...HALO} stroke={fill} strokeWidth={3}>
+          {condition}
         </text>
       </g>
       {!isDown && (

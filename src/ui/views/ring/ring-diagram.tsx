@@ -1,6 +1,6 @@
 // The interactive ring diagram: token ownership, node and link status, in-flight messages and the selected key's
 // preference list.
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { shortKey } from '../../../trace/text/short-value';
@@ -37,8 +37,17 @@ export function RingDiagram({ compact = false }: { readonly compact?: boolean })
   const { scale } = useTheme();
   const frame = useRingFrame(size, view, scale, compact);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode);
+  // Nodes, links and cards glide when a partition regroups them, but must follow a resized ring at once.
+  const [settledSize, setSettledSize] = useState(size);
+  useEffect(() => {
+    const request = requestAnimationFrame(() => setSettledSize(size)); // React commits this after the frame is drawn
+    return () => cancelAnimationFrame(request);
+  }, [size]);
   return (
-    <div data-diagram="ring" className="flex h-full min-h-0 w-full flex-col">
+    <div
+      data-diagram="ring"
+      className={`flex h-full min-h-0 w-full flex-col ${size === settledSize ? '' : '**:transition-none!'}`}
+    >
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
         {frame !== undefined && scene !== undefined && (
           <RingLayers frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />

@@ -166,8 +166,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
       !involved.has(node);
     return (
       <RingNode
-        // A resized ring starts afresh, so that its nodes do not glide.
-        key={`${node} ${layout.width} ${layout.height}`}
+        key={node}
         node={node}
         index={frame.hasBand && !hidden.includes('owners') ? frame.indexOf(node) : undefined}
         patterns={patterns}
