@@ -15,10 +15,7 @@ export interface ResolvedTheme {
   readonly ok: string;
   readonly warn: string;
   readonly bad: string;
-  readonly accentInk: string;
-  readonly okSoft: string;
   readonly warnSoft: string;
-  readonly badSoft: string;
   readonly sans: string;
 }
 
@@ -43,10 +40,7 @@ function readTheme(): ResolvedTheme {
     ok: cssVariable('--ok'),
     warn: cssVariable('--warn'),
     bad: cssVariable('--bad'),
-    accentInk: cssVariable('--accent-ink'),
-    okSoft: cssVariable('--ok-soft'),
     warnSoft: cssVariable('--warn-soft'),
-    badSoft: cssVariable('--bad-soft'),
     sans: cssVariable('--font-sans') || 'sans-serif',
   };
 }
