@@ -1,6 +1,6 @@
 // Completing an exercise from start to finish, by touch on a phone and by keyboard.
 import type { Page } from '@playwright/test';
-import { client, clientTab, inPage, operations, ringNode, viewTab } from './support/lab-page';
+import { client, clientTab, inPage, nodeRow, operations, ringNode, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
@@ -38,6 +38,31 @@ test.describe('on a phone', () => {
       /3 commands.*Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink","cup"\] and \["pen"\]/,
     );
   });
+});
+
+test('an exercise hides the user’s cluster while it starts, and then the buttons of forbidden actions', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const power = nodeRow(page, 'n1').getByRole('button', { name: 'Kill n1' });
+  await page.goto('/#exercise=bring-it-home');
+  await expect(power).toBeVisible();
+  await expect(button('Partition')).toBeVisible();
+  await expect(button('Add node')).toHaveCount(0);
+  await page.goto('/#cluster');
+  await expect(card(page)).toHaveCount(0);
+  const headings = await page.evaluateHandle(() => {
+    const seen = new Set<string | undefined>();
+    const observer = new MutationObserver(() => seen.add(document.querySelector('h1')?.textContent));
+    observer.observe(document.body, { childList: true, subtree: true });
+    return seen;
+  });
+  await page.goto('/#exercise=bring-it-home&allow=cut');
+  await expect(card(page)).toBeVisible();
+  expect(await headings.evaluate((seen) => [...seen])).toContain('Starting the exercise');
+  await expect(button('Partition')).toBeVisible();
+  await expect(nodeRow(page, 'n1')).toBeVisible();
+  await expect(power).toHaveCount(0);
 });
 
 test('an exercise can be completed by keyboard, and disallowed actions show a reason', async ({ page }) => {

@@ -1,6 +1,7 @@
 // Root component. Chooses the page from the route and the lab's state: starting, open, locked by another tab, or failed
 // to start.
 
+import { Loader } from 'lucide-react';
 import { useEffect } from 'react';
 import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
@@ -12,9 +13,10 @@ import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/file-import/drop-handler';
-import { LessonLoadingPage } from '../features/lessons/lesson-loading-page';
+import { useIsExercise } from '../state/exercise-state';
 import { useIsLessonLoading, useShownLesson } from '../state/lesson-player';
 import { parseTeacherRoute, useRoute } from '../state/routes';
+import { useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
@@ -45,10 +47,13 @@ export function App() {
   const route = useRoute();
   const opensLesson = useIsLessonLoading();
   const isLesson = useShownLesson() !== undefined;
-  const isCluster = route.is === 'cluster' && !opensLesson;
+  const isExercise = useIsExercise(); // a restart keeps the exercise in view
+  const opensExercise = useRuns(({ opening }) => opening?.activity === 'exercise') && !isExercise;
+  const isCluster = route.is === 'cluster' && !opensLesson && !opensExercise;
   return (
     <PageContext value={page}>
-      {opensLesson && <LessonLoadingPage />}
+      {opensLesson && <StartingPage what="lesson" />}
+      {opensExercise && route.is === 'cluster' && <StartingPage what="exercise" />}
       {route.is === 'course' && !opensLesson && <CoursePage />}
       {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
       {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
@@ -77,6 +82,17 @@ export function App() {
       <ChunkError />
       <DropHandler />
     </PageContext>
+  );
+}
+
+/** Hides the user's own cluster, so that the first clicks cannot go to it. */
+function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
+  useRemovePlaceholder();
+  const progress = what === 'exercise' ? <ReplayProgress /> : <Loader aria-hidden size="1rem" className="text-ink-2" />;
+  return (
+    <NoticePage title={`Starting the ${what}`} actions={progress}>
+      <p>The {what} uses a separate cluster. Yours is not changed.</p>
+    </NoticePage>
   );
 }
 

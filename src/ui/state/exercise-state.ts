@@ -1,7 +1,7 @@
 // State of the active exercise. Only one exercise is open at a time, in its own run next to the main cluster.
 import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
-import type { GoalResult, PagePart } from '../../course/exercises/exercise';
+import type { Action, GoalResult, PagePart } from '../../course/exercises/exercise';
 import type { StartedTask, StudentWork } from '../../course/grading/attempt';
 import type { Grade } from '../../course/grading/grading';
 import { useRuns } from './runs';
@@ -55,6 +55,10 @@ export const useIsExercise = (): boolean => useShownExercise() !== undefined;
 /** Whether the page shows this part. An exercise leaves out those that it does not need. */
 export const useShowsPart = (part: PagePart): boolean =>
   useShownExercise()?.task.exercise.needs?.includes(part) ?? true;
+
+/** Whether the user may take this action. An exercise leaves out the controls of those that it forbids. */
+export const useAllows = (action: Action): boolean =>
+  useShownExercise()?.task.exercise.actions.includes(action) ?? true;
 
 /** Whether the assignment link hides the cluster's settings. */
 export const useAreSettingsHidden = (): boolean => useShownExercise()?.task.hides.includes('settings') === true;

@@ -8,7 +8,7 @@ import { Logo } from '../../components/logo';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/settings/settings-chip';
-import { useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
+import { useAllows, useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
 import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog, parseStage, STAGE_NAMES, STAGES, showTab, useUiStore } from '../../state/ui-store';
 import type { Screen } from '../../state/use-screen';
@@ -26,7 +26,7 @@ export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly
   const isDesk = screen === 'desk';
   // A phone has room for the steppers or the guarantees. The steppers go with the full client form.
   const isPhoneStage = useUiStore((ui) => ui.phoneTab === 'ring') && isPhone;
-  const isAllowed = useShownExercise()?.task.exercise.actions.includes('quorum') ?? true;
+  const isAllowed = useAllows('quorum');
   const hasSteppers = !useAreSettingsHidden() && isAllowed && !isFirstScreen && !isPhoneStage;
   return (
     <header

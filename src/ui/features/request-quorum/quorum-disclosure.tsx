@@ -3,7 +3,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { lazyComponent } from '../../browser/lazy-component';
-import { useShownExercise } from '../../state/exercise-state';
+import { useAllows } from '../../state/exercise-state';
 import type { LevelFieldsProps } from './level-fields';
 
 const QuorumLevelFields = lazyComponent(async () => (await import('./level-fields')).QuorumLevelFields);
@@ -11,7 +11,7 @@ const QuorumLevelFields = lazyComponent(async () => (await import('./level-field
 export function QuorumDisclosure({ quorum, onChange }: LevelFieldsProps) {
   const [isOpen, setOpen] = useState(false);
   const levels = quorumOptionsText(quorum);
-  const isAllowed = useShownExercise()?.task.exercise.actions.includes('quorum') ?? true;
+  const isAllowed = useAllows('quorum');
   if (!isAllowed && levels === '') return null;
   const Chevron = isOpen ? ChevronDown : ChevronRight;
   return (

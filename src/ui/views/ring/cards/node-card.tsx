@@ -9,6 +9,7 @@ import { Popover } from '../../../components/popover';
 import { WholeValue } from '../../../components/whole-value';
 import { useActions, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
+import { useAllows } from '../../../state/exercise-state';
 import { useUiStore } from '../../../state/ui-store';
 import type { CardArea } from '../geometry/card-layout';
 import type { Box } from '../geometry/label-placement';
@@ -41,6 +42,7 @@ export const NodeCard = memo(function NodeCard({ content, area, controls }: Node
   const { node, slot, colour, isLive, values } = content;
   const { toggleNode } = useActions();
   const canAct = useCanAct();
+  const mayKill = useAllows('kill');
   const isSelected = useUiStore((ui) => ui.selectedNode === node);
   const isRow = area.kind === 'rows';
   const { heading, below } = arrangeNotes(content, area, BUTTONS_WIDTH[controls]);
@@ -80,16 +82,18 @@ export const NodeCard = memo(function NodeCard({ content, area, controls }: Node
         {isRow && values.length > 0 && <Values content={content} isRow />}
         {controls !== 'none' && (
           <span data-controls="" className="flex! shrink-0">
-            <button
-              type="button"
-              aria-label={power}
-              title={power}
-              disabled={!canAct}
-              className={`${BUTTON} ${isLive ? QUIET : 'bg-accent text-accent-ink'}`}
-              onClick={ignoreDoubleClick(() => void toggleNode(node))}
-            >
-              <PowerIcon aria-hidden size="1.1em" />
-            </button>
+            {mayKill && (
+              <button
+                type="button"
+                aria-label={power}
+                title={power}
+                disabled={!canAct}
+                className={`${BUTTON} ${isLive ? QUIET : 'bg-accent text-accent-ink'}`}
+                onClick={ignoreDoubleClick(() => void toggleNode(node))}
+              >
+                <PowerIcon aria-hidden size="1.1em" />
+              </button>
+            )}
             {controls === 'all' && (
               <Menu
                 trigger={

@@ -11,6 +11,7 @@ import { useCanAct } from '../../../context/page-context';
 import { countText } from '../../../format/numbers';
 import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
+import { useAllows } from '../../../state/exercise-state';
 import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
@@ -28,6 +29,7 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
   const disabled = !useCanAct();
+  const [mayCut, mayChangeRing] = [useAllows('cut'), useAllows('ring')];
   const lastFault = useLastFault(lab);
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
   const isFull = cards !== undefined && scene.controls === 'all';
@@ -42,7 +44,7 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
         data-controls=""
         className={`absolute flex! ${isColumn ? `top-1 left-1 flex-col gap-1 ${isFull ? 'w-19' : ''}` : 'top-2.5 left-3 gap-1.5'}`}
       >
-        {(isFull || cuts > 0) && (
+        {mayCut && (isFull || cuts > 0) && (
           <Button
             {...look}
             aria-label={cuts === 0 ? 'Heal: no link is cut' : `heal ${countText(cuts, 'link')}`}
@@ -52,15 +54,15 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
             Heal
           </Button>
         )}
-        {isFull && (
-          <>
-            <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
-              Partition
-            </Button>
-            <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
-              Add node
-            </Button>
-          </>
+        {isFull && mayCut && (
+          <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
+            Partition
+          </Button>
+        )}
+        {isFull && mayChangeRing && (
+          <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
+            Add node
+          </Button>
         )}
         {isFull && (datacenters.length > 1 || withoutCard.length > 0) && (
           <Menu
