@@ -35,6 +35,7 @@ describe('a lesson', () => {
       lesson([{ say: 'It.', confrim: [] }]),
       /line 12, column 4.*there is no field 'confrim' \(did you mean 'confirm'\?\)/,
     ],
+    ['a missing field', lesson([{ say: 'It.' }], { title: undefined }), /title is missing\. It must be a string/],
     [
       'a step that there is not',
       lesson([{ say: 'It.', do: [{ kil: 'n1' }] }]),

@@ -27,9 +27,10 @@ export function parseLesson(text: string): { readonly lesson: Lesson; readonly w
 /** Throws LabError `bad-lesson` or `bad-config`. */
 export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
   const reject = createErrorThrower('bad-lesson', 'Invalid lesson', where);
-  const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) =>
-    reject(path, field === undefined ? message : `${field} ${message}`),
-  );
+  const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) => {
+    const isMissing = path.length > 0 && path.reduce((value, name) => Object(value)[name], given) === undefined;
+    return reject(path, field === undefined ? message : `${field} ${isMissing ? 'is missing. It ' : ''}${message}`);
+  });
   settingsFrom(written.config, 'in-process', (path) => where(['config', ...path]));
   written.beside.forEach(({ config }, i) => {
     settingsFrom(mergedConfig(written.config, config), 'in-process', (path) => where(['beside', i, 'config', ...path]));
