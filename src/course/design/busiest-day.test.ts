@@ -48,6 +48,12 @@ describe('the system picture', () => {
   });
 });
 
+it('captions a put’s way through its coordinator, and never calls unmerged siblings merged', async () => {
+  const textOf = async (index: number) => (await play(index)).captions?.map(({ text }) => text).join(' ');
+  expect(await textOf(0)).toMatch(/asks n1.*vector clock.*succeeded/);
+  expect(await textOf(2)).toMatch(/^(?!.*merged).*read repair/);
+});
+
 describe('the busiest day', () => {
   it.each([
     ['the defaults', {}, 'each put needed W = 2'],

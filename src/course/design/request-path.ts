@@ -5,6 +5,18 @@ import type { RequestView } from '../../trace/views/views';
 
 export type NodePart = 'coordination' | 'replication' | 'detection' | 'conflicts' | 'repair' | 'storage';
 
+/** By chapter number. */
+export type Topics = Readonly<Record<number, string>>;
+
+export const NODE_PARTS: Readonly<Record<NodePart, readonly [name: string, job: string, topics: Topics]>> = {
+  coordination: ['Request coordination', 'Have enough replicas responded?', { 5: 'quorums', 6: 'CAP' }],
+  detection: ['Failure detection', 'Which nodes are up?', { 10: 'gossip' }],
+  conflicts: ['Conflict resolution', 'Which versions are current?', { 8: 'vector clocks', 9: 'merging' }],
+  replication: ['Replication', 'Which nodes hold a copy?', { 4: 'N replicas', 7: 'hints' }],
+  repair: ['Repair', 'Which replicas are stale?', { 11: 'Merkle trees' }],
+  storage: ['Storage', 'What survives a crash?', { 12: 'log, memtable, SSTables' }],
+};
+
 /**
  * Returns what each part last did for the request, in the order in which the parts were first used.
  * REQUIRES: `events` begin at the start of the request, and no other request for its key overlaps it.

@@ -123,7 +123,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
         ))}
       </ol>
       <p className="text-center text-ink-2 @max-xl:text-xs">
-        An order is rejected if a customer’s get or put fails. A round trip takes up to 42 ms, but 80 ms to distant n4,
+        An order is rejected if a customer’s get or put fails. A round trip takes about 40 ms, but 80 ms to distant n4,
         the price’s fourth replica.
       </p>
     </div>

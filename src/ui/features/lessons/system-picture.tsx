@@ -1,7 +1,7 @@
 // The whole system in one picture: a client, the ring, and the coordinator opened to show its parts. The parts that
 // the selected request has passed are lit, and each links to the chapters that teach it.
 import type { NodeId } from '../../../base/ids';
-import { type NodePart, requestPath } from '../../../course/design/request-path';
+import { NODE_PARTS, type NodePart, requestPath, type Topics } from '../../../course/design/request-path';
 import type { RequestView } from '../../../trace/views/views';
 import { IS_EMBED } from '../../browser/embedding';
 import { useSize } from '../../browser/use-size';
@@ -10,17 +10,6 @@ import { chapterRoute } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
 import { SystemRing } from './system-ring';
 
-/** By chapter number. */
-type Topics = Readonly<Record<number, string>>;
-
-const PARTS: Readonly<Record<NodePart, readonly [name: string, job: string, topics: Topics]>> = {
-  coordination: ['Request coordination', 'Have enough replicas responded?', { 5: 'quorums', 6: 'CAP' }],
-  detection: ['Failure detection', 'Which nodes are up?', { 10: 'gossip' }],
-  conflicts: ['Conflict resolution', 'Which versions are current?', { 8: 'vector clocks', 9: 'merging' }],
-  replication: ['Replication', 'Which nodes hold a copy?', { 4: 'N replicas', 7: 'hints' }],
-  repair: ['Repair', 'Which replicas are stale?', { 11: 'Merkle trees' }],
-  storage: ['Storage', 'What survives a crash?', { 12: 'log, memtable, SSTables' }],
-};
 const MIDDLE = ['detection', 'conflicts', 'replication', 'repair'] as const;
 
 export function SystemPicture() {
@@ -51,7 +40,12 @@ export function SystemPicture() {
       data-roomy={isRoomy || undefined}
       className={`m-auto flex size-full max-h-[32rem] max-w-5xl px-2 pt-1 data-roomy:px-4 data-roomy:pt-3 ${isNarrow ? 'flex-col' : ''}`}
     >
-      <SystemRing opened={node} keyName={request?.key ?? selectedKey} request={request} isNarrow={isNarrow}>
+      <SystemRing
+        opened={node}
+        keyName={request?.key ?? selectedKey}
+        {...{ request, isNarrow }}
+        hasSent={path?.has('replication') === true}
+      >
         <strong className="font-semibold text-ink in-data-roomy:text-[0.9375rem]">Ring</strong>
         <ChapterLinks topics={{ 3: 'hashing' }} isBrief />
       </SystemRing>
@@ -82,7 +76,7 @@ interface PartProps {
 }
 
 function Part({ name, path, isLayer }: PartProps) {
-  const [title, job, topics] = PARTS[name];
+  const [title, job, topics] = NODE_PARTS[name];
   const order = [...(path?.keys() ?? [])].indexOf(name) + 1;
   return (
     <div

@@ -15,6 +15,8 @@ interface SystemRingProps {
   readonly opened: NodeId;
   readonly keyName: string;
   readonly request: RequestView | undefined;
+  /** Whether the coordinator has sent the request to the other nodes. */
+  readonly hasSent: boolean;
   /** The opened node is below the ring instead of to its right. */
   readonly isNarrow: boolean;
   /** The ring's label. */
@@ -22,7 +24,7 @@ interface SystemRingProps {
 }
 
 /** Nodes are evenly spaced in the order of the key's extended preference list, turned so that `opened` faces its parts. */
-export function SystemRing({ opened, keyName, request, isNarrow, children }: SystemRingProps) {
+export function SystemRing({ opened, keyName, request, hasSent, isNarrow, children }: SystemRingProps) {
   const { config } = useLab();
   const { view } = useView();
   const [frame, size] = useSize<HTMLDivElement>();
@@ -90,10 +92,11 @@ export function SystemRing({ opened, keyName, request, isNarrow, children }: Sys
         {text([key[0], key[1] + (isSmall ? 11 : 20)], radius < 100 ? 'key' : `hash(${keyName})`, 'fill-ink text-xs')}
         {arrow(client, [ox, oy], request !== undefined)}
         {request?.targets.map(
-          ({ node, standsInFor }) => node !== opened && arrow([ox, oy], pointOf(node), true, standsInFor !== undefined),
+          ({ node, standsInFor }) =>
+            node !== opened && arrow([ox, oy], pointOf(node), hasSent, standsInFor !== undefined),
         )}
         <rect x={client[0] - 48} y={client[1] - 22} width={96} height={44} rx={8} className="fill-panel stroke-ink-2" />
-        {text([client[0], client[1] - (request ? 9 : 0)], 'Client', 'fill-ink font-semibold')}
+        {text([client[0], client[1] - (request ? 9 : 0)], request?.client ?? 'Client', 'fill-ink font-semibold')}
         {request && text([client[0], client[1] + 10], `${request.op}: ${status}`, 'fill-accent text-xs font-medium')}
         {walk.map((node, place) => {
           const role = roleOf(node, place);
