@@ -49,3 +49,22 @@ export function gradeProblem(
   const { score, mistake } = markAnswers(problem, attempt.answers);
   return { score, reason: mistake === undefined ? '' : `${problem.parts[mistake.part]?.label}: ${mistake.text}` };
 }
+
+/** The current round, and the best answers of any round. */
+const workSchema = z.object({ attempt: problemAttemptSchema.optional(), solution: problemAttemptSchema.optional() });
+
+export type ProblemWork = z.output<typeof workSchema>;
+
+/** Damaged work counts as none. */
+export const parseProblemWork = (given: unknown): ProblemWork => workSchema.safeParse(given).data ?? {};
+
+/** Committed answers stay, so neither a second tab nor an older file allows another try with the same numbers. */
+export function mergeProblemWork(assigned: AssignedProblem, stored: ProblemWork, added: ProblemWork): ProblemWork {
+  const progress = ({ attempt }: ProblemWork): number =>
+    attempt === undefined ? -1 : 2 * attempt.round + Number(attempt.answers !== undefined);
+  const { attempt } = progress(added) > progress(stored) ? added : stored;
+  const [solution] = [stored.solution, added.solution, attempt]
+    .filter((one) => one?.answers !== undefined)
+    .sort((a, b) => gradeProblem(assigned, b).score - gradeProblem(assigned, a).score);
+  return { attempt, solution };
+}

@@ -7,7 +7,7 @@ import { RequestForm } from '../../features/client-panel/request-form';
 import { LessonCaption } from '../../features/lessons/lesson-caption';
 import { LessonStage } from '../../features/lessons/lesson-stage';
 import { RequestHistory } from '../../features/lessons/request-history';
-import { TaskControls } from '../../features/lessons/task-controls';
+import { isTapControl, TaskControls } from '../../features/lessons/task-controls';
 import { EventsTab } from '../../features/side-column/events-tab';
 import { SelectionCards } from '../../features/side-column/side-column';
 import { SelectedRequest } from '../../features/story/request-line';
@@ -62,12 +62,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
   // Feedback must not move the diagram while the learner is tapping it.
-  const cardHeight =
-    task !== undefined && isNarrow && scene.stage !== 'day'
-      ? 'h-[36%]'
-      : ask !== undefined
-        ? 'max-h-[55%]'
-        : 'max-h-[45%]';
+  const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
+  const cardHeight = isFixed && isNarrow ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
   const cardClass = captionClass ?? (hasColumn ? 'course-column' : `${cardHeight} border-b border-line`);
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
   return (

@@ -1,7 +1,7 @@
 // The lesson card: step number, narration or question, and navigation.
 
 import { ChevronLeft, Presentation } from 'lucide-react';
-import { useState } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
@@ -63,15 +63,11 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
-        {isDraft && !isPresenting && (
-          <Button look="link" className="text-xs" onClick={() => openDialog('make-lesson')}>
-            Edit
-          </Button>
-        )}
+        {isDraft && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
         {!IS_EMBED && (
-          <Button look="link" className="text-xs" onClick={isPresenting ? leavePresentation : leaveToOrigin}>
+          <TextButton onClick={isPresenting ? leavePresentation : leaveToOrigin}>
             {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
-          </Button>
+          </TextButton>
         )}
       </header>
       {step === 0 &&
@@ -103,40 +99,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   );
 }
 
-function LessonCardLinks({ asks, isCrowded }: { readonly asks: boolean; readonly isCrowded: boolean }) {
-  const slow = useLessonPlayer((player) => player.slow);
-  const { branchHere } = useActions();
-  return (
-    <>
-      <Button
-        look="link"
-        className="text-xs"
-        title="Experiment on a copy of the cluster, then return to this step."
-        onClick={() => void branchFromLesson(branchHere)}
-      >
-        Try it here
-      </Button>
-      {!asks && (
-        <>
-          <Button look="link" className="text-xs max-sm:hidden" aria-pressed={slow} onClick={toggleSlowPlayback}>
-            {slow ? 'Faster' : 'Slower'}
-          </Button>
-          <Button look="link" className="text-xs" onClick={replayStep}>
-            Replay
-          </Button>
-        </>
-      )}
-      <span className={IS_EMBED || isCrowded ? 'hidden' : 'max-lg:hidden'}>
-        <IconButton
-          icon={Presentation}
-          tiny
-          label="Present in large type (Esc ends it)"
-          onClick={() => useLessonPlayer.setState({ isPresenting: true })}
-        />
-      </span>
-    </>
-  );
-}
+const TextButton = (props: ComponentProps<typeof Button>) => <Button look="link" className="text-xs" {...props} />;
 
 const STEP_TEXT =
   'text-[0.9375rem] leading-snug @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[1.0625rem]';
@@ -244,6 +207,10 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
   const { step, phase } = lesson;
   const { task, problem } = narration;
   const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const slow = useLessonPlayer((player) => player.slow);
+  const { branchHere } = useActions();
+  const isDemo = lesson.hash === DEMO_ROUTE;
+  const hasLinks = !isDemo && !isPresenting && problem === undefined;
   const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
   return (
     <LessonFooter>
@@ -270,18 +237,30 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
         </div>
       )}
       <div className={`mr-auto flex items-center gap-2.5 ${needsHelp ? 'max-sm:hidden' : ''}`}>
-        {lesson.hash === DEMO_ROUTE ? (
-          <>
-            <AutoplaySwitch lesson={lesson} />
-            <Button look="link" className="text-xs" onClick={replayStep}>
-              Replay
-            </Button>
-          </>
-        ) : (
-          !isPresenting &&
-          problem === undefined && (
-            <LessonCardLinks asks={phase === 'asking'} isCrowded={phase === 'playing' && task !== undefined} />
-          )
+        {isDemo && <AutoplaySwitch lesson={lesson} />}
+        {hasLinks && (
+          <TextButton
+            title="Experiment on a copy of the cluster, then return to this step."
+            onClick={() => void branchFromLesson(branchHere)}
+          >
+            Try it here
+          </TextButton>
+        )}
+        {hasLinks && phase !== 'asking' && (
+          <TextButton className="text-xs max-sm:hidden" aria-pressed={slow} onClick={toggleSlowPlayback}>
+            {slow ? 'Faster' : 'Slower'}
+          </TextButton>
+        )}
+        {(isDemo || (hasLinks && phase !== 'asking')) && <TextButton onClick={replayStep}>Replay</TextButton>}
+        {hasLinks && (
+          <span className={IS_EMBED || (phase === 'playing' && task !== undefined) ? 'hidden' : 'max-lg:hidden'}>
+            <IconButton
+              icon={Presentation}
+              tiny
+              label="Present in large type (Esc ends it)"
+              onClick={() => useLessonPlayer.setState({ isPresenting: true })}
+            />
+          </span>
         )}
         {problem !== undefined && hasOpenTask(lesson) && !currentAttempt(lesson).sheet?.isChecked && (
           <span className="text-ink-2 md:hidden">Scroll down to answer.</span>

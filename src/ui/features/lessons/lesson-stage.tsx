@@ -91,7 +91,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                     look={isNarrow ? 'list' : 'lanes'}
                   />
                 )}
-                {stage === 'waterfall' && <LessonWaterfall />}
+                {stage === 'waterfall' && <LessonWaterfall hasEarlier={scene.highlight.includes('earlier')} />}
                 {stage === 'keys' && <StoredKeys />}
                 {stage === 'shares' && <DiskShares sizes={scene.sizes} />}
                 {stage === 'system' && <SystemPicture />}

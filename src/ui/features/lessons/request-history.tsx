@@ -1,8 +1,9 @@
 // The latest requests as their clients saw them, oldest first.
 
+import { versionMissedSince } from '../../../trace/facts/read-diagnosis';
 import { anomalyOf } from '../../../trace/story/anomaly-text';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
-import type { RequestView } from '../../../trace/views/views';
+import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
@@ -25,16 +26,6 @@ const PLAIN_VERDICTS: Readonly<Record<RequestView['outcome'], Verdict>> = {
 
 const clientNameOf = ({ client }: RequestView): string => client ?? 'client';
 
-export function useIsHighlighted(part: string): boolean {
-  const lesson = useShownLesson();
-  return lesson !== undefined && currentScene(lesson).highlight.includes(part);
-}
-
-function useIsHidden(part: string): boolean {
-  const lesson = useShownLesson();
-  return lesson !== undefined && currentScene(lesson).hide?.includes(part) === true;
-}
-
 /** Returns the largest CSS font size at which this many rows and lanes fit the container. */
 const fontSizeFor = (rows: number, lanes: number): string =>
   `clamp(0.8125rem, min(${100 / (4.3 * rows + 7)}cqh, ${100 / (8 + 15 * Math.max(1, lanes))}cqw), 2rem)`;
@@ -51,12 +42,13 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const lesson = useShownLesson();
   const step = lesson?.story.steps[lesson.step] ?? lesson?.story.steps.at(-1);
   const from = step?.task?.playFrom ?? step?.from ?? 0;
-  const isPlain = useIsHidden('quorum');
-  const hasBars = useIsHighlighted('latency');
+  const { highlight = [], hide = [] } = lesson ? currentScene(lesson) : {};
+  const isPlain = hide.includes('quorum');
+  const hasBars = highlight.includes('latency');
   const most = hasBars ? Math.max(given, MIN_BARS) : given;
-  const hidesEarlier = useIsHidden('earlier');
+  const hidesEarlier = hide.includes('earlier');
   const all = [...view.requests.recent.values()];
-  const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(useIsHighlighted('earlier'));
+  const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(highlight.includes('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
   // Keep the selected request in the list, even if newer requests would exceed the limit.
   const index = all.findIndex(({ request }) => request === selected);
@@ -93,9 +85,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
         {lanes.length > 0 && <span className="h-[1.5em]" style={{ gridArea: `${shown.length + 2} / 1` }} />}
         <ol className="contents">
           {shown.map((request, i) => {
-            const verdict = isPlain
-              ? PLAIN_VERDICTS[request.outcome]
-              : outcomeLabel(request, all, anomalyOf(request, view)?.label);
+            const verdict = isPlain ? PLAIN_VERDICTS[request.outcome] : outcomeLabel(request, all, view);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
             const [verb, ...value] = requestValueText(request).split(' ');
             const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
@@ -148,29 +138,27 @@ export function requestValueText({ op, value, outcome, siblings = [], merged }: 
 }
 
 /**
- * Labels a request's outcome. A read that returns older data than an earlier read is labelled "not linearizable", even
+ * Labels a request's outcome. A read that misses a version that an earlier read returned is labelled "not linearizable", even
  * if the newer write was never acknowledged.
  */
-function outcomeLabel(request: RequestView, all: readonly RequestView[], anomaly: string | undefined): Verdict {
+function outcomeLabel(request: RequestView, all: readonly RequestView[], view: ClusterView): Verdict {
+  const anomaly = anomalyOf(request, view)?.label;
   const missed = all.find(({ request: id }) => id === request.missed?.request);
   if (missed?.op === 'put') return { text: `stale: missed ${valuePreviewText(missed.value)}`, tone: 'warn' };
   if (anomaly !== undefined) return { text: anomaly, tone: 'warn' };
   if (request.outcome === 'failed' && request.needed > request.answered && request.quorum !== undefined)
     return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);
-  const hasNewerContext = ({ context }: RequestView): boolean =>
-    descendsFrom(context, request.context) && !descendsFrom(request.context, context);
+  const key = view.versions.get(request.key);
   const newer = all.findLast(
     (read) =>
       read.op === 'get' &&
       read.key === request.key &&
       read.outcome === 'ok' &&
       (read.answeredAt ?? Number.POSITIVE_INFINITY) <= request.startedAt &&
-      hasNewerContext(read),
+      key !== undefined &&
+      versionMissedSince(read, request, key) !== undefined,
   );
   if (newer === undefined) return verdictOf(request);
-  return { text: `not linearizable: older than ${clientNameOf(newer)}’s earlier read`, tone: 'bad' };
+  return { text: `not linearizable: misses what ${clientNameOf(newer)} read earlier`, tone: 'bad' };
 }
-
-const descendsFrom = (clock: RequestView['context'], other: RequestView['context']): boolean =>
-  other.every(({ actor, counter }) => clock.some((pair) => pair.actor === actor && pair.counter >= counter));

@@ -6,18 +6,17 @@ import { verdictOf } from '../../selectors/request-summary';
 import { useUiStore } from '../../state/ui-store';
 import { RequestWaterfall } from '../request-details/request-waterfall';
 import { TONE_CLASSES } from '../request-details/tone-classes';
-import { requestValueText, useIsHighlighted } from './request-history';
+import { requestValueText } from './request-history';
 
 /** The height of the title, legend and padding, in px. */
 const TEXT_HEIGHT = 80;
 
-export function LessonWaterfall() {
+export function LessonWaterfall({ hasEarlier }: { readonly hasEarlier: boolean }) {
   const { recent } = useView().view.requests;
   const [frame, { height } = { height: 0 }] = useSize<HTMLDivElement>();
   const id = useUiStore((ui) => ui.selectedRequest);
-  const count = useIsHighlighted('earlier') ? 2 : 1;
   const all = [...recent.values()];
-  const shown = all.slice(0, all.findIndex(({ request }) => request === id) + 1).slice(-count);
+  const shown = all.slice(0, all.findIndex(({ request }) => request === id) + 1).slice(hasEarlier ? -2 : -1);
   const room = height / Math.max(1, shown.length) - TEXT_HEIGHT;
   return (
     <div ref={frame} className="flex min-h-0 flex-1 flex-col overflow-y-auto [--halo:var(--stage)]">

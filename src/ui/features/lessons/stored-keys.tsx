@@ -2,7 +2,7 @@
 import { group } from 'd3';
 import { useContext } from 'react';
 import type { NodeId } from '../../../base/ids';
-import { ringOf } from '../../../lab/settings/ring-queries';
+import { keyLocations } from '../../../course/lessons/key-locations';
 import { useSize } from '../../browser/use-size';
 import { useLab, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
@@ -22,31 +22,8 @@ export function StoredKeys() {
   const hidden = useContext(HiddenParts) ?? [];
   const showsHashes = !hidden.includes('hash');
   const [frame, size] = useSize<HTMLDivElement>();
-  const { changes, change } = view.ring;
-  const ring = ringOf(config, change === undefined ? changes.slice(0, -1) : changes); // before the latest change
-  const changedAt = Math.max(0, ...[...view.transfers.values()].map(({ startedAt }) => startedAt));
   const nodes = [...view.nodes.values()].slice(0, MAX_NODES);
-  const keys = [...view.versions.values()].flatMap((keyView) => {
-    const { key, holders } = keyView;
-    const token = ring.tokenOf(key);
-    const [formerOwner] = ring.walk(token);
-    const stored = [...holders].flatMap(([node, { hasValue }]) => (hasValue && view.nodes.has(node) ? [node] : []));
-    // A key that has been copied to a new owner is drawn there, although the former owner deletes it a little later.
-    const node = stored.find((each) => each !== formerOwner) ?? stored[0];
-    return node === undefined
-      ? []
-      : [
-          {
-            key,
-            hash:
-              ring.tokenRange === undefined
-                ? `…${String(BigInt.asUintN(64, token)).slice(-2)}`
-                : String(ring.displayed(token)),
-            node,
-            hasMoved: node !== formerOwner && (keyView.versions.values().next().value?.mintedAt ?? 0) < changedAt,
-          },
-        ];
-  });
+  const keys = keyLocations(view, config);
   const byNode = group(keys, ({ node }) => node);
   const drawn = keys.slice(0, MAX_KEYS);
   const rows = Math.max(4, ...[...group(drawn, ({ node }) => node).values()].map(({ length }) => length));

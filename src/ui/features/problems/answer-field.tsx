@@ -3,9 +3,9 @@ import { useId } from 'react';
 import { MAX_ANSWER_CHARACTERS } from '../../../course/assignments/assigned-problem';
 import type { AnswerFormat } from '../../../course/problems/answers';
 import type { Part } from '../../../course/problems/problem';
+import { tappableNames, textAfterTap } from '../../../course/problems/taps';
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
-import { tappableNames, textAfterTap } from './taps';
 
 /** More buttons than this get a row of their own. */
 const MAX_INLINE_NAMES = 4;

@@ -4,6 +4,7 @@ import {
   type AssignedProblem,
   gradeProblem,
   type ProblemAttempt,
+  type ProblemWork,
   problemOfRound,
   seedOfRound,
 } from '../../../course/assignments/assigned-problem';
@@ -14,7 +15,7 @@ import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { assignmentRoute } from '../../state/routes';
 import { ProblemSheet } from './problem-sheet';
-import { addProblemWork, type ProblemWork, readProblemWork } from './problem-work';
+import { addProblemWork, readProblemWork } from './problem-work';
 import { useDraftAnswers } from './use-draft-answers';
 
 export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedProblem }) {

@@ -4,6 +4,7 @@ import { demonstrationOf } from '../../../course/lessons/problem-demonstration';
 import { readAnswer, unbroken } from '../../../course/problems/answers';
 import { markAnswers } from '../../../course/problems/marking';
 import type { Figure, Problem, ProblemKind } from '../../../course/problems/problem';
+import { textAfterTap } from '../../../course/problems/taps';
 import { encodeLessonLink } from '../../../lab/runs/run-link';
 import { currentHash, navigate } from '../../browser/address';
 import { withErrorToast } from '../../browser/toast';
@@ -13,7 +14,6 @@ import { CLUSTER_ROUTE, withBackRoute } from '../../state/routes';
 import { AnswerField } from './answer-field';
 import { MarkedAnswer } from './marked-answer';
 import { ProblemFigure } from './problem-figure';
-import { textAfterTap } from './taps';
 
 interface ProblemBodyProps {
   readonly kind: ProblemKind;

@@ -90,13 +90,8 @@ export function WorksheetPage({ kind, problem, seed, texts }: WorksheetPageProps
   );
 }
 
-function Sheet({
-  title,
-  problem: { question, rules, figure, parts },
-}: {
-  readonly title: string;
-  readonly problem: Problem;
-}) {
+function Sheet({ title, problem }: { readonly title: string; readonly problem: Problem }) {
+  const { question, rules, figure, parts } = problem;
   return (
     <section aria-label={title} className="break-after-page">
       <p className="flex flex-wrap justify-between gap-x-6 text-sm">

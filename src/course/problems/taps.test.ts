@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { AnswerFormat } from '../../../course/problems/answers';
+import type { AnswerFormat } from './answers';
 import { textAfterTap } from './taps';
 
 const names = ['A', 'B'];

@@ -1,12 +1,5 @@
 // Edits a typed answer when the student taps a name, so that tapping and typing can be mixed.
-import {
-  type AnswerFormat,
-  answerText,
-  clockValues,
-  counterIn,
-  readAnswer,
-  sorted,
-} from '../../../course/problems/answers';
+import { type AnswerFormat, answerText, clockValues, counterIn, readAnswer, sorted } from './answers';
 
 export function tappableNames(format: AnswerFormat): readonly string[] {
   if (format.type === 'number') return [];
