@@ -15,13 +15,14 @@ import type { Plan } from '../../swarm/plan';
 import { type PlanOutcome, runPlan } from '../../swarm/run-plan';
 import { covers, versionId } from '../../trace/events/causality';
 import { FactTracker, type FactView } from '../../trace/facts/fact-tracker';
-import { isGone } from '../../trace/facts/faults';
+import { faultsOfNode, isGone, stopsNode } from '../../trace/facts/faults';
 import { responseStatus } from '../../trace/facts/replicas';
 import { KeyFates, lostWrites } from '../../trace/facts/write-fate';
 import { StoryEvents } from '../../trace/log/story-events';
 import { TraceLog } from '../../trace/log/trace-log';
 import { anomalyOf } from '../../trace/story/anomaly-text';
 import { beatsOf } from '../../trace/story/story';
+import { isOutage } from '../../ui/views/messages/sequence';
 import { storySequence } from '../../ui/views/messages/sequence-scope';
 import { cardValues } from '../../ui/views/ring/cards/card-content';
 import { createModelSelector } from '../../ui/views/versions/key-model';
@@ -166,7 +167,14 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     check((cards[0]?.status ?? 'empty') === held.status, `the ring says ${cards[0]?.status}`);
     const lane = layoutLanes(selectModel(view, undefined), 0).lanes.find(({ id }) => id === node);
     if (lane?.status !== undefined) check(lane.status.status === held.status, `Versions says ${lane.status.status}`);
-    const item = storySequence(selected, view).items.findLast(({ start }) => start.index === index);
+    const { items, lanes } = storySequence(selected, view);
+    for (const each of view.nodes.values()) {
+      if (!lanes.some(({ id }) => id === each.node) || each.since === event.at) continue;
+      const drawn = items.filter(isOutage).find(({ lane, end }) => lane === each.node && end === undefined)?.kind;
+      const fault = faultsOfNode(each).find(stopsNode)?.replace('crashed', 'down');
+      if (drawn !== fault) errors.push(`event ${index}: Messages draws ${each.node} as ${drawn}, but it is ${fault}`);
+    }
+    const item = items.findLast((each) => each.start.index === index && !isOutage(each));
     if (item === undefined || held.versions.length === 0) continue;
     const said = /^[^“]*stale /.test(item.text) ? 'stale' : item.text.includes('will lose') ? 'losing' : undefined;
     check(said === (['stale', 'losing'].includes(held.status) ? held.status : undefined), `its label is: ${item.text}`);

@@ -6,7 +6,8 @@ import type { LabEvent, MessageKind } from '../events/event';
 import { FactTracker } from '../facts/fact-tracker';
 import { keyStateOf, type ReplicaStatus, replicaStatus, responseStatus } from '../facts/replicas';
 import type { VersionNode } from '../views/views';
-import type { TraceLog } from './trace-log';
+import { FaultHistory } from './fault-history';
+import type { GrowingTrace, TraceLog } from './trace-log';
 
 /** What a node stored or responded, compared with the key's current versions at that moment. */
 export interface Held {
@@ -21,9 +22,11 @@ export interface StoryEvent {
   readonly gossip: number;
   /** Set if a node stores a version or responds to a read. */
   readonly held: Held | undefined;
+  /** The nodes that are down or paused after the event. */
+  readonly stopped: FaultHistory['stopped'];
 }
 
-/** A jump in the trace reads at most this many events before the new position. */
+/** After a jump in the trace, events are selected from at most this many before the new position. */
 export const MAX_EVENTS_READ = 50_000;
 /** Above this many selected events, the older half is dropped. */
 export const MAX_STORY_EVENTS = 4000;
@@ -49,6 +52,8 @@ export class StoryEvents {
   private readonly requests = new Set<RequestId>();
   private readonly inFlight = new Set<MessageId>();
   private facts = new FactTracker();
+  private readonly faults = new FaultHistory();
+  private stopped = this.faults.stopped;
   private gossip = 0;
   /** The next index to read. */
   private next = Number.POSITIVE_INFINITY;
@@ -57,7 +62,7 @@ export class StoryEvents {
   private result: readonly StoryEvent[] = [];
 
   constructor(
-    private readonly trace: Pick<TraceLog, 'firstIndex' | 'eventAt' | 'atIndex'>,
+    private readonly trace: GrowingTrace & Pick<TraceLog, 'atIndex'>,
     private readonly keys: readonly string[],
   ) {}
 
@@ -72,7 +77,8 @@ export class StoryEvents {
       const isRecovery = event.kind === 'VersionStored' && event.cause === 'recovered';
       if (isRecovery || this.concernsKeys(event) !== false) this.facts.apply(event);
       if (!isSelected) continue;
-      this.selected.push({ event, index: this.next, gossip: this.gossip, held: this.heldAt(event) });
+      const [held, stopped] = [this.heldAt(event), this.stoppedAfter(event)];
+      this.selected.push({ event, index: this.next, gossip: this.gossip, held, stopped });
       if (this.selected.length <= MAX_STORY_EVENTS) continue;
       this.selected = this.selected.slice(-MAX_STORY_EVENTS / 2);
       this.validFrom = this.next;
@@ -87,9 +93,17 @@ export class StoryEvents {
     this.selected = [];
     this.requests.clear();
     this.inFlight.clear();
+    this.stopped = new Map();
     this.next = Math.max(this.trace.firstIndex, index - MAX_EVENTS_READ);
     this.facts = new FactTracker(this.trace.atIndex(this.next));
     this.validFrom = this.next === this.trace.firstIndex ? this.next : index - MAX_EVENTS_READ / 2;
+  }
+
+  private stoppedAfter(event: LabEvent): FaultHistory['stopped'] {
+    // A first start ends no outage. Skipping it saves a list of the waiting nodes for each node of a large cluster.
+    if (event.kind !== 'NodeStarted' || this.stopped.has(event.subject))
+      this.stopped = this.faults.readUntil(this.trace, this.next + 1).stopped;
+    return this.stopped;
   }
 
   private heldAt(event: LabEvent): Held | undefined {

@@ -1,15 +1,16 @@
 // Turns trace events into the arrows, notes and spans of a sequence diagram, with their labels.
 
-import { labTime, type MessageId, type RequestId } from '../../../base/ids';
+import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
 import type { FactView } from '../../../trace/facts/fact-tracker';
 import { diagnoseRead } from '../../../trace/facts/read-diagnosis';
+import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
 import type { RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { countReturnedValues, quorumName, verdictOf } from '../../selectors/request-summary';
-import { type Arrow, clientLane, type Item, type Moment, type Note, type Span, type Tone } from './sequence';
+import { type Arrow, clientLane, type Item, isOutage, type Moment, type Note, type Span, type Tone } from './sequence';
 import { ValueLabels } from './value-labels';
 
 /** The messages and trace indexes that the story's beats refer to. Other background work is left out. */
@@ -43,6 +44,8 @@ const BULK_CAUSES: Partial<Readonly<Record<MessageKind, StoreCause>>> = {
 };
 const MAX_NAMED_LINKS = 3;
 
+const outageKind = ({ why }: Downtime) => (why === 'paused' ? why : 'down');
+
 export function itemsOf(events: readonly StoryEvent[], view: FactView, cited: Cited): readonly Item[] {
   const builder = new ItemBuilder(view, new ValueLabels(view), cited);
   for (const each of events) builder.apply(each);
@@ -73,6 +76,8 @@ class ItemBuilder {
   /** The coordinators that have reported a forwarded write's outcome, as `node request`. */
   private readonly reported = new Set<string>();
   private links: { readonly banner: Item; readonly names: Set<string> } | undefined;
+  /** The stopped nodes, once each has its span. */
+  private drawn: StoryEvent['stopped'] | undefined;
   private now: Moment = { at: labTime(0), index: 0, gossip: 0 };
 
   constructor(
@@ -81,8 +86,9 @@ class ItemBuilder {
     private readonly cited: Cited,
   ) {}
 
-  apply({ event, index, gossip, held }: StoryEvent): void {
+  apply({ event, index, gossip, held, stopped }: StoryEvent): void {
     this.now = { at: event.at, index, gossip };
+    this.drawOutages(event, stopped);
     if (held !== undefined && 'request' in event) this.responses.set(`${event.node} ${event.request}`, held);
     if (event.kind === 'MessageSent') this.onSent(event, event.node);
     else if (event.kind === 'MessageCopied') this.onSent(event, event.from);
@@ -99,6 +105,24 @@ class ItemBuilder {
 
   finish(): readonly Item[] {
     return this.items.filter((item) => !this.hidden.has(item));
+  }
+
+  private drawOutages(event: LabEvent, stopped: StoryEvent['stopped']): void {
+    if (stopped === this.drawn) return;
+    const { kind } = event;
+    for (const [id, span] of this.open) {
+      const downtime = stopped.get(nodeId(span.lane));
+      if (!isOutage(span) || (downtime !== undefined && outageKind(downtime) === span.kind)) continue;
+      this.close(id);
+      if (kind === 'NodeStarted' && span.kind === 'down') this.note(span.lane, 'restarts', 'plain');
+      if (kind === 'NodeResumed') this.note(span.lane, 'resumes', 'plain');
+    }
+    // A node also counts as down in the instant before its first start, which is not drawn.
+    const subject =
+      kind === 'NodeKilled' || kind === 'NodeCrashed' || kind === 'NodePaused' ? event.subject : undefined;
+    const outages = [...stopped.values()].filter(({ node, from }) => from < event.at || node === subject);
+    for (const outage of outages) this.begin(outageKind(outage), outage.node, outageKind(outage));
+    this.drawn = outages.length === stopped.size ? stopped : undefined;
   }
 
   private onSent(event: EventOf<'MessageSent' | 'MessageCopied'>, from: string): void {
@@ -336,19 +360,13 @@ class ItemBuilder {
       case 'NodeKilled':
       case 'NodeCrashed':
         this.closeAll(({ lane, kind }) => lane === event.subject && kind !== 'down');
-        this.begin('down', event.subject, 'down');
         this.note(event.subject, 'crashes', 'bad');
         break;
       case 'NodeStarted':
         this.lostHints.clear(); // the next attempt is news
-        if (this.close(`down ${event.subject}`)) this.note(event.subject, 'restarts', 'plain');
         break;
       case 'NodePaused':
-        this.begin('paused', event.subject, 'paused');
         this.note(event.subject, 'pauses', 'warn');
-        break;
-      case 'NodeResumed':
-        if (this.close(`paused ${event.subject}`)) this.note(event.subject, 'resumes', 'plain');
         break;
       case 'NodeAdded':
         this.note(event.subject, 'joins', 'plain');

@@ -4,7 +4,7 @@ import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
 import type { FactView } from '../../../trace/facts/fact-tracker';
 import type { StoryEvent } from '../../../trace/log/story-events';
 import type { RequestView } from '../../../trace/views/views';
-import { type Item, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
+import { type Item, isOutage, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
 import { type Cited, itemsOf } from './sequence-items';
 
 /** The story starts at most this many requests back, and has at most this many items. */
@@ -49,8 +49,7 @@ export function requestSequence(
 }
 
 /** True for a crash or pause that has not ended before the trace index. */
-const isOutageAt = (item: Item, index: number): boolean =>
-  (item.kind === 'down' || item.kind === 'paused') && (item.end?.index ?? index) >= index;
+const isOutageAt = (item: Item, index: number): boolean => isOutage(item) && (item.end?.index ?? index) >= index;
 
 /** The first client is on the left and later ones are on the right, near the nodes that they involved. */
 function withLanes(items: readonly Item[], from: number, view: FactView, only: RequestView | undefined): Sequence {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
-import { MAX_EVENTS_READ, MAX_STORY_EVENTS, StoryEvents } from '../../../trace/log/story-events';
+import { MAX_EVENTS_READ, MAX_STORY_EVENTS, type StoryEvent, StoryEvents } from '../../../trace/log/story-events';
 import { describeItem, type Sequence } from './sequence';
 import { type LayoutOptions, layOutSequence } from './sequence-layout';
 import { MAX_REQUESTS, requestSequence, storySequence } from './sequence-scope';
@@ -25,6 +25,11 @@ const linesOf = ({ items }: Sequence) =>
   items
     .filter(({ kind }) => kind === 'arrow' || kind === 'note' || kind === 'banner')
     .map((item) => describeItem(item).replace(/ · [\d.]+ m?s$/, ''));
+
+const outagesOf = ({ items }: Sequence) =>
+  items.flatMap((item) =>
+    item.kind === 'down' || item.kind === 'paused' ? `${item.lane} ${item.end ? 'was' : 'is'} ${item.kind}` : [],
+  );
 
 const layOut = (sequence: Sequence, options: Partial<LayoutOptions> = {}) =>
   layOutSequence(sequence, {
@@ -131,6 +136,30 @@ describe('the sequence diagram of a story', () => {
     await lab.close();
   });
 
+  it('shows a crash and a pause that are older than the events that it reads', { tags: 'long' }, async () => {
+    const lab = await create({ antiEntropy: false });
+    await lab.kill('n3');
+    await lab.pauseNode('n4');
+    const stoppedAt = lab.trace.length;
+    while (lab.trace.length <= stoppedAt + MAX_EVENTS_READ) await lab.runFor(300_000);
+    const put = await lab.put(KEY, 1, VIA_N1);
+    for (const diagram of [storyOf(lab), diagramOf(lab, put)])
+      expect(outagesOf(diagram)).toEqual(['n3 is down', 'n4 is paused']);
+    await lab.close();
+  });
+
+  it('shows no outage for a node that is about to start, and ends a pause with a crash', async () => {
+    const lab = await create({ nodes: 3, antiEntropy: false });
+    await lab.addNode();
+    expect(outagesOf(storyOf(lab))).toEqual([]);
+    await lab.pauseNode('n3');
+    await lab.kill('n3');
+    await lab.start('n3');
+    expect(outagesOf(storyOf(lab))).toEqual(['n3 was paused', 'n3 was down']);
+    expect(linesOf(storyOf(lab))).toEqual(['n4: joins', 'n3: pauses', 'n3: crashes', 'n3: restarts']);
+    await lab.close();
+  });
+
   it.each([390, 1000])(
     'labels every message and note at %i px without overlap, and no arrow points up',
     async (width) => {
@@ -164,11 +193,15 @@ describe('the events of a story', () => {
     const lab = await handoff();
     const events = new StoryEvents(lab.trace, [KEY]);
     const { length } = lab.trace;
-    for (const index of [40, length, 60, length - 1]) expect(events.before(index)).toEqual(eventsOf(lab, index));
+    // A downtime's end is filled in when it is read, so only its kind and start are compared.
+    const fixed = (list: readonly StoryEvent[]) =>
+      list.map((each) => ({ ...each, stopped: [...each.stopped].map(([node, { why, from }]) => [node, why, from]) }));
+    for (const index of [40, length, 60, length - 1])
+      expect(fixed(events.before(index))).toEqual(fixed(eventsOf(lab, index)));
     await lab.close();
   });
 
-  it('are bounded, and are read once in a trace of any length', { tags: 'long' }, async () => {
+  it('are bounded, and moving forward reads only the new ones', { tags: 'long' }, async () => {
     const lab = await handoff();
     const [stored] = lab.events({ kind: 'VersionStored' });
     let reads = 0;
@@ -176,10 +209,15 @@ describe('the events of a story', () => {
       reads++;
       return stored;
     };
-    const events = new StoryEvents({ firstIndex: 0, eventAt, atIndex: () => lab.trace.latest() }, [KEY]);
+    const view = () => lab.trace.latest();
+    const events = new StoryEvents(
+      { firstIndex: 0, length: 1e6, beginsAt: 0, eventAt, atIndex: view, earliestView: view },
+      [KEY],
+    );
     expect(events.before(900_000).length).toBeLessThanOrEqual(MAX_STORY_EVENTS);
+    reads = 0;
     expect(events.before(900_010).at(-1)?.index).toBe(900_009);
-    expect(reads).toBe(MAX_EVENTS_READ + 10);
+    expect(reads).toBe(2 * 10); // to select each event, and for the faults
     await lab.close();
   });
 });

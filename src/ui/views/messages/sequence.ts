@@ -83,8 +83,10 @@ export interface Sequence {
 /** Node names contain no spaces, so a client may have the name of a node. */
 export const clientLane = (name: string | undefined): string => `client ${name ?? 'client'}`;
 
-export const isSpan = (item: Item): item is Span =>
-  item.kind === 'down' || item.kind === 'paused' || item.kind === 'wait' || item.kind === 'disk';
+export const isOutage = (item: Item): item is Span & { readonly kind: 'down' | 'paused' } =>
+  item.kind === 'down' || item.kind === 'paused';
+
+export const isSpan = (item: Item): item is Span => isOutage(item) || item.kind === 'wait' || item.kind === 'disk';
 
 export const lanesOf = (item: Item): readonly string[] =>
   item.kind === 'arrow' ? [item.from, item.to] : item.kind === 'banner' ? [] : [item.lane];
