@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import type { SettingsInput } from '../../protocol/settings';
+import { runPlan } from '../../swarm/run-plan';
+import { savedPlan } from '../../swarm/testing/saved-plans';
 import { beatsOf } from '../../trace/story/story';
 
 /** Writes cart = pen, which n2, n1 and n5 store, and returns the sentences for what `play` does next. */
@@ -321,4 +323,12 @@ it('finishes the sentence when a read repairs all three replicas', async () => {
   expect(story.filter((text) => text.includes('each lack a sibling'))).toEqual([
     expect.stringMatching(/sends them the merged versions \(read repair\)\.$/),
   ]);
+});
+
+it('tells why a disk crashed its node, and the return of a value whose purge that crash left untraced', () => {
+  const story = beatsOf(runPlan(savedPlan('seed-52020685')).events, { key: 'purged 0' }).map(({ text }) => text);
+  expect(story).toContain('n3 crashes: the disk could not be written.');
+  expect(story).toContain(
+    'The deleted “old 0” returns as the value of purged 0 on n5, because its tombstone was lost.',
+  );
 });

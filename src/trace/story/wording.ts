@@ -43,5 +43,8 @@ export const nodesText = (nodes: readonly NodeId[]): string =>
 export const agree = ({ length }: { readonly length: number }, one: string, many: string): string =>
   length === 1 ? one : many;
 
-/** The part of a reason before its advice: `n1 is down: start it` becomes `n1 is down`. */
-export const shortReason = (reason: string): string => reason.replace(/^unavailable: /, '').split(/[:;] /)[0] ?? reason;
+/** The part of a reason before its advice, as a clause: `n1 is down: start it` becomes `n1 is down`. */
+export function shortReason(reason: string): string {
+  const [clause = reason] = reason.replace(/^unavailable: /, '').split(/[:;.] |\.$/);
+  return clause.replace(/^(The|An?) /, (article) => article.toLowerCase());
+}
