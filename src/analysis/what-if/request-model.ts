@@ -112,9 +112,7 @@ export class RequestModel {
     if (reached < needed)
       return { ok: false, coordinator, needed, copies: onePerHomeReplica(targets, walk.slice(0, this.n)) };
     const { replicaTimeoutMs, requestTimeoutMs } = this.settings;
-    const fallbacks = this.sloppy
-      ? walk.slice(this.n).filter((node) => node !== coordinator && this.isSeenAsUp(coordinator, node))
-      : [];
+    const fallbacks = this.sloppy ? walk.slice(this.n).filter((node) => this.isSeenAsUp(coordinator, node)) : [];
     const contacted = new Set(targets.map(({ node }) => node));
     const answered: Target[] = [];
     let waiting = targets;

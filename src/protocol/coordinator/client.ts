@@ -88,7 +88,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
 function chooseCoordinator(core: Core, plan: RequestPlan, quorum: RequestQuorum | undefined): NodeId | undefined {
   const [first] = plan.preference;
   if (core.settings.replication === 'primary-secondary') {
-    return first !== undefined && isHealthy(core, first) ? first : undefined;
+    return first !== undefined && isHealthy(core, first) && !isFencedOff(core, first) ? first : undefined;
   }
   // In `ca` mode a write needs every replica, so forwarding it would not avoid this node's full disk.
   const canCoordinate = !isAwaitingRebuild(core) && (!isDiskFull(core) || core.settings.consistency === 'ca');

@@ -61,6 +61,8 @@ export interface CoordinatedRequest {
   readonly all: boolean;
   /** The forwarding node, which receives the result; undefined if the client contacted this node. */
   readonly origin: NodeId | undefined;
+  /** `ap` and `ca` reads: reads the coordinator's own data, as a home replica or as a fallback. */
+  readLocally: (() => void) | undefined;
   /** Called with the newest version when the read phase ('learn') of a `cp` request completes. */
   onLearned: ((newest: VersionSet) => void) | undefined;
   /** `cp`: the highest counter of a purged tombstone that a replica has reported. A new version must exceed it. */

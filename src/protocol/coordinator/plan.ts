@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { type Reason, reasonFor } from '../../base/reasons';
 import type { Core } from '../core';
 import { datacenterOf, isInLocalDatacenter } from '../membership/current-ring';
-import { isHealthy } from '../membership/health';
+import { isFencedOff, isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { countsOnlyHomeReplicas, type RequestQuorum } from '../quorum-levels';
 import { newOwnerTargets, planAllHealthy, planTargets, type RequestPlan } from '../ring/preference';
@@ -77,8 +77,13 @@ export function unreachableQuorumReason(
   return unmet.length === 0 ? undefined : reasonFor('unavailable-quorum', unmet);
 }
 
-/** True if the node may coordinate the write. A `local_quorum` write must stay in this datacenter (rule 44). */
-export const mayCoordinate = (core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean =>
-  quorum === undefined ||
-  isInLocalDatacenter(core, node) ||
-  !quorum.conditions.some(({ option, level }) => option === 'w' && level === 'local_quorum');
+/**
+ * True if the node may coordinate the write. An abandoned `cp` node may not, because its peers ignore it (rule 33). A
+ * `local_quorum` write must stay in this datacenter (rule 44).
+ */
+export function mayCoordinate(core: Core, node: NodeId, quorum: RequestQuorum | undefined): boolean {
+  if (isFencedOff(core, node)) return false;
+  if (quorum === undefined || isInLocalDatacenter(core, node)) return true;
+
+  return !quorum.conditions.some(({ option, level }) => option === 'w' && level === 'local_quorum');
+}

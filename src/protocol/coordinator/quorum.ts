@@ -63,6 +63,7 @@ export function openRequest(
     slots: [],
     skipped: plan.skipped.map(({ node }) => ({ node, role: 'primary', standsInFor: undefined, state: 'skipped' })),
     origin,
+    readLocally: undefined,
     onLearned: undefined,
     purgedCounter: 0,
     onWrittenBack: undefined,
@@ -118,7 +119,9 @@ export const isReadPhase = ({ phase, op }: CoordinatedRequest): boolean =>
 
 export function sendToReplica(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
   const { key } = request;
-  if (isReadPhase(request)) {
+  if (slot.node === core.self && request.readLocally !== undefined) {
+    request.readLocally();
+  } else if (isReadPhase(request)) {
     send(core, slot.node, { kind: 'ReadReplica', request: request.request, key, ring: request.ring });
   } else if (request.result !== undefined && !(request.onWrittenBack !== undefined && isPastTimeout(core, request))) {
     send(core, slot.node, {
@@ -272,12 +275,13 @@ function sendToReplacement(
   sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: homeReplicaOfTarget(slot) }));
 }
 
+// The coordinator of a read takes its turn like any other fallback. That of a write already has a slot.
 function nextFallback(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
   if (!isSloppy(core.settings) || isPastTimeout(core, request)) return undefined;
   const used = new Set(request.slots.map((slot) => slot.node));
   return request.extendedPreference
     .slice(core.settings.n)
-    .find((node) => node !== core.self && !used.has(node) && isHealthy(core, node) && datacenterOf(core, node) === dc);
+    .find((node) => !used.has(node) && isHealthy(core, node) && datacenterOf(core, node) === dc);
 }
 
 /** Returns the outcome once the quorum is reached or has become unreachable, else undefined. */

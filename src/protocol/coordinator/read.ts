@@ -45,21 +45,22 @@ export function coordinateRead(
     beginLearnPhase(core, open, targets, (newest) => writeBack(core, open, newest, targets, respond));
     return;
   }
+
+  open.readLocally = () => readLocally(core, open);
   const slots = targets.map((target) => openSlot(core, open, target));
-  for (const slot of slots) {
-    if (slot.node !== core.self) {
-      sendToReplica(core, open, slot);
-      continue;
+  for (const slot of slots) sendToReplica(core, open, slot);
+}
+
+function readLocally(core: Core, open: CoordinatedRequest): void {
+  readReplicaAndHints(core, open.key, (found) => {
+    if (!core.coordinated.has(open.request)) {
+      probe('own-read-after-close');
+      return;
     }
-    readReplicaAndHints(core, key, (found) => {
-      if (!core.coordinated.has(request)) {
-        probe('own-read-after-close');
-        return;
-      }
-      recordResponse(core, open, core.self, { found, purged: purgedTombstone(core, key) });
-      advanceRead(core, open);
-    });
-  }
+
+    recordResponse(core, open, core.self, { found, purged: purgedTombstone(core, open.key) });
+    advanceRead(core, open);
+  });
 }
 
 /** Responds once the outcome is certain. When no replica is pending, runs read repair and closes the request. */
