@@ -107,7 +107,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const now = lab.now();
   const loads = collectLoadResults(lab);
   const story = values.story ? storyOf(lab) : undefined;
-  if (values.check) await lab.whenIdle();
+  if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
   await lab.close();
   if (hasFailed || report?.passed === false) process.exitCode = 1;
@@ -138,6 +138,15 @@ export const run: SubcommandMain = async (args, { usage }) => {
   }
   if (report !== undefined && !values.json) for (const line of formatCheckReport(report)) console.log(line);
 };
+
+/** Waits until the cluster is idle. Traffic that would never end is stopped first. */
+async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'>): Promise<void> {
+  const endless = [...lab.view('loads').all.values()].filter(
+    ({ plan, stoppedAt }) => plan.untilStopped && stoppedAt === undefined,
+  );
+  for (const { plan } of endless) await lab.stopLoad(plan.load);
+  await lab.whenIdle();
+}
 
 /** Returns the run's beats, with the flushes and compactions of one node and without routine gossip. */
 const storyOf = (lab: Pick<Lab, 'events'>) =>

@@ -258,6 +258,9 @@ export class NodeHost {
         case 'Load':
           this.#loads.startLoad(command.load, command.at);
           break;
+        case 'LoadOperation':
+          this.#loads.perform(command.load, command.operation, command.at);
+          break;
         case 'RingRequests':
         case 'RecoverRing':
           this.#stepProtocol(command);

@@ -9,7 +9,7 @@ import type { KnownRing, RingChange } from '../../protocol/ring/configuration';
 import type { DiskLatency, Settings } from '../../protocol/settings';
 import type { LabEvent } from './lab-event';
 import type { LinkChange } from './link';
-import type { HostLoad, LoadTally } from './load';
+import type { HostLoad, LoadOperation, LoadTally } from './load';
 import type { NodeClock } from './node-clock';
 
 export interface StartSpec extends RingBootSpec {
@@ -75,6 +75,7 @@ export type HostCommand =
   | { readonly kind: 'RecoverRing'; readonly recovery: KnownRing }
   /** Starts load clients on this node. */
   | { readonly kind: 'Load'; readonly at: LabTime; readonly load: HostLoad }
+  | { readonly kind: 'LoadOperation'; readonly at: LabTime; readonly load: HostLoad; readonly operation: LoadOperation }
   | { readonly kind: 'StopLoad'; readonly load: RequestId }
   /**
    * Replaces a queued message with the deliveries in `into`. All but the first are duplicates; `copies` is the number

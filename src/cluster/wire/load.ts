@@ -1,10 +1,13 @@
 // Types for load generation. Each simulated client runs on the node that it sends requests to, so nodes generate the
-// requests without involving the conductor.
+// requests without involving the conductor. Only with `failover` does the conductor route each operation.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { QuorumOptions } from '../../protocol/quorum-levels';
 
 /** Which requests are traced: all, none (`counts`: metrics only), or one in every N. */
 export type LoadTrace = 'all' | 'counts' | number;
+
+export const isTracedRequest = (trace: LoadTrace, number: number): boolean =>
+  trace === 'all' || (trace !== 'counts' && number % trace === 0);
 
 export interface LoadPlan {
   /** The load's ID: `load1`, `load2`, … */
@@ -29,6 +32,17 @@ export interface LoadPlan {
   readonly trace: LoadTrace;
   /** Absent if the requests use the cluster's R and W. */
   readonly quorum?: QuorumOptions;
+  /** Operations go to the ring's current members, and to another if theirs is down or paused. Requires `perSecond`. */
+  readonly failover?: true;
+  /** The load ignores `durationMs` and runs until it is stopped. */
+  readonly untilStopped?: true;
+}
+
+/** One operation of a load with failover. */
+export interface LoadOperation {
+  readonly key: string;
+  /** The value to write; undefined if the operation only reads. */
+  readonly text: string | undefined;
 }
 
 /** One node's share of a load. */

@@ -38,6 +38,8 @@ export const loadOptionsSchema = exactObject('field', {
   via: z.union([z.string(), z.array(z.string()).min(1, 'must name a node')]),
   trace,
   ...loadQuorumFields,
+  failover: z.boolean(),
+  untilStopped: z.boolean(),
 }).partial();
 
 /** Describes a generated workload. Durations are in lab time. */
@@ -52,7 +54,11 @@ export const loadPlanSchema = exactObject('field', {
   via: z.array(z.string().min(1).max(32)).min(1).optional(),
   trace,
   quorum: exactObject('field', loadQuorumFields).optional(),
-}).refine((plan) => (plan.clients === undefined) !== (plan.perSecond === undefined), 'must have clients or perSecond');
+  failover: z.literal(true).optional(),
+  untilStopped: z.literal(true).optional(),
+})
+  .refine((plan) => (plan.clients === undefined) !== (plan.perSecond === undefined), 'must have clients or perSecond')
+  .refine((plan) => !plan.failover || plan.perSecond !== undefined, 'must have perSecond to use failover');
 
 const DEFAULT_LOAD = {
   clients: 10,
@@ -73,6 +79,10 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
   });
   const { clients: wanted, perSecond: rate, via, ...others } = options;
   if (wanted !== undefined && rate !== undefined) throw loadError('set either clients or perSecond, not both');
+  if (others.failover && rate === undefined) throw loadError('failover needs perSecond');
+  if (others.untilStopped && others.durationMs !== undefined)
+    throw loadError('set either durationMs or untilStopped, not both');
+
   const plan = { ...DEFAULT_LOAD, ...omitUndefined(others) };
   checkKey(`${plan.prefix}${plan.keys}`);
   return {
@@ -89,6 +99,8 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
     via: via === undefined ? undefined : [...new Set([via].flat())].map(nodeNamed),
     trace: plan.trace,
     ...quorumField('load', others),
+    ...(others.failover && { failover: true }),
+    ...(others.untilStopped && { untilStopped: true }),
   };
 }
 

@@ -51,6 +51,13 @@ export class Loads {
     return { load, begun, result };
   }
 
+  /** Like `begin`, for a caller that awaits the result. */
+  beginFinite(options: LoadOptions): StartedLoad {
+    if (options?.untilStopped === true)
+      throw new LabError('bad-load', 'A load with untilStopped has no end to wait for: use startLoad, then stopLoad.');
+    return this.begin(options);
+  }
+
   async stop(name: string | undefined): Promise<void> {
     const { all } = this.ports.view();
     const begun = [...all].flatMap(([load, view]) => (isLoadRunning(view) ? load : []));

@@ -200,7 +200,7 @@ export class RingLab implements ObservableLab {
 
   load(options: LoadOptions = {}): Promise<LoadResult> {
     return rejectOnThrow(() => {
-      const { load, result } = this.loads.begin(options);
+      const { load, result } = this.loads.beginFinite(options);
       return AwaitedPromise.of(result, () => {
         if (!this.loads.isOpen(load)) return;
         if (this.current.transport === 'on-demand') this.queue.runUntilCompleted(load);

@@ -1,6 +1,6 @@
 // Branches a run at a point in time, to continue it differently or to replay its commands under other settings.
 
-import { addTime, type LabTime } from '../../base/ids';
+import { addTime, type LabTime, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
@@ -41,7 +41,10 @@ export async function branchOf(
     settings,
     seed,
     commands: played
-      .flatMap(({ commands }, i) => (i === 0 ? commands : commands.map(withClientsOwnContext)))
+      .flatMap(({ commands }, i) => [
+        ...(i === 0 ? commands : commands.map(withClientsOwnContext)),
+        ...stopsAtReload(commands, played[i + 1]),
+      ])
       .filter((logged) => logged.at <= at)
       .map((logged) => (quorums === 'cluster' ? withClusterQuorum(logged) : logged)),
     until: addTime(at, 1),
@@ -49,6 +52,19 @@ export async function branchOf(
     shown: undefined,
     ...(begun.length > 1 || hasInitialDiskData({ sessions }) ? { sessions: begun.map(withoutLastCommands) } : {}),
   };
+}
+
+/** A reload ends every load. A rerun has no reload, so it stops those that would otherwise never end. */
+function stopsAtReload(commands: readonly LoggedCommand[], next: ReplaySession | undefined): readonly LoggedCommand[] {
+  const at = next?.standing?.at;
+  if (at === undefined) return [];
+
+  const running = new Set<RequestId>();
+  for (const { command } of commands) {
+    if (command.kind === 'Load' && command.plan.untilStopped) running.add(command.plan.load);
+    if (command.kind === 'StopLoad') running.delete(command.load);
+  }
+  return [...running].map((load) => ({ at, command: { kind: 'StopLoad', load } }));
 }
 
 /**

@@ -28,13 +28,14 @@ const VERSIONS = {
   protocolRevisionAndStage: 7,
   ringRecovery: 8,
   chosenTokens: 9,
+  traffic: 10,
 } as const;
-export const NEWEST_VERSION = VERSIONS.chosenTokens;
+export const NEWEST_VERSION = VERSIONS.traffic;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
  */
-export const PROTOCOL_REVISION = 5;
+export const PROTOCOL_REVISION = 6;
 const MAX_COMMANDS = 1_000_000;
 const MAX_SESSIONS_BYTES = 64 * 1024 * 1024;
 
@@ -222,10 +223,11 @@ export function runToJson(run: Run): Record<string, unknown> {
 
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
+  const logs = [commands, ...sessions.map((session) => session.commands)];
+  if (logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
   if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
   if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
   if (protocol !== undefined || shown?.stage !== undefined) return VERSIONS.protocolRevisionAndStage;
-  const logs = [commands, ...sessions.map((session) => session.commands)];
   if (settings.replicasPerDc !== undefined || logs.some((log) => log.some(hasQuorum)))
     return VERSIONS.quorumsAndDatacenters;
   if (hasInitialDiskData({ sessions })) return VERSIONS.diskSnapshots;
@@ -240,6 +242,9 @@ const hasRecoveryState = ({ standing }: ReplaySession): boolean =>
 const hasQuorum = ({ command }: LoggedCommand): boolean =>
   (command.kind === 'Request' && command.request.quorum !== undefined) ||
   (command.kind === 'Load' && command.plan.quorum !== undefined);
+
+const isTraffic = ({ command }: LoggedCommand): boolean =>
+  command.kind === 'Load' && (command.plan.failover ?? command.plan.untilStopped) === true;
 
 const isGetAll = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;

@@ -104,4 +104,5 @@ export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === und
 
 /** Returns the time at which the load stops sending requests. */
 export const sendingEndTime = ({ plan, startedAt, stoppedAt }: LoadView): LabTime =>
-  stoppedAt ?? ((startedAt + Math.round(plan.durationMs * 1000)) as LabTime);
+  stoppedAt ??
+  ((plan.untilStopped ? Number.POSITIVE_INFINITY : startedAt + Math.round(plan.durationMs * 1000)) as LabTime);

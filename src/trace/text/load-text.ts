@@ -5,14 +5,10 @@ import { quorumOptionsText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 /** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
-export function describeLoadPlan({
-  clients,
-  perSecond,
-  durationMs,
-  quorum,
-}: Pick<LoadPlan, 'clients' | 'perSecond' | 'durationMs' | 'quorum'>): string {
+export function describeLoadPlan({ clients, perSecond, durationMs, quorum, untilStopped }: LoadPlan): string {
   const pace = clients === undefined ? `${perSecond} operations per second` : countText(clients, 'client');
-  return `${pace} for ${timeSpanText(durationMs * 1000)}${quorumOptionsText(quorum)}`;
+  const duration = untilStopped ? 'until stopped' : `for ${timeSpanText(durationMs * 1000)}`;
+  return `${pace} ${duration}${quorumOptionsText(quorum)}`;
 }
 
 export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {

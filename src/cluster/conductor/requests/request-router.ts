@@ -130,6 +130,11 @@ export class RequestRouter {
       this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
       return;
     }
+    this.reject(request, via, at);
+  }
+
+  /** Fails a request because its node is down or, without `via`, because every node is. */
+  reject(request: ClientRequest, via: NodeId | undefined, at: LabTime): void {
     const reason = via === undefined ? reasonFor('all-nodes-down') : reasonFor('node-down', via);
     this.#traceReceived(request, at);
     this.#respondOnBehalfOfNode(request, nodeId(LAB), 'failed', reason, at);

@@ -155,16 +155,23 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
   }
 }
 
-function beginLoad({ roster, recorder, loads }: ClusterState, plan: LoadPlan, at: LabTime): void {
-  const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
+function beginLoad({ roster, recorder, loads, balancer }: ClusterState, plan: LoadPlan, at: LabTime): void {
   recorder.recordLabEvent(at, { kind: 'LoadStarted', ...plan });
+  if (plan.failover && plan.perSecond !== undefined) {
+    loads.startLoad(plan, [], at);
+    balancer.start(plan, plan.perSecond, at);
+    return;
+  }
+
+  const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
   for (const [node, load] of loads.startLoad(plan, nodes, at))
     roster.enqueue(roster.recordOf(node), { kind: 'Load', at, load });
 }
 
-function stopLoad({ roster, recorder, loads }: ClusterState, load: RequestId, at: LabTime): void {
+function stopLoad({ roster, recorder, loads, balancer }: ClusterState, load: RequestId, at: LabTime): void {
   if (!loads.isRunning(load)) return;
   loads.stop(load, at);
+  balancer.stop(load);
   for (const record of roster.records) roster.enqueue(record, { kind: 'StopLoad', load });
   recorder.recordLabEvent(at, { kind: 'LoadStopped', load });
 }

@@ -6,7 +6,7 @@
 // boundaries.
 //
 // Events at the same instant run in this order: crashes from the previous µs, commands in submission order, automatic
-// restarts, held requests, messages due at dead nodes, then each node's events, by node number.
+// restarts, held and generated requests, messages due at dead nodes, then each node's events, by node number.
 
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
@@ -263,7 +263,7 @@ export class ClusterRun {
   }
 
   *#advance(limit: LabTime): Steps<boolean> {
-    const { roster, links, router } = this.#state;
+    const { roster, links } = this.#state;
     const from = this.nextAt;
     if (from >= limit) {
       this.#state.emitDueEvents(limit, limit);
@@ -271,7 +271,7 @@ export class ClusterRun {
       return false;
     }
     if (this.#isConductorActionDue(from)) return yield* this.#runConductorAction(from);
-    const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, router.nextAt);
+    const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, this.#requestAt);
     const until = labTime(Math.min(from + links.lookaheadUs, barrier)); // no message sent in the window arrives in it
     yield* runWindow(this.#state, roster.nodesDueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
     this.#advanceClockTo(until);
@@ -310,15 +310,19 @@ export class ClusterRun {
     return this.#state.restarts[0]?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  #isConductorActionDue(at: number): boolean {
-    return this.#log.nextAt === at || this.#restartAt === at || this.#state.router.nextAt === at;
+  get #requestAt(): number {
+    return Math.min(this.#state.router.nextAt, this.#state.balancer.nextAt);
   }
 
-  /** Runs one action that is due at `at`: a replayed command, else an automatic restart, else a held request. */
+  #isConductorActionDue(at: number): boolean {
+    return this.#log.nextAt === at || this.#restartAt === at || this.#requestAt === at;
+  }
+
+  /** Runs one action that is due at `at`: a replayed command, else an automatic restart, else a request. */
   *#runConductorAction(at: number): Steps<true> {
     if (this.#log.nextAt === at) yield* this.#replayNextCommand();
     else if (this.#restartAt === at) yield* this.#runNextRestart();
-    else this.#sendNextHeldRequest();
+    else this.#sendNextRequest();
     return true;
   }
 
@@ -330,22 +334,23 @@ export class ClusterRun {
     yield* runScheduledRestart(this.#state);
   }
 
-  #sendNextHeldRequest(): void {
-    const { router } = this.#state;
-    const at = labTime(router.nextAt);
+  #sendNextRequest(): void {
+    const { router, balancer } = this.#state;
+    const at = labTime(this.#requestAt);
     this.#state.emitDueEvents(at, at);
     this.#advanceClockTo(at);
     this.#insideInstant = true;
-    router.sendNextHeldRequest(at);
+    if (router.nextAt === at) router.sendNextHeldRequest(at);
+    else balancer.sendDueOperations(at);
   }
 
   /** Time of the next event in the cluster, or Infinity if there is none. */
   get nextAt(): LabTime {
-    const { roster, inFlight, crashes, router } = this.#state;
+    const { roster, inFlight, crashes } = this.#state;
     const nodesAt = roster.nodeWithNextEvent()?.nextAt ?? Number.POSITIVE_INFINITY;
     const crashAt = crashes[0]?.at ?? Number.POSITIVE_INFINITY;
     return labTime(
-      Math.min(nodesAt, inFlight.nextUndeliverableAt, crashAt, this.#log.nextAt, this.#restartAt, router.nextAt),
+      Math.min(nodesAt, inFlight.nextUndeliverableAt, crashAt, this.#log.nextAt, this.#restartAt, this.#requestAt),
     );
   }
 

@@ -11,6 +11,7 @@ import { LAB, type LabEvent } from '../../wire/lab-event';
 import type { NodeClock } from '../../wire/node-clock';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import type { Journal } from '../journal/journal';
+import { LoadBalancer } from '../requests/load-balancer';
 import { RequestRouter } from '../requests/request-router';
 import { DataLossTracker } from '../state/data-loss-tracker';
 import { HeldHints } from '../state/held-hints';
@@ -75,6 +76,7 @@ export class ClusterState {
   readonly resurrections: ResurrectionTracker;
   readonly hints = new HeldHints();
   readonly loads = new LoadTracker();
+  readonly balancer: LoadBalancer;
   /** Crashes waiting to be traced, in trace order; at most one per node. */
   readonly crashes: Crash[] = [];
   /** Scheduled restarts of nodes that crashed on a full disk, in time order. They come back read-only. */
@@ -110,6 +112,7 @@ export class ClusterState {
     for (const { from, to, state } of standing?.links ?? []) this.links.set(from, to, state);
     for (const host of standing?.hosts ?? []) this.#restoreHost(host);
     this.router = new RequestRouter(settings, this.roster, this.recorder, this.ring, this.links);
+    this.balancer = new LoadBalancer(options.seed, this);
   }
 
   /** Saves the cluster snapshot and the logged commands to the journal. Resolves when they are durable. */

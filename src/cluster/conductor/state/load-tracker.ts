@@ -20,6 +20,7 @@ interface IntervalCount {
 }
 
 interface RunningLoad {
+  /** Empty for a load with failover, whose clients belong to no node. */
   readonly hosts: ReadonlyMap<NodeId, HostLoad>;
   /** When the clients stop sending requests. */
   until: LabTime;
@@ -30,6 +31,9 @@ interface RunningLoad {
   /** Metrics not yet traced, by interval number. */
   readonly counts: Map<number, Map<NodeId, IntervalCount>>;
 }
+
+export const sendingEndOf = (plan: LoadPlan, startedAt: LabTime): LabTime =>
+  plan.untilStopped ? labTime(Number.MAX_SAFE_INTEGER) : addTime(startedAt, usFromMs(plan.durationMs));
 
 export class LoadTracker {
   readonly #running = new Map<RequestId, RunningLoad>();
@@ -48,9 +52,9 @@ export class LoadTracker {
     return [...this.#running.keys()];
   }
 
-  /** Starts a load and returns each node's share of it. REQUIRES: at least one node. */
+  /** Starts a load and returns each node's share of it. */
   startLoad(plan: LoadPlan, nodes: readonly NodeId[], at: LabTime): ReadonlyMap<NodeId, HostLoad> {
-    const until = addTime(at, usFromMs(plan.durationMs));
+    const until = sendingEndOf(plan, at);
     const { clients = 0, perSecond } = plan;
     const gapUs = perSecond === undefined ? undefined : (nodes.length * 1e6) / perSecond;
     const hosts = new Map(
@@ -107,7 +111,9 @@ export class LoadTracker {
       running.counts.delete(number);
       if (counted.size > 0) {
         const from = labTime(number * COUNT_EVERY_US);
-        const nodes = Array.from(running.hosts.keys()).flatMap((node) => toLoadCounts(node, counted.get(node)));
+        // The order in which tallies arrive depends on window boundaries, so it must not reach the trace.
+        const order = running.hosts.size > 0 ? [...running.hosts.keys()] : [...counted.keys()].sort();
+        const nodes = order.flatMap((node) => toLoadCounts(node, counted.get(node)));
         for (const { asked, ok, refused, unknown, lost } of nodes)
           running.openReported += asked - ok - refused - unknown - lost;
         recorder.recordLabEvent(at, { kind: 'LoadCounted', load, from, nodes });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
-import { createKeyChooser, sampleExponential } from './load-clients';
+import { createKeyChooser, sampleExponential } from './load-sampling';
 
 const DRAWS = 100_000;
 
