@@ -1,9 +1,9 @@
 // Scores a day of shop traffic from its trace. The day itself is the last step of whole-design.json.
+
 import type { LabTime } from '../../base/ids';
-import type { FactView } from '../../trace/facts/fact-tracker';
 import { diagnoseRead } from '../../trace/facts/read-diagnosis';
 import { lostWrites } from '../../trace/facts/write-fate';
-import type { RequestView } from '../../trace/views/views';
+import type { FactView, RequestView } from '../../trace/views/views';
 
 /** A completed request, or the loss of an acknowledged order. */
 export interface DayEntry {

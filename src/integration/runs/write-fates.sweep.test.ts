@@ -1,6 +1,7 @@
 // Compares the fate of every write in the swarm's runs with the nodes' real disks and with the story, and
 // what the ring, Messages, Versions and the caption say about each replica.
 // @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -14,7 +15,7 @@ import { generatePlan } from '../../swarm/generate-plan';
 import type { Plan } from '../../swarm/plan';
 import { type PlanOutcome, runPlan } from '../../swarm/run-plan';
 import { covers, versionId } from '../../trace/events/causality';
-import { FactTracker, type FactView } from '../../trace/facts/fact-tracker';
+import { FactTracker } from '../../trace/facts/fact-tracker';
 import { faultsOfNode, isGone, stopsNode } from '../../trace/facts/faults';
 import { responseStatus } from '../../trace/facts/replicas';
 import { KeyFates, lostWrites } from '../../trace/facts/write-fate';
@@ -22,6 +23,7 @@ import { StoryEvents } from '../../trace/log/story-events';
 import { TraceLog } from '../../trace/log/trace-log';
 import { anomalyOf } from '../../trace/story/anomaly-text';
 import { beatsOf } from '../../trace/story/story';
+import type { FactView } from '../../trace/views/views';
 import { isOutage } from '../../ui/views/messages/sequence';
 import { storySequence } from '../../ui/views/messages/sequence-scope';
 import { cardValues } from '../../ui/views/ring/cards/card-content';

@@ -2,12 +2,9 @@
 // projections as the trace log, so that its answers cannot differ from those of the views.
 import type { LabEvent } from '../events/event';
 import { applyEvent, copyState, type FoldState, initialState } from '../projections/cluster-fold';
-import type { ClusterView } from '../views/views';
+import type { ClusterView, FactView } from '../views/views';
 
 const NAMES = ['cluster', 'nodes', 'links', 'requests', 'versions', 'hints', 'ring'] as const;
-
-/** The views from which src/trace/facts derives everything. A ClusterView is one. */
-export type FactView = Pick<ClusterView, (typeof NAMES)[number]>;
 
 export class FactTracker {
   private readonly state: FoldState;

@@ -1,8 +1,8 @@
 // Why a read missed an acknowledged write. A cause is given only if the trace proves it.
+
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import type { KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
-import type { FactView } from './fact-tracker';
+import type { FactView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
 import { fateOfVersion, type WriteFate } from './write-fate';
 
 type Cause =

@@ -1,9 +1,9 @@
 // What each node stores for a key, which of those versions are current, and which replicas are stale.
+
 import type { NodeId } from '../../base/ids';
 import { covers } from '../events/causality';
 import type { Dot, Settings } from '../events/event';
-import type { HintView, KeyView, VersionNode } from '../views/views';
-import type { FactView } from './fact-tracker';
+import type { FactView, HintView, KeyView, VersionNode } from '../views/views';
 import { isGone } from './faults';
 
 export interface KeyState {

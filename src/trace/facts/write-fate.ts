@@ -1,10 +1,10 @@
 // What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
+
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
-import type { HintView, KeyView, Removal, VersionNode } from '../views/views';
-import type { FactView } from './fact-tracker';
+import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
 import { isGone, isResponsive } from './faults';
 import { type KeyState, keyStateOf, outranks } from './replicas';
 

@@ -1,10 +1,10 @@
 // Words the anomalies of successful requests: stale reads, lost writes, new siblings and ineffective deletes.
+
 import { assertUnreachable } from '../../base/assert';
 import { versionId } from '../events/causality';
-import type { FactView } from '../facts/fact-tracker';
 import { diagnoseRead, type ReadDiagnosis, respondersOf } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
-import type { RequestView } from '../views/views';
+import type { FactView, RequestView } from '../views/views';
 import { byValue, fateText, lossText, type Namer } from './fate-text';
 
 export interface Anomaly {

@@ -1,10 +1,10 @@
 // One sentence for what became of a write.
+
 import { assertUnreachable } from '../../base/assert';
-import type { FactView } from '../facts/fact-tracker';
 import type { Loss, WriteFate } from '../facts/write-fate';
 import { valuesOfKey } from '../text/short-value';
 import { timeSpanText } from '../text/units';
-import type { VersionNode } from '../views/views';
+import type { FactView, VersionNode } from '../views/views';
 import { agree, nodesText, quoted } from './wording';
 
 export type Namer = (version: VersionNode) => string;

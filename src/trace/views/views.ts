@@ -48,6 +48,9 @@ export interface ClusterView {
   readonly loads: LoadsView;
 }
 
+/** The views from which src/trace/facts derives everything. A ClusterView is one. */
+export type FactView = Pick<ClusterView, 'cluster' | 'nodes' | 'links' | 'requests' | 'versions' | 'hints' | 'ring'>;
+
 export type ViewName = keyof ClusterView;
 
 export interface ClusterInfoView {

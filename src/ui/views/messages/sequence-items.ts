@@ -2,12 +2,11 @@
 
 import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
-import type { FactView } from '../../../trace/facts/fact-tracker';
 import { diagnoseRead } from '../../../trace/facts/read-diagnosis';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
-import type { RequestView } from '../../../trace/views/views';
+import type { FactView, RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { countReturnedValues, quorumName, verdictOf } from '../../selectors/request-summary';
 import { type Arrow, clientLane, type Item, isOutage, type Moment, type Note, type Span, type Tone } from './sequence';

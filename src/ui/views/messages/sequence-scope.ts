@@ -1,9 +1,8 @@
 // Chooses what a sequence diagram shows, either the recent story or one request, and the lanes that this needs.
 
 import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
-import type { FactView } from '../../../trace/facts/fact-tracker';
 import type { StoryEvent } from '../../../trace/log/story-events';
-import type { RequestView } from '../../../trace/views/views';
+import type { FactView, RequestView } from '../../../trace/views/views';
 import { type Item, isOutage, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
 import { type Cited, itemsOf } from './sequence-items';
 

@@ -1,8 +1,9 @@
 // Quotes values in the labels of a sequence diagram, each shortened against its key's other values.
+
 import { getOrInsert } from '../../../base/collections';
 import type { SiblingSummary } from '../../../trace/events/event';
-import type { FactView } from '../../../trace/facts/fact-tracker';
 import { type OtherValues, shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
+import type { FactView } from '../../../trace/views/views';
 import type { QuotedValue } from './sequence';
 
 const MAX_KEY_CHARACTERS = 14;
