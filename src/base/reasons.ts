@@ -62,6 +62,8 @@ const TEXTS = {
     `${node} has ${limit} requests in progress: retry when some have finished`,
   'key-overloaded': (node: string, key: string, limit: number) =>
     `${node} has ${limit} updates of ${key} queued, which is the limit: retry later`,
+  'coordinator-overloaded': (node: string, waitMs: number) =>
+    `${node} is overloaded, with ${waitMs} ms of work queued: retry later, or add nodes`,
   'coordinator-rebuilding': (node: string) =>
     `${node} has lost data and is rebuilding from the other home replicas: nothing is stored; use another node, or retry later`,
   'coordinator-disk-full': (node: string) =>
@@ -79,6 +81,7 @@ const TEXTS = {
 
   // Details appended to the reason for a failed request.
   'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
+  'replicas-overloaded': (nodes: Names) => `${nodes.join(', ')} ${nodes.length === 1 ? 'is' : 'are'} overloaded`,
   'replicas-disk-full': fullDisksText,
   'replicas-rebuilding': (nodes: Names) =>
     nodes.length === 1
@@ -248,6 +251,16 @@ export const reasonFor = <Code extends ReasonCode>(code: Code, ...args: ReasonAr
 
 export const withNotes = (reason: Reason, ...notes: readonly Reason[]): Reason =>
   notes.length === 0 ? reason : { ...reason, notes: [...(reason.notes ?? []), ...notes] };
+
+/** Returns the nodes that rejected a failed request because their service queue was too long (rule 47). */
+export function overloadedNodesOf(reason: Reason | undefined): Names {
+  if (reason?.code === 'coordinator-overloaded') return [String(reason.args[0])];
+
+  const note = reason?.notes?.find(({ code }) => code === 'replicas-overloaded');
+  return (note?.args[0] ?? []) as Names;
+}
+
+export const isOverload = (reason: Reason | undefined): boolean => overloadedNodesOf(reason).length > 0;
 
 /** Renders a reason and its notes using the given texts. A reason without a text is rendered as its code. */
 export function renderReason(texts: ReasonTexts, { code, args, notes = [] }: Reason): string {

@@ -99,12 +99,13 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   swarm: {
     summary: 'runs and checks random clusters, workloads and faults, one run per seed',
     synopsis:
-      '[--seeds A..B] [--operations N] [--quorums] [--tokens] [--scenario NAME] [--config JSON|file] [--minutes M] [--jobs J] [--minimise SEED|file] [--plan file]',
+      '[--seeds A..B] [--operations N] [--quorums] [--tokens] [--overload] [--scenario NAME] [--config JSON|file] [--minutes M] [--jobs J] [--minimise SEED|file] [--plan file]',
     options: {
       '--seeds A..B': 'default 1..200',
       '--operations N': 'requests per seed, default 300',
       '--quorums': 'adds per-request quorums, datacenters and datacenter faults',
       '--tokens': 'gives the ring a small range of chosen tokens',
+      '--overload': 'gives the nodes a serviceRate near the demand',
       '--scenario NAME': 'adds lasting faults, such as dead-nodes or slow-links; "all" picks one per seed',
       '--config JSON|file': 'fixed settings; the others are random',
       '--minutes M': 'time limit in minutes',

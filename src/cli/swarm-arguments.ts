@@ -37,6 +37,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     plan: text,
     scenario: text,
     tokens: { type: 'boolean' } as const,
+    overload: { type: 'boolean' } as const,
     quorums: { type: 'boolean' } as const,
   };
   const { values } = parseArgs({ args: [...args], options });
@@ -64,6 +65,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     operations,
     ...(config === undefined ? {} : { config }),
     tokens: values.tokens === true,
+    overload: values.overload === true,
     quorums: values.quorums === true,
     scenario,
     minutes,

@@ -27,10 +27,10 @@ export const run: SubcommandMain = async (args, called) => {
 
 function reproductionCommand(
   seed: number,
-  { called, operations, config, quorums, tokens, scenario }: SwarmArguments,
+  { called, operations, config, quorums, tokens, overload, scenario }: SwarmArguments,
 ): string {
   const settings = config === undefined ? '' : ` --config '${JSON.stringify(config)}'`;
-  const kind = `${quorums ? ' --quorums' : ''}${tokens ? ' --tokens' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
+  const kind = `${quorums ? ' --quorums' : ''}${tokens ? ' --tokens' : ''}${overload ? ' --overload' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
   return `${called.as} --seeds ${seed}..${seed} --operations ${operations}${kind}${settings}`;
 }
 
@@ -49,8 +49,15 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
     process.exitCode = 1;
     printFindings(one.findings, `seed ${one.seed}`, reproductionCommand(one.seed, given));
   };
-  const { operations, config, quorums = false, tokens = false, scenario } = given;
-  const options: PlanOptions = { operations, quorums, tokens, scenario, ...(config === undefined ? {} : { config }) };
+  const { operations, config, quorums = false, tokens = false, overload = false, scenario } = given;
+  const options: PlanOptions = {
+    operations,
+    quorums,
+    tokens,
+    overload,
+    scenario,
+    ...(config === undefined ? {} : { config }),
+  };
   await Promise.all(Array.from({ length: given.jobs }, () => runSeedsOnWorker(options, nextSeed, recordOutcome)));
   clearInterval(timer);
   for (const line of report.summaryLines(elapsedSeconds())) console.log(line);

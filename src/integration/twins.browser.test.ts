@@ -82,6 +82,16 @@ const runLoad = (executor: ExecutorName, seed: number): Promise<Run> =>
     await lab.whenIdle();
   });
 
+/** Overloads the cluster while a node joins. */
+const runOverload = (executor: ExecutorName, seed: number): Promise<Run> =>
+  run(executor, `twins-overload-${seed}`, { serviceRate: 15 }, seed, async (lab) => {
+    const load = lab.load({ perSecond: 50, durationMs: 1500, keys: 30 });
+    await lab.runFor(700);
+    await lab.addNode();
+    expect((await load).refused).toBeGreaterThan(0);
+    await lab.whenIdle();
+  });
+
 async function expectTwins(play: typeof runFaults, seed: number): Promise<void> {
   const onWorkers = await play('workers', seed);
   const inProcess = await play('in-process', seed);
@@ -109,4 +119,8 @@ describe('Web Worker and in-process nodes give the same trace with manual messag
 
 describe('Web Worker and in-process nodes give the same trace under generated load', () => {
   it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runLoad, seed));
+});
+
+describe('Web Worker and in-process nodes give the same trace when they are overloaded (rule 47)', () => {
+  it.each(sweep({ whole: 3, sample: 1 }))('seed %i', (seed) => expectTwins(runOverload, seed));
 });

@@ -40,6 +40,7 @@ import { isTombstone } from './repair/tombstone';
 import { TombstoneIndex } from './repair/tombstone-index';
 import { indexTombstone } from './replica/replica-store';
 import { sharedRing } from './ring/shared-ring';
+import { newServiceQueue } from './service/service-state';
 import type { Settings } from './settings';
 import { beginRangeTransfer } from './transfer/range-receiver';
 import { newUnownedKeyState } from './transfer/unowned-key-state';
@@ -239,6 +240,7 @@ function newCore(
     coordinated: new Map(),
     forwarded: new Map(),
     seenForwards: new Set(),
+    service: newServiceQueue(),
     antiEntropy: newAntiEntropyState(),
     tombstones: new TombstoneIndex(),
     purges: { inProgress: new Map(), begun: 0 },

@@ -24,6 +24,7 @@ import type { RebuildState } from './repair/rebuilding-state';
 import type { TombstoneIndex } from './repair/tombstone-index';
 import type { PurgeState } from './repair/tombstone-purge-state';
 import type { Ring } from './ring/ring';
+import type { ServiceQueue } from './service/service-state';
 import type { Settings } from './settings';
 import type { RangeTransfer } from './transfer/range-receiver-state';
 import type { UnownedKeyState } from './transfer/unowned-key-state';
@@ -95,6 +96,9 @@ export interface Core {
   readonly forwarded: Map<RequestId, ForwardedWrite>;
   /** Coordinator: the IDs of writes recently forwarded to this node, to detect duplicate messages. Bounded. */
   readonly seenForwards: Set<RequestId>;
+
+  /** Service: the operations that wait for this node. Always empty without `serviceRate`. */
+  readonly service: ServiceQueue;
 
   /** Handoff: the hints on this node's disk. */
   readonly hints: HintIndex;

@@ -46,6 +46,9 @@ export type Timer =
   | { readonly kind: 'GossipTick' }
   | { readonly kind: 'ReplicaTimeout'; readonly request: RequestId; readonly replica: NodeId }
   | { readonly kind: 'RequestTimeout'; readonly request: RequestId }
+  /** Unlike a timer with a `request`, it also fires on a node where the request that it `serves` is not open. */
+  | { readonly kind: 'ServiceTurn'; readonly ticket: number; readonly serves: RequestId | undefined }
+  | { readonly kind: 'UtilisationTick' }
   | { readonly kind: 'HintTimeout'; readonly owner: NodeId; readonly key: string }
   | { readonly kind: 'AntiEntropyTick'; readonly number: number }
   | { readonly kind: 'RoundTimeout'; readonly round: string; readonly step: number }

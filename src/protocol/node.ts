@@ -6,13 +6,16 @@ import type { Reason } from '../base/reasons';
 import { onClientRequest } from './coordinator/client';
 import { onAcceptWrite, onCoordinateWrite, onReportWrite } from './coordinator/forward';
 import {
+  onExtendTimeout,
   onPeerTimeout,
   onRefuseOutdated,
   onRefuseRead,
   onRefuseWrite,
+  onRejectOverloaded,
   onReplicaResponse,
   onRequestTimeout,
 } from './coordinator/replica-responses';
+import type { RequestMessage } from './coordinator/request-messages';
 import { type Core, setTimer } from './core';
 import { enterDiskFullMode, isDiskFull, retryDeferredWrites } from './full-disk';
 import { onAcknowledgeHint, onHintTimeout, tickHints } from './handoff/handoff';
@@ -50,6 +53,7 @@ import {
   purgeTombstones,
 } from './repair/tombstone-purge';
 import { onDeliverHint, onReadReplica, onRepairReplica, onReplicatePut } from './replica/replica';
+import { onServiceTurn, reportUtilisation, serveReplicaRequest, serveTransferBatch } from './service/service-queue';
 import { onHandOffTimeout } from './transfer/ownership-handoff';
 import { onStreamTimeout } from './transfer/range-receiver';
 
@@ -136,6 +140,7 @@ const hasWorkBesidesAntiEntropy = (core: Core): boolean =>
   core.coordinated.size > 0 ||
   core.forwarded.size > 0 ||
   core.storageWaiters.size > 0 ||
+  core.service.waiting.size > 0 ||
   core.purges.inProgress.size > 0 ||
   core.hints.inFlight > 0 ||
   (isAwaitingRebuild(core) && !isDiskFull(core)) ||
@@ -187,14 +192,14 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
       onReportWrite(core, from, message);
       break;
     case 'ReplicatePut':
-      onReplicatePut(core, from, message);
+      serveReplicaRequest(core, from, message, () => onReplicatePut(core, from, message));
       break;
     case 'RefuseHint':
     case 'RefuseWrite':
       onRefuseWrite(core, from, message);
       break;
     case 'ReadReplica':
-      onReadReplica(core, from, message);
+      serveReplicaRequest(core, from, message, () => onReadReplica(core, from, message));
       break;
     case 'AcknowledgePut':
     case 'ReturnReplica':
@@ -203,6 +208,22 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
     case 'RefuseRead':
       onRefuseRead(core, from, message.request);
       break;
+    case 'RefuseOutdated':
+      onRefuseOutdated(core, from, message);
+      break;
+    case 'RejectOverloaded':
+      onRejectOverloaded(core, from, message);
+      break;
+    case 'ExtendTimeout':
+      onExtendTimeout(core, from, message);
+      break;
+    default:
+      onBackgroundMessage(core, from, message);
+  }
+}
+
+function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message, RequestMessage>): void {
+  switch (message.kind) {
     case 'RepairReplica':
       onRepairReplica(core, message);
       break;
@@ -226,16 +247,15 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
     case 'ReturnCopies':
       onRoundResponse(core, from, message);
       break;
-    case 'RefuseOutdated':
-      onRefuseOutdated(core, from, message);
-      break;
     case 'StreamCopies':
-      onStreamCopies(core, from, message);
+      serveTransferBatch(core, from, () => onStreamCopies(core, from, message));
       break;
     case 'SendCopies':
       onSendCopies(core, from, message);
       break;
     case 'StreamRange':
+      serveTransferBatch(core, from, () => onTransferMessage(core, from, message));
+      break;
     case 'SendRange':
     case 'ReportRangesReceived':
     case 'HandOffKey':
@@ -298,6 +318,12 @@ function onTimer(core: Core, timer: Timer): void {
       return;
     case 'RequestTimeout':
       onRequestTimeout(core, timer.request);
+      return;
+    case 'ServiceTurn':
+      onServiceTurn(core, timer.ticket);
+      return;
+    case 'UtilisationTick':
+      reportUtilisation(core);
       return;
     case 'HintTimeout':
       onHintTimeout(core, timer.owner, timer.key);

@@ -1,6 +1,7 @@
 // The settings of a cluster (docs/semantics.md, "Settings"): fixed when it is created, immutable while it runs.
 
 import { z } from 'zod';
+import { assert } from '../base/assert';
 import { dcField } from '../base/dc-field';
 import { type NodeId, nodeId } from '../base/ids';
 import { LabError } from '../base/lab-error';
@@ -146,6 +147,8 @@ const settingsSchema = exactObject('setting', {
   antiEntropyIntervalMs: millisecondsSchema('antiEntropyIntervalMs').default(10_000),
   merkleBuckets: z
     .number()
+    .min(Math.min(...MERKLE_BUCKETS))
+    .max(Math.max(...MERKLE_BUCKETS))
     .refine(
       (buckets) => MERKLE_BUCKETS.includes(buckets),
       `merkleBuckets must be a power of two, ${MERKLE_BUCKETS.join(', ')}`,
@@ -160,6 +163,13 @@ const settingsSchema = exactObject('setting', {
   compression: z.enum(['none', 'snappy']).default('none'),
   memtableBytes: byteCountSchema('memtableBytes', 256).default(256 * 1024),
   cacheBytes: byteCountSchema('cacheBytes', 0).default(1024 * 1024),
+  serviceRate: z
+    .number('serviceRate must be a number of replica reads and writes per second, or null for unlimited')
+    .int('serviceRate must be a whole number')
+    .min(1, 'serviceRate must be at least 1')
+    .max(100_000, 'serviceRate must be at most 100000')
+    .nullable()
+    .default(null),
   tokenRange: z
     .tuple([tokenSchema, tokenSchema], 'must be the lowest and the highest token, such as [0, 63]')
     .refine(([low, high]) => low < high, 'the lowest token must be less than the highest')
@@ -169,6 +179,28 @@ const settingsSchema = exactObject('setting', {
   replicasPerDc: replicasPerDcSchema.optional(),
   interDcLink: interDcLinkSchema.optional(),
 });
+
+/** Returns the bounds of a numeric setting, named by its path, such as `link.loss`. */
+export function settingBounds(path: string): { readonly min: number; readonly max: number | undefined } {
+  let schema: unknown = settingsSchema;
+  for (const name of path.split('.')) {
+    if (schema instanceof z.ZodRecord) schema = schema.valueType;
+    else if (schema instanceof z.ZodObject) schema = innerSchemaOf(schema.shape[name]);
+  }
+  assert(schema instanceof z.ZodNumber, `${path} must be a numeric setting`);
+
+  const { minValue, maxValue } = schema;
+  return { min: minValue ?? 0, max: maxValue !== null && maxValue < Number.MAX_SAFE_INTEGER ? maxValue : undefined };
+}
+
+/** Strips a schema of its default and optionality. Of a union, returns the first option. */
+function innerSchemaOf(schema: unknown): unknown {
+  if (schema instanceof z.ZodUnion) return schema.options[0];
+
+  const isWrapper =
+    schema instanceof z.ZodDefault || schema instanceof z.ZodOptional || schema instanceof z.ZodNullable;
+  return isWrapper ? innerSchemaOf(schema.unwrap()) : schema;
+}
 
 /** Settings as supplied by the user. Every field is optional. */
 export type SettingsInput = z.input<typeof settingsSchema>;
@@ -280,9 +312,13 @@ function withAllTokens(s: Omit<Settings, 'nodes'>, given: readonly NodeSettings[
   return nodes;
 }
 
+/** The longest time that an idle replica takes to respond: two network hops and three disk accesses. */
+export const maxRoundTripMs = ({ link, interDcLink, disk }: Settings): number =>
+  2 * Math.max(link.latency.maxMs, interDcLink?.latency.maxMs ?? 0) + 3 * disk.maxMs;
+
 function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
   const count = s.nodes.length;
-  const roundTripMs = 2 * Math.max(s.link.latency.maxMs, s.interDcLink?.latency.maxMs ?? 0) + 3 * s.disk.maxMs;
+  const roundTripMs = maxRoundTripMs(s);
   const names = s.nodes.map((node) => node.id);
   return [
     ...(s.n > count ? [`n is ${s.n} but there are only ${count} nodes: lower n or add nodes`] : []),
@@ -300,6 +336,7 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
     ...conflictSettingErrors(s),
     ...datacenterErrors(s),
     ...customFunctionErrors(s),
+    ...serviceRateErrors(s),
     ...(s.replicaTimeoutMs <= roundTripMs
       ? [
           `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip can take ${roundTripMs} ms (two network hops and three disk accesses): raise it`,
@@ -307,6 +344,21 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
       : []),
     ...(s.requestTimeoutMs < s.replicaTimeoutMs ? ['requestTimeoutMs must be at least replicaTimeoutMs'] : []),
     ...(s.suspectAfterMs <= s.gossipIntervalMs ? ['suspectAfterMs must be more than gossipIntervalMs'] : []),
+  ];
+}
+
+/** With fewer, the second phase of a `cp` request would not fit into the queue behind its own first phase. */
+const MIN_OPERATIONS_PER_TIMEOUT = 5;
+
+export const minServiceRate = ({ requestTimeoutMs }: Settings): number =>
+  Math.ceil((MIN_OPERATIONS_PER_TIMEOUT * 1000) / requestTimeoutMs);
+
+function serviceRateErrors(s: Settings): string[] {
+  const min = minServiceRate(s);
+  if (s.serviceRate === null || s.serviceRate >= min) return [];
+
+  return [
+    `serviceRate is ${s.serviceRate} but must be at least ${min} for queued requests to finish within requestTimeoutMs: raise either`,
   ];
 }
 

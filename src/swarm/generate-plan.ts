@@ -13,6 +13,7 @@ import { generateLongPartitions, generateShortHintWindow } from './generate-long
 import { generatePurges, generateShortGrace } from './generate-purges';
 import { withRandomQuorums } from './generate-quorums';
 import { generateRingChanges, hasRingChangeFeature, type MemberChanges } from './generate-ring-changes';
+import { withServiceRate } from './generate-service-rate';
 import { generateChosenTokens } from './generate-tokens';
 import { generateWorkload } from './generate-workload';
 import type { Plan, PlanStep } from './plan';
@@ -26,6 +27,8 @@ export interface PlanOptions {
   readonly quorums?: boolean;
   /** Gives the ring chosen numbers. Ignored with `scenario`. */
   readonly tokens?: boolean;
+  /** Gives the nodes a `serviceRate` near the plan's demand. */
+  readonly overload?: boolean;
   /** Adds a scripted scenario to the plan; 'all' picks one by seed. Cannot be combined with `quorums`. */
   readonly scenario?: ScenarioName | 'all' | undefined;
 }
@@ -34,6 +37,8 @@ export interface PlanOptions {
 const PLAIN_SHARE = 0.15;
 
 export function generatePlan(seed: number, options: PlanOptions): Plan {
+  if (options.overload) return withServiceRate(generatePlan(seed, { ...options, overload: false }));
+
   const { scenario } = options;
   if (scenario === undefined) return randomPlan(seed, options);
   const name = scenario === 'all' ? (SCENARIO_NAMES[seed % SCENARIO_NAMES.length] as ScenarioName) : scenario;

@@ -31,6 +31,10 @@ describe('all guarantees hold under random settings, workloads and faults', () =
     expect(runSeed(seed, { operations: OPERATIONS, tokens: true }).findings).toEqual([]);
   });
 
+  it.each(sweep({ whole: 12, sample: 2 }))('seed %i with overloaded nodes (rule 47)', (seed) => {
+    expect(runSeed(seed, { operations: OPERATIONS, overload: true }).findings).toEqual([]);
+  });
+
   describe.each(SCENARIO_NAMES)('scenario %s', (scenario) => {
     it.each(sweep({ whole: 4, sample: 1 }))('seed %i', (seed) => {
       expect(runSeed(seed, { operations: OPERATIONS, scenario }).findings).toEqual([]);

@@ -438,10 +438,15 @@ function isFromUntracedRequest(event: QueuedEvent): boolean {
     case 'Message':
       return event.untraced;
     case 'Timer':
-      return 'request' in event.timer && isMetricsOnly(event.timer.request);
+      return isUntracedTimer(event.timer);
     default:
       return false;
   }
+}
+
+function isUntracedTimer(timer: Timer): boolean {
+  if (timer.kind === 'ServiceTurn') return timer.serves !== undefined && isMetricsOnly(timer.serves);
+  return 'request' in timer && isMetricsOnly(timer.request);
 }
 
 const clampToNow = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>

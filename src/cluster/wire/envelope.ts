@@ -43,6 +43,8 @@ export const MESSAGE_CLASS: Readonly<Record<MessageKind, MessageClass>> = {
   ReadReplica: 'request',
   ReturnReplica: 'request',
   RefuseRead: 'request',
+  RejectOverloaded: 'request',
+  ExtendTimeout: 'request',
   RepairReplica: 'request',
   DeliverHint: 'request',
   AcknowledgeHint: 'request',

@@ -1,5 +1,6 @@
 // Defaults for the settings that a run file omits. Never change them: existing files and links must keep their meaning.
-// When adding a setting, use the value that preserves the earlier behaviour.
+// A new setting goes in added-settings.ts.
+import { ADDED_SETTING_DEFAULTS } from '../../protocol/added-settings';
 import type { SettingsInput } from '../../protocol/settings';
 
 export const RUN_FORMAT_DEFAULTS = {
@@ -37,6 +38,7 @@ export const RUN_FORMAT_DEFAULTS = {
   compression: 'none',
   memtableBytes: 262_144,
   cacheBytes: 1_048_576,
+  ...ADDED_SETTING_DEFAULTS,
 } as const satisfies Required<
   Omit<SettingsInput, 'mergeFunction' | 'replicasPerDc' | 'interDcLink' | 'customFunction' | 'tokenRange' | 'keyTokens'>
 >;

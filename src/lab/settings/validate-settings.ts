@@ -3,6 +3,8 @@ import { thrownMessage } from '../../base/lab-error';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { ExecutorName } from '../api/lab-api';
 
+export { settingBounds } from '../../protocol/settings';
+
 export type SettingsCheck =
   | { readonly accepted: true; readonly settings: Settings }
   /** Carries the error message that `create` would throw. */

@@ -7,7 +7,7 @@ import type { Target } from '../ring/preference';
 import type { Settings } from '../settings';
 import type { Clock } from '../versions/clock';
 import type { VersionSet } from '../versions/version-set';
-import type { MergedResponse, Operation, Outcome, ReplicaState } from './outcome';
+import type { MergedResponse, Operation, Outcome, RejectionCause, ReplicaState } from './outcome';
 import { countMissingResponses, type KeyCondition, unmetConditions } from './quorum-conditions';
 
 /** The state of one replica that the coordinator contacted. The slot is kept even after a fallback replaces it. */
@@ -15,7 +15,9 @@ export interface ReplicaSlot {
   readonly node: NodeId;
   readonly standsInFor: NodeId | undefined;
   state: ReplicaState['state'];
-  diskFull: boolean;
+  rejection: RejectionCause | undefined;
+  /** The wait in the replica's queue, which extends its timeout. */
+  queuedUs: number;
   readonly since: LabTime;
   /** Reads: the versions returned; undefined if the replica does not have the key. */
   found: VersionSet | undefined;
@@ -80,6 +82,7 @@ export interface CoordinatedRequest {
 }
 
 export const isAcknowledged = ({ state }: ReplicaSlot): boolean => state === 'acknowledged';
+export const isOverloaded = ({ rejection }: ReplicaSlot): boolean => rejection === 'overloaded';
 export const isWaiting = ({ state }: ReplicaSlot): boolean => state === 'waiting';
 
 /** Returns the home replica that a target represents: the node itself or, for a fallback, the hint's owner. */
@@ -149,8 +152,9 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   const acknowledged = slots.filter(isAcknowledged);
   const got = nodeIdsOf(acknowledged);
   const rejected = slots.filter(({ state }) => state === 'refused');
-  const full = rejected.filter(({ diskFull }) => diskFull);
-  const others = rejected.filter(({ diskFull }) => !diskFull);
+  const full = rejected.filter(({ rejection }) => rejection === 'disk-full');
+  const overloaded = rejected.filter(isOverloaded);
+  const others = rejected.filter((slot) => !full.includes(slot) && !isOverloaded(slot));
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
   const timedOut = notesAboutReplicas('replicas-timed-out', unresponsiveSlots(request));
   if (isRead && op !== 'get') {
@@ -158,6 +162,7 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
     return withNotes(
       reason,
       ...timedOut,
+      ...notesAboutReplicas('replicas-overloaded', overloaded),
       ...notesAboutReplicas('replicas-disk-full', full),
       ...notesAboutReplicas('replicas-rebuilding', others),
       reasonFor('nothing-stored'),
@@ -166,6 +171,7 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   return withNotes(
     unmet ?? reasonFor('quorum-not-met', isRead, countTowardsQuorum(request), needed, got),
     ...timedOut,
+    ...notesAboutReplicas('replicas-overloaded', overloaded),
     ...notesAboutReplicas('replicas-disk-full', full),
     ...notesAboutReplicas(phase === 'learn' ? 'replicas-rebuilding' : 'replicas-hint-limit', others),
     ...notesAboutReplicas('replicas-skipped', request.skipped),
@@ -180,6 +186,8 @@ const notesAboutReplicas = (code: Extract<ReasonCode, `replicas-${string}`>, rep
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
 
 // Returns the replicas to report as timed out. Replicas that are still waiting count too, except with a per-request
-// quorum: such a request can fail before they have had time to respond.
+// quorum or an overloaded replica: such a request can fail before they have had time to respond.
 const unresponsiveSlots = ({ slots, conditions }: CoordinatedRequest): ReplicaSlot[] =>
-  slots.filter((slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined));
+  slots.filter(
+    (slot) => slot.state === 'timed-out' || (isWaiting(slot) && conditions === undefined && !slots.some(isOverloaded)),
+  );

@@ -7,6 +7,9 @@ export type Operation = 'put' | 'get' | 'delete';
 /** `failed`: nothing was stored. `unknown`: the write may have taken effect (rule 16). */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
+/** Why a replica rejected a request: it is a fallback that cannot store the hint, or its disk or queue is full. */
+export type RejectionCause = 'no-hint' | 'disk-full' | 'overloaded';
+
 export interface ReplicaState {
   readonly node: NodeId;
   /**

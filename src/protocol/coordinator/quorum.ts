@@ -23,6 +23,7 @@ import {
   homeReplicaOfTarget,
   isAcknowledged,
   isNewOwner,
+  isOverloaded,
   isPastTimeout,
   isWaiting,
   quorumFailureReason,
@@ -30,7 +31,7 @@ import {
   replicaStates,
 } from './coordinated-request';
 import { mergeForResponse } from './merged-response';
-import type { Operation, Outcome } from './outcome';
+import type { Operation, Outcome, RejectionCause } from './outcome';
 import { conditionsWithEligibleReplicas } from './plan';
 
 /** Opens a request and traces the nodes that it contacts and skips. */
@@ -97,20 +98,19 @@ export function openSlot(core: Core, request: CoordinatedRequest, { node, stands
     node,
     standsInFor,
     state: 'waiting',
-    diskFull: false,
+    rejection: undefined,
+    queuedUs: 0,
     since: core.now,
     found: undefined,
     purged: undefined,
   };
   request.slots.push(slot);
-  if (node !== core.self) {
-    setTimer(core, usFromMs(core.settings.replicaTimeoutMs), {
-      kind: 'ReplicaTimeout',
-      request: request.request,
-      replica: node,
-    });
-  }
+  if (node !== core.self) setReplicaTimer(core, request, node);
   return slot;
+}
+
+function setReplicaTimer(core: Core, { request }: CoordinatedRequest, replica: NodeId): void {
+  setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'ReplicaTimeout', request, replica });
 }
 
 /** True if the current phase reads from replicas, false if it writes to them. */
@@ -210,6 +210,11 @@ export function onReplicaTimeout(core: Core, request: CoordinatedRequest, replic
     probe('timer-of-earlier-phase');
     return false;
   }
+  if (core.now - slot.since < usFromMs(core.settings.replicaTimeoutMs) + slot.queuedUs) {
+    setReplicaTimer(core, request, replica);
+    return false;
+  }
+
   slot.state = 'timed-out';
   storeHintForNewOwner(core, request, slot);
   const replacement = chooseReplacement(core, request, slot);
@@ -232,19 +237,19 @@ function storeHintForNewOwner(core: Core, request: CoordinatedRequest, slot: Rep
   mergeIntoHint(core, slot.node, request.key, request.result, { stored: noop, refused: noop });
 }
 
-/** Tries a fallback for a replica that rejected the write. Returns false if the rejection is ignored. */
+/** Records a replica's rejection, and may try a fallback. Returns false if the rejection is ignored. */
 export function onReplicaRejection(
   core: Core,
   request: CoordinatedRequest,
   replica: NodeId,
-  because: 'no-hint' | 'disk-full',
+  because: RejectionCause,
 ): boolean {
   const slot = request.slots.find((one) => one.node === replica);
   if (slot === undefined || slot.state === 'acknowledged' || slot.state === 'refused') return false;
   probe('replica-refused');
   const wasWaiting = slot.state === 'waiting';
   slot.state = 'refused';
-  slot.diskFull = because === 'disk-full';
+  slot.rejection = because;
   if (wasWaiting) storeHintForNewOwner(core, request, slot);
   // A replica that timed out earlier has already been replaced, if a fallback was available.
   const replacement = wasWaiting ? chooseReplacement(core, request, slot) : undefined;
@@ -254,6 +259,8 @@ export function onReplicaRejection(
 }
 
 function chooseReplacement(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): NodeId | undefined {
+  if (isOverloaded(slot)) return undefined; // a fallback would spread the overload (rule 47)
+
   const owner = homeReplicaOfTarget(slot);
   const covered = request.slots.some(
     (one) => homeReplicaOfTarget(one) === owner && (one.state === 'waiting' || one.state === 'acknowledged'),

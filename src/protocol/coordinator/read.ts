@@ -10,6 +10,7 @@ import { purgedTombstone } from '../repair/purged-keys';
 import { repairReplicas } from '../repair/read-repair';
 import { readReplicaAndHints } from '../replica/replica';
 import { countReachable, newOwnerTargets, type RequestPlan } from '../ring/preference';
+import { serveInTurn, shedNewRequest } from '../service/service-queue';
 import { type CoordinatedRequest, isWaiting } from './coordinated-request';
 import { unreachableQuorumReason } from './plan';
 import {
@@ -23,7 +24,7 @@ import {
   sendToReplica,
 } from './quorum';
 import { beginLearnPhase, writeBack } from './register';
-import { rejectUnavailable } from './rejection';
+import { type RejectedRequest, rejectRequest, rejectUnavailable } from './rejection';
 
 export function coordinateRead(
   core: Core,
@@ -33,11 +34,19 @@ export function coordinateRead(
   quorum: RequestQuorum | undefined,
 ): void {
   const needed = quorumSizeFor(core.settings, 'get', quorum);
+  const rejected: RejectedRequest = { request, op: 'get', key, mayBeAt: [], origin: undefined };
   const unreachable = unreachableQuorumReason(core, plan, quorum);
   if (unreachable !== undefined || countReachable(plan) < needed) {
-    rejectUnavailable(core, { request, op: 'get', key, mayBeAt: [], origin: undefined }, needed, plan, unreachable);
+    rejectUnavailable(core, rejected, needed, plan, unreachable);
     return;
   }
+
+  const overload = shedNewRequest(core);
+  if (overload !== undefined) {
+    rejectRequest(core, rejected, needed, overload);
+    return;
+  }
+
   const open = openRequest(core, request, 'get', key, plan, undefined, quorum);
   const targets = isStrict(core.settings) ? [...plan.targets, ...newOwnerTargets(plan)] : plan.targets;
   if (core.settings.consistency === 'cp') {
@@ -46,7 +55,7 @@ export function coordinateRead(
     return;
   }
 
-  open.readLocally = () => readLocally(core, open);
+  open.readLocally = () => serveInTurn(core, request, () => readLocally(core, open));
   const slots = targets.map((target) => openSlot(core, open, target));
   for (const slot of slots) sendToReplica(core, open, slot);
 }

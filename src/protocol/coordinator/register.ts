@@ -12,6 +12,7 @@ import { isAwaitingRebuild } from '../repair/amnesia';
 import { purgedTombstone } from '../repair/purged-keys';
 import { mergeIntoReplica, readReplicaAndHints } from '../replica/replica';
 import type { Target } from '../ring/preference';
+import { serveInTurn } from '../service/service-queue';
 import { clockText, covers, dotText, EMPTY_CLOCK } from '../versions/clock';
 import { EMPTY_SET, sameSets, type VersionSet } from '../versions/version-set';
 import type { ClientWrite } from './client-write';
@@ -43,20 +44,21 @@ export function beginLearnPhase(
   request.onLearned = then;
   const slots = targets.map((target) => openSlot(core, request, target));
   for (const slot of slots) {
-    if (slot.node !== core.self) {
-      sendToReplica(core, request, slot);
-      continue;
-    }
-    readReplicaAndHints(core, request.key, (found) => {
-      if (request.phase !== 'learn' || !core.coordinated.has(request.request)) {
-        probe('late-local-read');
-        return;
-      }
-      if (isAwaitingRebuild(core)) markReplicaRebuilding(core, request, core.self);
-      else recordResponse(core, request, core.self, { found, purged: purgedTombstone(core, request.key) });
-      advanceLearnPhase(core, request);
-    });
+    if (slot.node === core.self) serveInTurn(core, request.request, () => learnLocally(core, request));
+    else sendToReplica(core, request, slot);
   }
+}
+
+function learnLocally(core: Core, request: CoordinatedRequest): void {
+  readReplicaAndHints(core, request.key, (found) => {
+    if (request.phase !== 'learn' || !core.coordinated.has(request.request)) {
+      probe('late-local-read');
+      return;
+    }
+    if (isAwaitingRebuild(core)) markReplicaRebuilding(core, request, core.self);
+    else recordResponse(core, request, core.self, { found, purged: purgedTombstone(core, request.key) });
+    advanceLearnPhase(core, request);
+  });
 }
 
 export function advanceLearnPhase(core: Core, request: CoordinatedRequest): void {
@@ -119,12 +121,14 @@ export function writeBack(
 }
 
 function writeBackTo(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): void {
-  if (slot.node !== core.self) {
-    sendToReplica(core, request, slot);
-    return;
-  }
+  const newest = request.result ?? EMPTY_SET;
+  if (slot.node === core.self) serveInTurn(core, request.request, () => writeBackLocally(core, request, newest));
+  else sendToReplica(core, request, slot);
+}
+
+function writeBackLocally(core: Core, request: CoordinatedRequest, newest: VersionSet): void {
   probe('write-back-here');
-  mergeIntoReplica(core, request.key, request.result ?? EMPTY_SET, 'read-repair', {
+  mergeIntoReplica(core, request.key, newest, 'read-repair', {
     onDurable: () => {
       if (!core.coordinated.has(request.request)) return;
       recordResponse(core, request, core.self);

@@ -18,7 +18,15 @@ import {
 } from './quorum';
 import { advanceRead } from './read';
 import { advanceLearnPhase } from './register';
-import type { AcknowledgePut, RefuseHint, RefuseOutdated, RefuseWrite, ReturnReplica } from './request-messages';
+import type {
+  AcknowledgePut,
+  ExtendTimeout,
+  RefuseHint,
+  RefuseOutdated,
+  RefuseWrite,
+  RejectOverloaded,
+  ReturnReplica,
+} from './request-messages';
 
 // Ignores responses that arrive after the request has closed or moved to its next phase.
 export function onReplicaResponse(core: Core, from: NodeId, response: AcknowledgePut | ReturnReplica): void {
@@ -61,6 +69,18 @@ export function onRefuseOutdated(core: Core, from: NodeId, { request: id, ring }
   adoptRingIfNewer(core, ring, from);
   const request = core.coordinated.get(id);
   if (request !== undefined && markRejectedForOldRing(core, request, from, ring)) advanceRequest(core, request);
+}
+
+export function onRejectOverloaded(core: Core, from: NodeId, { request: id, isRead }: RejectOverloaded): void {
+  const request = core.coordinated.get(id);
+  if (request === undefined || isReadPhase(request) !== isRead) return;
+
+  if (onReplicaRejection(core, request, from, 'overloaded')) advanceRequest(core, request);
+}
+
+export function onExtendTimeout(core: Core, from: NodeId, { request, waitUs }: ExtendTimeout): void {
+  const slot = core.coordinated.get(request)?.slots.find(({ node }) => node === from);
+  if (slot !== undefined) slot.queuedUs = Math.max(slot.queuedUs, waitUs);
 }
 
 export function onPeerTimeout(core: Core, id: RequestId, unresponsive: NodeId): void {

@@ -7,7 +7,7 @@ import type { Target } from '../ring/preference';
 import type { ValueSummary } from '../value';
 import type { Clock } from '../versions/clock';
 import type { SiblingSummary } from '../versions/version-set';
-import type { Operation, Outcome, ReplicaState } from './outcome';
+import type { Operation, Outcome, RejectionCause, ReplicaState } from './outcome';
 
 export type RequestEvent =
   | {
@@ -91,12 +91,12 @@ export type RequestEvent =
       readonly afterUs: number;
       readonly replacement: NodeId | undefined;
     }
-  /** A replica rejected the write: its disk is full, or it is a fallback that cannot store the hint (HintRefused). */
+  /** A replica rejected the write or, if it is overloaded, the read. */
   | {
       readonly kind: 'ReplicaRefused';
       readonly request: RequestId;
       readonly replica: NodeId;
-      readonly because: 'no-hint' | 'disk-full';
+      readonly because: RejectionCause;
       readonly replacement: NodeId | undefined;
     }
   /** `cp`: a replica rejected the read because it has lost data. */

@@ -20,7 +20,9 @@ export type RequestMessage =
   | ReadReplica
   | ReturnReplica
   | RefuseRead
-  | RefuseOutdated;
+  | RefuseOutdated
+  | RejectOverloaded
+  | ExtendTimeout;
 
 /** Forwards a put or delete from a node outside the preference list to a coordinator (rule 7). */
 export interface CoordinateWrite {
@@ -125,4 +127,18 @@ export interface RefuseOutdated {
   readonly kind: 'RefuseOutdated';
   readonly request: RequestId;
   readonly ring: RingConfiguration;
+}
+
+/** Rejects a replica read or write because the sender's queue is full (rule 47). */
+export interface RejectOverloaded {
+  readonly kind: 'RejectOverloaded';
+  readonly request: RequestId;
+  readonly isRead: boolean;
+}
+
+/** The sender has queued the read or write for `waitUs`, so the coordinator must wait that much longer (rule 47). */
+export interface ExtendTimeout {
+  readonly kind: 'ExtendTimeout';
+  readonly request: RequestId;
+  readonly waitUs: number;
 }

@@ -13,6 +13,7 @@ import { quorumSizeFor } from '../quorum-levels';
 import { isAwaitingRebuild } from '../repair/amnesia';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
+import { serveInTurn, shedNewRequest } from '../service/service-queue';
 import { summarise } from '../value';
 import { mergeClocks } from '../versions/clock';
 import type { VersionCreation, VersionSet } from '../versions/version-set';
@@ -75,6 +76,13 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
     rejectUnavailable(core, clientWrite, needed, plan, unreachable);
     return;
   }
+
+  const overload = shedNewRequest(core);
+  if (overload !== undefined) {
+    rejectRequest(core, clientWrite, needed, overload);
+    return;
+  }
+
   const others = [...remote, ...newOwnerTargets(chosen)];
   const open = openRequest(core, request, op, key, chosen, origin, quorum);
   const write: OpenWrite = { clientWrite, open, own, others };
@@ -94,15 +102,17 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
   });
 }
 
-/** Step 1: locks the key and reads the coordinator's replica. */
+/** Step 1: waits for its turn, locks the key and reads the coordinator's replica. */
 function storeLocally(core: Core, write: OpenWrite): void {
-  const { key } = write.clientWrite;
+  const { request, key } = write.clientWrite;
   openSlot(core, write.open, write.own);
-  withKeyLock(
-    core,
-    key,
-    (lock) => readLocalReplica(lock, write.own.standsInFor, (replica) => createVersion(lock, write, replica)),
-    () => rejectWrite(core, write, reasonFor('key-overloaded', core.self, key, MAX_WAITING)),
+  serveInTurn(core, request, () =>
+    withKeyLock(
+      core,
+      key,
+      (lock) => readLocalReplica(lock, write.own.standsInFor, (replica) => createVersion(lock, write, replica)),
+      () => rejectWrite(core, write, reasonFor('key-overloaded', core.self, key, MAX_WAITING)),
+    ),
   );
 }
 

@@ -1,14 +1,16 @@
 // Recognises deleted keys and computes when they may be purged (rule 28).
+
 import { usFromMs } from '../../base/ids';
 import type { Core } from '../core';
+import { maxQueueWaitUs } from '../service/service-state';
 import type { VersionSet } from '../versions/version-set';
 
 export const isTombstone = ({ siblings }: VersionSet): boolean =>
   siblings.length > 0 && siblings.every(({ value }) => value === undefined);
 
 /** How long a request's data can stay in flight, including its last messages and hints. Slow links can exceed it. */
-export const maxRequestLifetimeUs = ({ requestTimeoutMs, replicaTimeoutMs }: Core['settings']): number =>
-  usFromMs(requestTimeoutMs + 2 * replicaTimeoutMs);
+export const maxRequestLifetimeUs = (settings: Core['settings']): number =>
+  usFromMs(settings.requestTimeoutMs + 2 * settings.replicaTimeoutMs) + maxQueueWaitUs(settings);
 
 /** Returns the lab time at which the tombstone's grace period ends. */
 export function graceEndMs({ tombstoneGraceMs }: Core['settings'], { clock, siblings }: VersionSet): number {

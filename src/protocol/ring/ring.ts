@@ -19,6 +19,7 @@ import { virtualNodesPlacement } from './virtual-nodes';
 
 export interface Ring extends Placement {
   readonly nodes: readonly NodeId[];
+  readonly capacities: ReadonlyMap<NodeId, number>;
   /** The datacenter of every current or former member. */
   readonly datacenters: Datacenters;
   /** Set if the ring has chosen numbers. Its `tokens` are still 64-bit. */
@@ -100,6 +101,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   return {
     ...placement,
     nodes,
+    capacities: new Map(members.map(({ id, capacity }) => [id, capacity])),
     datacenters,
     tokenRange,
     displayed: (token) => (isScaled ? BigInt(numberAt(tokenRange, token)) : token),

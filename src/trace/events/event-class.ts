@@ -38,6 +38,8 @@ const CLASSES: { readonly [Kind in LabEvent['kind']]: Entry } = {
   CoordinatorSilent: ['request', 'warning'],
   ReplicaTimedOut: ['request', 'warning'],
   ReplicaRefused: ['request', 'warning'],
+  RequestQueued: ['request', 'plain'],
+  UtilisationReported: ['request', 'noise'],
   ReadRefused: ['request', 'warning'],
   RequestOutdated: ['request', 'warning'],
   RequestAnswered: ['request', 'plain'],

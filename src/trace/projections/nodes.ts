@@ -61,7 +61,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
       return;
     case 'NodePaused':
     case 'NodeResumed':
-      updateNode(state, event.subject, at, { paused: event.kind === 'NodePaused', since: at });
+      updateNode(state, event.subject, at, { paused: event.kind === 'NodePaused', since: at, service: undefined });
       return;
     case 'DiskChanged': {
       const defaults = whole.cluster.settings?.disk;
@@ -159,6 +159,11 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
         updateNode(state, node, at, { incarnation: event.incarnation });
       }
       return;
+    case 'UtilisationReported': {
+      const { utilisation, accepted, rejected, waitUs } = event;
+      updateNode(state, node, at, { service: { utilisation, accepted, rejected, waitUs } });
+      return;
+    }
     case 'DiskFull':
       updateNode(state, node, at, { full: { reason: event.reason, since: at } });
       return;
@@ -219,6 +224,7 @@ function fieldsToResetOnStop(state: NodesState, node: NodeId, since: NodeView['s
     since,
     selfDoubt: false,
     paused: false,
+    service: undefined,
     full: undefined,
     rebuilding: rebuilding?.because === 'disk-replaced' ? rebuilding : undefined,
   };

@@ -240,7 +240,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
     case 'ReplicaTimedOut':
       return withFailedReplica(view, event.replica, { state: 'timed-out' }, event.replacement);
     case 'ReplicaRefused': {
-      const refusedFor = event.because === 'disk-full' ? 'disk-full' : 'no-room';
+      const refusedFor = event.because === 'no-hint' ? 'no-room' : event.because;
       return withFailedReplica(view, event.replica, { state: 'refused', refusedFor }, event.replacement);
     }
     case 'ReadRefused':

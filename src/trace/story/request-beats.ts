@@ -24,6 +24,12 @@ const TIMES_IN_FULL = 2;
 
 type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes' | 'detail'>;
 
+const REJECTIONS = {
+  'disk-full': 'the write because its disk is full',
+  'no-hint': 'the write because it cannot store a hint',
+  overloaded: 'the request because its queue is full',
+};
+
 export class RequestBeats {
   /** The unanswered requests. */
   readonly open = new Map<RequestId, StoryRequest>();
@@ -199,10 +205,15 @@ export class RequestBeats {
         this.setback(request, { kind: 'timed-out', text, nodes: [node, event.asked] });
         return;
       }
+      case 'RequestQueued': {
+        if (request.isDecided) return;
+        const text = `${node} is busy, so the request waits ${timeSpanText(event.waitUs)} in its queue.`;
+        this.step(request, { kind: 'request-queued', text, tone: 'waiting', nodes: [node] });
+        return;
+      }
       case 'ReplicaRefused': {
-        const why = event.because === 'disk-full' ? 'its disk is full' : 'it cannot store a hint';
         const next = retryText(node, event.replacement, 'tries');
-        const text = `${event.replica} rejects the write because ${why}${next}.`;
+        const text = `${event.replica} rejects ${REJECTIONS[event.because]}${next}.`;
         this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
         return;
       }

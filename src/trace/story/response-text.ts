@@ -1,6 +1,6 @@
 // The sentences for a request's response: its outcome, and why it was stale, made siblings or did not succeed.
 import type { NodeId } from '../../base/ids';
-import type { UnmetCondition } from '../../base/reasons';
+import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
@@ -262,7 +262,10 @@ function describeFailure(request: StoryRequest, response: Response): Sentence {
   const result = outcome === 'unknown' ? `${own} may or may not take effect` : `${own} fails`;
   const wordings = [`${result}: ${shortReason(reason)}.`, `${result}.`];
   const [unmet] = unmetConditionsOf(response);
-  if (unmet !== undefined) {
+  const overloaded = overloadedNodesOf(reasonData) as readonly NodeId[];
+  if (overloaded.length > 0)
+    wordings.unshift(`${nodesText(overloaded)} ${agree(overloaded, 'is', 'are')} overloaded, so ${result}.`);
+  else if (unmet !== undefined) {
     const { dc, count, isHomeOnly, option } = unmet;
     const share = `${count} of the ${unmet.needed} ${isHomeOnly ? 'home ' : ''}replicas`;
     const state = code === 'unavailable-quorum' ? `${count === 1 ? 'is' : 'are'} reachable` : 'responded';

@@ -64,6 +64,7 @@ describe('event classification', () => {
     const kinds = EXAMPLES.map(([source, body]) => event(source, body));
     const noise = new Set(kinds.filter((one) => severityOf(one) === 'noise').map((one) => one.kind));
     expect([...noise]).toEqual([
+      'UtilisationReported',
       'AntiEntropyStarted',
       'MerkleLevelCompared',
       'HeartbeatRaised',

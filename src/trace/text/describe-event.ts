@@ -1,4 +1,6 @@
 // Describes each event in one sentence, for the event feed, reports and screen readers.
+import type { ProtocolEvent } from '../../protocol/events';
+import type { StorageEvent } from '../../storage/storage-event';
 import type { EventOf, LabEvent } from '../events/event';
 import { describeFaultOrLifecycleEvent, describeNetworkEvent } from './lab-text';
 import { describeLoadEvent } from './load-text';
@@ -25,6 +27,8 @@ export function describeEvent(event: LabEvent): string {
     case 'ReplicaTimedOut':
     case 'ReplicaRefused':
     case 'ReadRefused':
+    case 'RequestQueued':
+    case 'UtilisationReported':
     case 'RequestOutdated':
     case 'RequestAnswered':
     case 'RequestClosed':
@@ -97,6 +101,13 @@ export function describeEvent(event: LabEvent): string {
     case 'EngineRecovered':
     case 'CorruptionFound':
       return describeStorageEvent(event);
+    default:
+      return describeLabEvent(event);
+  }
+}
+
+function describeLabEvent(event: Exclude<LabEvent, ProtocolEvent | StorageEvent>): string {
+  switch (event.kind) {
     case 'LoadStarted':
     case 'LoadCounted':
     case 'LoadStopped':

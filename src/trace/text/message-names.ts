@@ -12,6 +12,8 @@ export const MESSAGE_NAMES: Readonly<Record<MessageKind, string>> = {
   ReadReplica: 'read',
   ReturnReplica: 'read response',
   RefuseRead: 'read rejection',
+  RejectOverloaded: 'overload rejection',
+  ExtendTimeout: 'timeout extension',
   RepairReplica: 'read repair',
   DeliverHint: 'hint',
   AcknowledgeHint: 'hint acknowledgement',

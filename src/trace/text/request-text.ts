@@ -1,11 +1,13 @@
 // Describes the events of a client request.
+
 import { assertUnreachable } from '../../base/assert';
 import type { RequestEvent } from '../../protocol/coordinator/request-events';
+import type { ServiceEvent } from '../../protocol/service/service-state';
 import type { EventOf, LabEvent, Operation, Outcome, Target } from '../events/event';
 import { clockText, quorumOptionsText, siblingsText, sourceText, valueText } from './shared-text';
-import { labTimeText, timeSpanText } from './units';
+import { labTimeText, percentText, timeSpanText } from './units';
 
-export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): string {
+export function describeRequestEvent(event: Extract<LabEvent, RequestEvent | ServiceEvent>): string {
   const who = sourceText(event);
   switch (event.kind) {
     case 'RequestReceived':
@@ -42,7 +44,13 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent>): st
       const next = event.replacement === undefined ? 'no fallback is left' : `retrying with ${event.replacement}`;
       return `${event.replica} did not respond to ${event.request} within ${timeSpanText(event.afterUs)}: ${next}`;
     }
+    case 'RequestQueued':
+      return `${who} is busy: ${event.request} waits ${timeSpanText(event.waitUs)} in its queue`;
+    case 'UtilisationReported':
+      return `${who} was ${percentText(event.utilisation)} busy for the last ${timeSpanText(event.intervalUs)}: ${event.accepted} accepted, ${event.rejected} rejected`;
     case 'ReplicaRefused': {
+      if (event.because === 'overloaded') return `${event.replica} rejected ${event.request}: it is overloaded`;
+
       const next = event.replacement === undefined ? 'no fallback is left' : `retrying with ${event.replacement}`;
       const why = event.because === 'disk-full' ? 'has a full disk' : 'cannot store a hint';
       return `${event.replica} rejected ${event.request} (it ${why}): ${next}`;

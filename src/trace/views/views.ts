@@ -1,5 +1,6 @@
 // View types. A view is plain data that describes one aspect of the cluster at one time, computed from the trace by a
 // projection. Map and list entries are immutable, so consumers can compare them with `===`.
+
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { MessageKind } from '../../cluster/wire/lab-event';
 import type { LinkSettings } from '../../cluster/wire/link';
@@ -7,6 +8,7 @@ import type { NodeClock } from '../../cluster/wire/node-clock';
 import type { Operation, Outcome, ReplicaState } from '../../protocol/coordinator/outcome';
 import type { DataLossCause } from '../../protocol/repair/rebuilding-state';
 import type { Target } from '../../protocol/ring/preference';
+import type { ServiceReport } from '../../protocol/service/service-state';
 import type { DiskLatency, Settings } from '../../protocol/settings';
 import type { ValueSummary } from '../../protocol/value';
 import type { Clock, Dot } from '../../protocol/versions/clock';
@@ -96,6 +98,8 @@ export interface NodeView {
   readonly rebuilding: { readonly because: DataLossCause | 'disk-replaced'; readonly since: LabTime } | undefined;
   /** True from a disk import until the node has started and reported what the disk holds. */
   readonly hasUnreadImport?: boolean;
+  /** How busy the node was in the last lab second. Absent without `serviceRate`, and until the running node has work. */
+  readonly service?: ServiceReport | undefined;
 }
 
 export interface LinksView {
@@ -131,7 +135,7 @@ export type ReplicaView = ReplicaState & {
   readonly replacedBy: NodeId | undefined;
   /** For a get, whether the replica had the key. */
   readonly found: boolean | undefined;
-  readonly refusedFor: 'no-room' | 'disk-full' | 'lost-copies' | 'newer-ring' | undefined;
+  readonly refusedFor: 'no-room' | 'overloaded' | 'disk-full' | 'lost-copies' | 'newer-ring' | undefined;
 };
 
 export interface RequestView {

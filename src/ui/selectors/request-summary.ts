@@ -115,6 +115,7 @@ const REJECTION_REASONS: Readonly<Record<NonNullable<ReplicaView['refusedFor']>,
   'lost-copies': 'lost data',
   'newer-ring': 'newer ring',
   'disk-full': 'disk full',
+  overloaded: 'overloaded',
   'no-room': 'hint limit reached',
 };
 

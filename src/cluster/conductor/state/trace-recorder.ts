@@ -4,6 +4,7 @@ import { assert } from '../../../base/assert';
 import { hashedText } from '../../../base/frozen-reasons';
 import type { LabTime } from '../../../base/ids';
 import { type TextHasher, textHasher } from '../../../base/text-hasher';
+import { hashedSettings } from '../../../protocol/added-settings';
 import { type EventBody, LAB, type LabEvent, type NetworkEvent, stampEvent } from '../../wire/lab-event';
 
 /** Hashing a thousand lines at once takes half as long as hashing them one by one. */
@@ -28,9 +29,10 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
 
 /**
  * Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash.
- * Omits a ring's `extras` and a hint's `clock`, which earlier releases did not trace.
+ * Omits a ring's `extras`, a hint's `clock` and unused newer settings, which earlier releases did not trace.
  */
 function hashedFormOf(event: LabEvent): object {
+  if (event.kind === 'LabOpened') return { ...event, settings: hashedSettings(event.settings) };
   if (event.kind === 'RingAdopted') return { ...event, extras: undefined };
   if (event.kind === 'HintStored') return { ...event, clock: undefined };
   const field = REASON_FIELDS[event.kind];

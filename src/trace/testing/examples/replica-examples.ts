@@ -48,6 +48,12 @@ export const REPLICA_EXAMPLES: readonly Example[] = [
     { kind: 'CopiesRebuilt', sources: nodes('n2 n3'), keys: 12 },
     'n1 has rebuilt its data: 12 version sets came from n2, n3',
   ],
+  ['n1', { kind: 'RequestQueued', request, waitUs: 120_000 }, 'n1 is busy: r4 waits 120 ms in its queue'],
+  [
+    'n1',
+    { kind: 'UtilisationReported', intervalUs: 1_000_000, utilisation: 0.95, accepted: 19, rejected: 2, waitUs: 0 },
+    'n1 was 95 % busy for the last 1 s: 19 accepted, 2 rejected',
+  ],
   ['n1', { kind: 'ReadRefused', request, replica: node('n2') }, 'n2 rejected r4: it has lost data and is rebuilding'],
   [
     'n1',

@@ -2,7 +2,7 @@
 import type { Settings } from '../../../trace/events/event';
 import type { ConfigInput } from '../../context/page-context';
 import { datacenterNames } from '../../selectors/datacenters';
-import { settingValue } from './setting';
+import { type Setting, settingValue } from './setting';
 import { REPLICAS_PREFIX, settingGroupsFor } from './settings-catalogue';
 
 /** Values by setting name. Numbers are raw input text. */
@@ -32,7 +32,7 @@ export function toFormValues(settings: Settings): FormValues {
     ['mergeFunction', settings.mergeFunction ?? ''],
     ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
       const value = settingValue(settings, name);
-      return [name, typeof value === 'boolean' ? value : String(value)];
+      return [name, typeof value === 'boolean' ? value : String(value ?? '')];
     }),
   ]);
 }
@@ -91,9 +91,9 @@ export function resizedNodes(
 export function configFromForm(values: FormValues, nodes: readonly NodeFormValues[]): ConfigInput {
   const count = parseNumberField(values.nodes);
   const config: Record<string, unknown> = { nodes: count };
-  for (const { kind, name } of settingsForDatacenters(datacentersInForm(values))) {
-    const value = values[name];
-    if (value !== undefined) setPath(config, name.split('.'), kind === 'number' ? parseNumberField(value) : value);
+  for (const setting of settingsForDatacenters(datacentersInForm(values))) {
+    const value = values[setting.name];
+    if (value !== undefined) setPath(config, setting.name.split('.'), parseField(setting, value));
   }
   config.mergeFunction = mergeFunctionFromForm(values);
   if (isFilled(values.tokenRange)) config.tokenRange = parseNumbers(values.tokenRange);
@@ -112,6 +112,11 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     }));
   }
   return config as ConfigInput;
+}
+
+function parseField(setting: Setting, typed: string | boolean): unknown {
+  if (setting.kind !== 'number') return typed;
+  return setting.whenEmpty !== undefined && !isFilled(typed) ? null : parseNumberField(typed);
 }
 
 /** Returns the merge function's source, or undefined if it is blank or `conflicts` is not `merge`. */

@@ -44,6 +44,7 @@ export function SettingField({ setting, value, refused, onChange }: SettingField
         <Input
           {...control}
           type="number"
+          placeholder={setting.whenEmpty}
           min={setting.min}
           max={setting.max}
           step={setting.unit === 'count' || setting.unit === 'bytes' ? 1 : 'any'}

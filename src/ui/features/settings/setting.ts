@@ -14,7 +14,9 @@ export interface NumberSetting extends SettingBase {
   readonly unit: 'count' | 'ms' | 'bytes' | 'probability';
   /** The inclusive minimum. For durations it is not enforced: the form accepts any value above 0. */
   readonly min: number;
-  readonly max?: number;
+  readonly max?: number | undefined;
+  /** What an empty field means, if it is allowed. The setting is then null. */
+  readonly whenEmpty?: string;
   /** Describes a limit that depends on other settings, e.g. `N` or `more than the gossip interval`. */
   readonly atMost?: string | undefined;
   /** Overrides the range text generated from the bounds. */
@@ -49,6 +51,7 @@ export const settingValue = (settings: Settings, name: string): unknown =>
 /** Formats a value for display, e.g. `3 h`, `on` or `2.5 %`. */
 export function valueText(setting: Setting, value: unknown): string {
   if (setting.kind === 'switch') return value === true ? 'on' : 'off';
+  if (setting.kind === 'number' && value === null) return setting.whenEmpty ?? '';
   if (setting.kind === 'choice' || typeof value !== 'number') return String(value);
   switch (setting.unit) {
     case 'ms':
@@ -77,8 +80,13 @@ export function rangeText(setting: Setting): string | undefined {
 }
 
 /** Checks input against the setting's own bounds. The lab validates constraints between settings. */
-export function isInRange({ unit, min, max = Number.POSITIVE_INFINITY }: NumberSetting, typed: string): boolean {
-  const value = typed.trim() === '' ? Number.NaN : Number(typed);
+export function isInRange(
+  { unit, min, max = Number.POSITIVE_INFINITY, whenEmpty }: NumberSetting,
+  typed: string,
+): boolean {
+  if (typed.trim() === '') return whenEmpty !== undefined;
+
+  const value = Number(typed);
   const fits = unit === 'ms' ? value > 0 : value >= min;
   return fits && value <= max && (unit === 'ms' || unit === 'probability' || Number.isSafeInteger(value));
 }

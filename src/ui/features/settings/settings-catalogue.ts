@@ -1,23 +1,25 @@
-// Labels, descriptions and bounds of all cluster settings, for the new-cluster form and the settings dialog.
+// Labels and descriptions of all cluster settings, for the new-cluster form and the settings dialog. Their bounds come
+// from the schema.
+import { settingBounds } from '../../../lab/settings/validate-settings';
 import type { ChoiceSetting, NumberSetting, SettingGroup, SwitchSetting } from './setting';
 
-type Bounds = Partial<Pick<NumberSetting, 'unit' | 'min' | 'max' | 'atMost'>>;
+type Extras = Partial<Pick<NumberSetting, 'unit' | 'atMost' | 'whenEmpty'>>;
 
-const numberSetting = (name: string, label: string, description: string, bounds: Bounds = {}): NumberSetting => ({
+const numberSetting = (name: string, label: string, description: string, extras: Extras = {}): NumberSetting => ({
   kind: 'number',
   name,
   label,
   description,
   unit: 'count',
-  min: 1,
-  ...bounds,
+  ...settingBounds(name),
+  ...extras,
 });
 
 const durationSetting = (name: string, label: string, description: string, atMost?: string): NumberSetting =>
-  numberSetting(name, label, description, { unit: 'ms', min: 0.001, atMost });
+  numberSetting(name, label, description, { unit: 'ms', atMost });
 
 const probabilitySetting = (name: string, label: string, description: string): NumberSetting =>
-  numberSetting(name, label, description, { unit: 'probability', min: 0, max: 1 });
+  numberSetting(name, label, description, { unit: 'probability' });
 
 const choiceSetting = (
   name: string,
@@ -44,9 +46,6 @@ export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',
   'How many nodes the cluster starts with; at most 64 in Web Workers.',
-  {
-    max: 10_000,
-  },
 );
 
 /** The settings, grouped as in the form. A test checks that none is missing. */
@@ -90,6 +89,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'How long the coordinator waits for a quorum before the request fails.',
         'at least the replica timeout',
       ),
+      numberSetting(
+        'serviceRate',
+        'Service rate (per second)',
+        'Replica reads and writes that a node of capacity 1 serves in a lab second. A busier node queues requests, then rejects them.',
+        { whenEmpty: 'unlimited' },
+      ),
     ],
   },
   {
@@ -105,13 +110,8 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'tokensPerNode',
         'Tokens per capacity',
         'With virtual-nodes: how many tokens a node of capacity 1 has.',
-        {
-          max: 1024,
-        },
       ),
-      numberSetting('partitions', 'Partitions', 'With equal-partitions: the number of partitions in the ring.', {
-        max: 65_536,
-      }),
+      numberSetting('partitions', 'Partitions', 'With equal-partitions: the number of partitions in the ring.'),
     ],
   },
   {
@@ -132,9 +132,6 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'clockLimit',
         'Clock limit',
         'Maximum number of entries in a vector clock before the oldest are pruned.',
-        {
-          max: 1000,
-        },
       ),
     ],
   },
@@ -160,9 +157,6 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'hintLimit',
         'Max hints per node',
         'At this limit a fallback rejects new hints, and the coordinator tries the next node on the ring.',
-        {
-          max: 1_000_000,
-        },
       ),
       switchSetting(
         'antiEntropy',
@@ -178,10 +172,6 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'merkleBuckets',
         'Merkle tree buckets',
         'Number of leaves in each range’s Merkle tree. Must be a power of two.',
-        {
-          min: 4,
-          max: 1024,
-        },
       ),
       choiceSetting('tombstoneReap', 'Tombstone purging', 'When a tombstone may be removed.', {
         confirmed: 'After the grace period, and only once every replica is known to have the tombstone.',
@@ -198,7 +188,7 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'Gossip interval (ms)',
         'How often each node increments its heartbeat and gossips.',
       ),
-      numberSetting('fanout', 'Fanout', 'Number of peers that a node contacts in each gossip round.', { max: 64 }),
+      numberSetting('fanout', 'Fanout', 'Number of peers that a node contacts in each gossip round.'),
       durationSetting(
         'suspectAfterMs',
         'Suspect after (ms)',
@@ -209,9 +199,6 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         'confirmations',
         'Confirmations',
         'Number of peers that must confirm a suspicion before the node is marked down.',
-        {
-          max: 64,
-        },
       ),
     ],
   },
@@ -235,18 +222,12 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
     settings: [
       numberSetting('memtableBytes', 'Memtable (bytes)', 'Size at which the memtable is flushed to an SSTable.', {
         unit: 'bytes',
-        min: 256,
-        max: 64 * 1024 * 1024,
       }),
       numberSetting(
         'cacheBytes',
         'Block cache (bytes)',
         'Memory used to cache SSTable blocks for reads; 0 disables the cache.',
-        {
-          unit: 'bytes',
-          min: 0,
-          max: 64 * 1024 * 1024,
-        },
+        { unit: 'bytes' },
       ),
       choiceSetting('compression', 'Compression', 'How SSTable blocks are compressed.', {
         none: 'No compression.',

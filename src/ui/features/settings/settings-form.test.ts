@@ -58,7 +58,8 @@ describe('the settings form', () => {
     for (const setting of all) {
       if (setting.kind !== 'number') continue;
       expect(isInRange(setting, String(defaults[setting.name])), setting.name).toBe(true);
-      for (const typed of ['', '-7e30', '-1', 'x']) expect(isInRange(setting, typed), setting.name).toBe(false);
+      expect(isInRange(setting, ''), setting.name).toBe(setting.name === 'serviceRate');
+      for (const typed of ['-7e30', '-1', 'x']) expect(isInRange(setting, typed), setting.name).toBe(false);
       if (setting.max !== undefined) expect(isInRange(setting, String(setting.max + 1)), setting.name).toBe(false);
       if (setting.unit === 'count') expect(isInRange(setting, '1.5'), setting.name).toBe(false);
     }
@@ -76,7 +77,7 @@ describe('the settings form', () => {
       for (const option of setting.kind === 'choice' ? setting.options : [])
         expect(checkSettings({ [setting.name]: option.value }, 'in-process').accepted, option.value).toBe(true);
       if (setting.kind === 'switch') expect(value).toBeTypeOf('boolean');
-      if (setting.kind === 'number') expect(value).toBeTypeOf('number');
+      if (setting.kind === 'number' && setting.whenEmpty === undefined) expect(value).toBeTypeOf('number');
     }
   });
 
@@ -84,6 +85,7 @@ describe('the settings form', () => {
     const settings = settingsFor({
       nodes: [{ id: 'a', capacity: 2, rack: 'east' }, { id: 'b' }, { id: 'c' }, { id: 'n1' }],
       n: 2,
+      serviceRate: 20,
       link: { loss: 0.25 },
       placement: 'equal-partitions',
     });
@@ -115,6 +117,8 @@ describe('the settings form', () => {
     expect(text('link.loss', 0.025)).toEqual(['2.5 %', '0 to 1']);
     expect(text('readRepair', false)).toEqual(['off', undefined]);
     expect(text('w', 2)).toEqual(['2', '1 to N']);
+    expect(text('serviceRate', null)).toEqual(['unlimited', '1 to 100,000']);
+    expect(text('merkleBuckets', 64)).toEqual(['64', '4 to 1,024']);
     expect(text('fanout', 3)).toEqual(['3', '1 to 64']);
   });
 

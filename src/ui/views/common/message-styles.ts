@@ -30,6 +30,8 @@ export const MESSAGE_STYLES: Readonly<Record<MessageKind, MessageStyle>> = {
   RefuseWrite: { shape: 'reply', muted: false },
   ReadReplica: { shape: 'ring', muted: false },
   ReturnReplica: { shape: 'answer', muted: false },
+  RejectOverloaded: { shape: 'reply', muted: false },
+  ExtendTimeout: { shape: 'reply', muted: true },
   RefuseRead: { shape: 'reply', muted: false },
   RepairReplica: { shape: 'cross', muted: false },
   DeliverHint: { shape: 'diamond', muted: false },
