@@ -246,8 +246,9 @@ class PlanRun implements PlanOutcome {
   }
 
   #readEveryKey(keys: readonly string[], round: number): void {
-    for (let i = 0; i < keys.length; i += READ_BATCH_SIZE) {
-      let missing = keys.slice(i, i + READ_BATCH_SIZE);
+    const batchSize = this.settings.serviceRate === null ? READ_BATCH_SIZE : 1; // a batch would be an overload
+    for (let i = 0; i < keys.length; i += batchSize) {
+      let missing = keys.slice(i, i + batchSize);
       // Retry, because a read can fail while a healthy replica is still wrongly suspected.
       for (let turn = round + i; missing.length > 0; turn++) {
         missing = this.#readKeysAndListFailures(missing, turn, round > 0, turn === round + i + READ_TRIES - 1);
