@@ -68,18 +68,19 @@ test('the “What if”, “Add a node” and “Rerun” dialogs work with a cl
   await expect(page.getByLabel('Name of this run')).toHaveValue('rerun with W = 2');
 });
 
-test('the load generator form explains an invalid quorum and accepts a valid one', async ({ page }) => {
+test('the workload form explains an invalid quorum and accepts a valid one', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
-  await showTab(page, 'Load');
-  const form = page.getByRole('form', { name: 'Load' });
+  await showTab(page, 'Traffic');
+  await click(page, 'Workload');
+  const form = page.getByRole('form', { name: 'Workload' });
   await form.getByRole('button', { name: 'Request quorum' }).click();
   const r = form.getByRole('combobox', { name: 'R', exact: true });
   await r.selectOption('one');
   await expect(form.getByRole('alert')).toContainText('to stay linearizable');
   await r.selectOption('3');
-  await form.getByLabel('Lab seconds').fill('0.1');
-  await form.getByRole('button', { name: 'Start' }).click();
-  await inPage(page, (lab) => lab.runFor(50));
+  await click(page, 'Apply');
+  await click(page, 'Start traffic');
+  await expect(page.locator('[data-headline]')).toContainText('With no fault');
   const levels = await inPage(page, (lab) =>
     [...lab.view('requests').recent.values()].filter(({ op }) => op === 'get').map(({ quorum }) => quorum?.r),
   );

@@ -1,4 +1,4 @@
-// Tests the first visit, and switching the central area (the stage) between the six views.
+// Tests the first visit, and switching the central area (the stage) between the views.
 import type { Page } from '@playwright/test';
 import {
   chooseVia,
@@ -30,7 +30,7 @@ const visibleControls = (page: Page) =>
         .map((one) => one.ariaLabel ?? one.textContent),
     );
 
-test('a first visit shows a welcome card and at most 35 controls; controls revealed later stay after a reload', async ({
+test('a first visit shows a welcome card and at most 37 controls; controls revealed later stay after a reload', async ({
   page,
 }) => {
   await openPage(page);
@@ -43,7 +43,7 @@ test('a first visit shows a welcome card and at most 35 controls; controls revea
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(0);
   const controls = await visibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(35);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(37);
   await expect(page.locator('#root')).not.toContainText(/sloppy|blind|contexts honoured/);
 
   await welcome.getByRole('button', { name: 'Show all controls' }).click();

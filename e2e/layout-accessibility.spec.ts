@@ -81,7 +81,7 @@ for (const nodes of [3, 5, 12, 32]) {
       await page.mouse.move(0, 0);
       // Check all views only at the tightest desktop size.
       const others =
-        width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Story', 'Versions'] : ['Versions'];
+        width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Traffic', 'Story', 'Versions'] : ['Versions'];
       const isPhone = width < 640 || height < 560;
       for (const tab of isPhone ? ['Story', 'Ring'] : [...others, 'Ring']) {
         await (isPhone ? viewTab(page, tab).click() : showTab(page, tab));
@@ -214,7 +214,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   await openQuiet(page);
   await setUpCrowdedCluster(page);
   await selectTornKey(page);
-  for (const tab of ['Gossip', 'Merkle', 'Storage', 'Events', 'Load', 'Versions']) {
+  for (const tab of ['Gossip', 'Merkle', 'Storage', 'Events', 'Traffic', 'Versions']) {
     await showTab(page, tab);
     await check(tab, stageView(page, tab).or(page.getByRole('tabpanel', { name: tab })));
   }

@@ -85,8 +85,7 @@ export const stageView = (page: Page, name: string): Locator => page.locator(`[d
 
 /** Opens a view or a tab of the side column, and waits for its lazily loaded content. */
 export async function showTab(page: Page, name: string): Promise<void> {
-  if (name === 'Load') await runCommand(page, 'Show load');
-  else if (name === 'Story' || name === 'Events') await page.getByRole('tab', { name, exact: true }).click();
+  if (name === 'Story' || name === 'Events') await page.getByRole('tab', { name, exact: true }).click();
   else {
     await viewTab(page, name).click();
     return expect(stageView(page, name)).not.toBeEmpty();

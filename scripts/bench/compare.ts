@@ -1,5 +1,6 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
-// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,class,load,start,scale,calls] [--views ring,…]
+// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,class,load,traffic,start,scale,calls]
+// [--views ring,…]. `--only long-traffic` takes several minutes a round.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -9,9 +10,11 @@ import {
   type Figures,
   measureClassSession,
   measureIdlePage,
+  measureLongTraffic,
   measurePageStartup,
   measurePageUnderLoad,
   measureScaledCluster,
+  measureTraffic,
   VIEWS,
 } from './page-scenes';
 import { median } from './variants';
@@ -23,7 +26,7 @@ const { values } = parseArgs({
   options: {
     base: { type: 'string' },
     rounds: { type: 'string', default: '3' },
-    only: { type: 'string', default: 'idle,class,load,start,scale,calls' },
+    only: { type: 'string', default: 'idle,class,load,traffic,start,scale,calls' },
     views: { type: 'string', default: VIEWS.join(',') },
   },
 });
@@ -84,6 +87,11 @@ if (wanted.includes('load'))
       `The default load: ${executor}`,
       variantPerCheckout((checkout) => measurePageUnderLoad(checkout, executor)),
     );
+if (wanted.includes('traffic')) await compareVariants('Default traffic on workers', variantPerCheckout(measureTraffic));
+if (wanted.includes('long-traffic'))
+  await compareVariants('Half an hour of default traffic on workers', {
+    current: () => measureLongTraffic(checkouts.current),
+  });
 if (wanted.includes('start'))
   await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
 if (wanted.includes('scale'))

@@ -1,8 +1,10 @@
 // The scenarios of `npm run bench:page`. Each opens a checkout's built page in a new browser with a profile on disk, so
 // that IndexedDB does real I/O.
+
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { withProfile, withSite } from '../browsers/automation.mjs';
+import { createHeapSampler } from '../soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';
 
 export type Figures = Readonly<Record<string, number>>;
@@ -124,6 +126,84 @@ export const measurePageUnderLoad = (checkout: string, executor: 'workers' | 'in
     await page.waitForTimeout(SETTLE_MS);
     const { wall, browser, main } = await measure(() => page.evaluate(() => window.ringside?.load()));
     return { seconds: wall, 'CPU seconds, browser': browser, 'CPU seconds, main thread': main };
+  });
+
+const TRAFFIC_SAMPLE_MS = 20_000;
+
+const labSeconds = (page: Page): Promise<number> => page.evaluate(() => (window.ringside?.now() ?? 0) / 1e6);
+
+/** Presses Start traffic. A build without that button gets the same demand on its ring. */
+async function startTraffic(page: Page, address: string): Promise<void> {
+  await openPage(page, address);
+  await page.waitForTimeout(SETTLE_MS);
+  if ((await page.getByRole('radio', { name: 'Traffic' }).count()) > 0)
+    await page.getByRole('button', { name: 'Start traffic' }).click();
+  else
+    await page.evaluate(() =>
+      window.ringside?.startLoad({ perSecond: 12, keys: 40, valueBytes: 8, durationMs: 600_000 }),
+    );
+  await page.waitForTimeout(SETTLE_MS);
+}
+
+export const measureTraffic = (checkout: string): Promise<Figures> =>
+  withBenchPage(checkout, async ({ page, address, measure }) => {
+    await startTraffic(page, address);
+
+    const from = await labSeconds(page);
+    const { wall, browser, main } = await measure(() => page.waitForTimeout(TRAFFIC_SAMPLE_MS));
+    return {
+      '% of real time': (100 * ((await labSeconds(page)) - from)) / wall,
+      '% of a core, browser': (100 * browser) / wall,
+      '% of a core, main thread': (100 * main) / wall,
+    };
+  });
+
+/** Runs in the page. Returns every value of the traffic's keys. */
+async function readTrafficKeys(): Promise<string> {
+  const reads = Array.from({ length: 40 }, (_, i) => window.ringside?.get(`load:${i + 1}`, { all: true }));
+  return JSON.stringify((await Promise.all(reads)).map((read) => read?.siblings));
+}
+
+/** Runs half an hour of default traffic on workers at full speed, and then reloads. */
+export const measureLongTraffic = (checkout: string): Promise<Figures> =>
+  withBenchPage(checkout, async ({ page, address, measure }) => {
+    const sampleHeaps = await createHeapSampler(page);
+    page.setDefaultTimeout(600_000);
+    await startTraffic(page, address);
+    await page.evaluate(() => window.ringside?.speed('max'));
+
+    const figures: Record<string, number> = {};
+    for (let minute = 1; minute <= 30; minute++) {
+      await page.waitForFunction((us) => (window.ringside?.now() ?? 0) >= us, minute * 60e6, { polling: 500 });
+      if (minute < 20) continue;
+      figures[`MiB in all heaps, minute ${minute}`] =
+        (await sampleHeaps()).reduce((sum, { bytes }) => sum + bytes, 0) / 2 ** 20;
+    }
+
+    await page.evaluate(async () => {
+      await window.ringside?.stopLoad();
+      await window.ringside?.whenIdle();
+      await window.ringside?.speed(1);
+    });
+    const values = await page.evaluate(readTrafficKeys);
+
+    const reload = await measure(async () => {
+      await page.reload();
+      await page.waitForFunction(() => window.ringside?.status().transport === 'playing');
+      await page.evaluate(() => window.ringside?.speed(1));
+      if ((await page.evaluate(readTrafficKeys)) !== values) throw new Error('The reload changed the stored values.');
+    });
+    const history = await measure(() =>
+      page.waitForFunction(() => window.ringside?.view('cluster').firstSession === 1, undefined, {
+        polling: 250,
+        timeout: 90_000,
+      }),
+    );
+    return {
+      ...figures,
+      'seconds to reload and read all keys': reload.wall,
+      'further seconds to restore history': history.wall,
+    };
   });
 
 export const measurePageStartup = (checkout: string): Promise<Figures> =>

@@ -33,7 +33,7 @@ const viewsAtSizes = (look: Theme, ...sizes: readonly View['size'][]): readonly 
 
 const COMMON_VIEWS = [...viewsAtSizes('light', 'hall', 'desk', 'tablet', 'phone'), ...viewsAtSizes('dark', 'laptop')];
 
-const STAGE_VIEWS = ['ring', 'messages', 'versions', 'gossip', 'merkle', 'storage'].flatMap((stage) =>
+const STAGE_VIEWS = ['ring', 'traffic', 'messages', 'versions', 'gossip', 'merkle', 'storage'].flatMap((stage) =>
   (['notebook', 'hall', 'phone'] as const)
     .flatMap((size) => [...viewsAtSizes('light', size), ...viewsAtSizes('dark', size)])
     .map((view) => ({ ...view, stage })),

@@ -25,13 +25,18 @@ export const addHistograms = (histograms: readonly Histogram[]): Histogram => hi
 
 /** Shares unchanged buckets with the inputs to save memory, because many snapshots each keep a running total. */
 function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
-  const pairs = new Map(one.map((pair) => [pair[0], pair]));
+  if (one.length === 0) return other;
+
+  const sum = [...one];
+  let position = 0;
   for (const pair of other) {
     const [bucket, count] = pair;
-    const same = pairs.get(bucket);
-    pairs.set(bucket, same === undefined ? pair : [bucket, same[1] + count]);
+    while ((sum[position]?.[0] ?? bucket) < bucket) position++;
+    const same = sum[position];
+    if (same?.[0] === bucket) sum[position] = [bucket, same[1] + count];
+    else sum.splice(position, 0, pair);
   }
-  return [...pairs.values()].sort(([a], [b]) => a - b);
+  return sum;
 }
 
 /** Returns the latency in µs at quantile `fraction` (0 to 1), or undefined for an empty histogram. */

@@ -268,11 +268,13 @@ const bytesAsHex = (_field: string, value: unknown): unknown =>
 /** Returns the results of the load generators, in the order in which they started. */
 function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult[] {
   const loads = lab.view('loads');
-  return [...loads.all.keys()].flatMap((load) => computeLoadResult(loads, load, lab.now()) ?? []);
+  return [...loads.all.keys()].flatMap(
+    (load) => computeLoadResult({ loads, traffic: lab.view('traffic') }, load, lab.now()) ?? [],
+  );
 }
 
-const loadLines = ({ load, ms, nodes, ...all }: LoadResult): readonly string[] => [
-  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}`,
+const loadLines = ({ load, ms, nodes, lostWrites, ...all }: LoadResult): readonly string[] => [
+  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}${lostWrites ? `, ${lostWrites} lost writes` : ''}`,
   ...Object.entries(nodes).map(
     ([node, figures]) => `  ${node}: ${figures.requests} requests, ${loadFiguresText(figures)}`,
   ),

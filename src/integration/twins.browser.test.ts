@@ -74,6 +74,7 @@ const runByHand = (executor: ExecutorName, seed: number): Promise<Run> =>
 const runLoad = (executor: ExecutorName, seed: number): Promise<Run> =>
   run(executor, `twins-load-${seed}`, {}, seed, async (lab) => {
     const load = lab.load({ clients: 20, durationMs: 900, keys: 30, skew: 'zipf' });
+    await lab.startLoad({ perSecond: 60, durationMs: 900, keys: 30, failover: true });
     await lab.runFor(300);
     await lab.kill('n3');
     await lab.runFor(300);

@@ -49,6 +49,7 @@ jsep.addLiteral('none', undefined);
 /** The fields of `ClusterView` that formulas can refer to by name. */
 const VIEWS: { readonly [Name in ViewName]: true } = {
   loads: true,
+  traffic: true,
   cluster: true,
   nodes: true,
   links: true,

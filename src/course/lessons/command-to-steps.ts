@@ -52,7 +52,8 @@ export function commandToSteps(command: Command): readonly object[] {
       return command.links.map(({ from, to }) => ({ setLink: [from, to, command.settings], oneWay: true }));
     case 'Load': {
       const { load: _name, quorum, ...options } = command.plan;
-      return [{ startLoad: omitUndefined({ ...options, ...quorum }) }];
+      const durationMs = options.untilStopped ? undefined : options.durationMs;
+      return [{ startLoad: omitUndefined({ ...options, durationMs, ...quorum }) }];
     }
     case 'StopLoad':
       return [{ stopLoad: command.load }];

@@ -15,6 +15,8 @@ import { loadQuorumFields } from './quorum-schema';
 const MAX_DURATION_MS = 1_800_000;
 const MAX_KEYS = 1_000_000;
 
+export const LOAD_LIMITS = { keys: MAX_KEYS, valueBytes: MAX_VALUE_BYTES };
+
 const clients = z.int().min(1).max(100_000);
 const perSecond = z.number().min(0.01).max(1_000_000);
 const rest = {

@@ -1,6 +1,5 @@
 // Worker that replays a cluster's earlier sessions in the background.
 
-import { append } from '../../base/collections';
 import { runSteps } from '../../base/maybe-promise';
 import type { Cluster } from '../../cluster/conductor/journal/journal';
 import {
@@ -9,42 +8,27 @@ import {
   replayStartupEvents,
 } from '../../cluster/conductor/replay/replay-sessions';
 import type { LabEvent } from '../../trace/events/event';
+import { type HistoryBatch, HistoryTail } from '../../trace/log/history-tail';
 import { createInProcessExecutor } from '../conductor-client/in-process';
 import { checkJournal } from '../runs/command-schema';
 import { serveWorker } from '../workers/worker-rpc';
 
-/** Events per batch, few enough for the page to process within a frame. */
-const BATCH_SIZE = 500;
-
 const historyWorker = {
-  /** Replays all sessions but the last, streaming their events to `take`. Returns the last one's start-up events. */
+  /** Replays all sessions but the last, and passes their newest events to `take`. Returns the last one's start-up events. */
   async play(
     cluster: Cluster,
     sessions: readonly ReplaySession[],
-    take: (session: number, events: readonly LabEvent[]) => Promise<void>,
+    take: (batch: HistoryBatch) => Promise<void>,
   ): Promise<readonly LabEvent[]> {
     checkJournal(sessions);
-    let waiting: LabEvent[] = [];
-    let from = 1;
-    const flush = async (session: number, minEvents: number): Promise<void> => {
-      while (waiting.length >= minEvents && waiting.length > 0) {
-        await take(session, waiting.slice(0, BATCH_SIZE));
-        waiting = waiting.slice(BATCH_SIZE);
-      }
-    };
-    const events = (session: number, fresh: readonly LabEvent[]): void | Promise<void> => {
-      if (session === from) {
-        append(waiting, fresh);
-        return waiting.length < BATCH_SIZE ? undefined : flush(from, BATCH_SIZE);
-      }
-      const before = from;
-      from = session;
-      return flush(before, 0).then(() => append(waiting, fresh));
-    };
+
+    const tail = new HistoryTail();
+    const events = (session: number, fresh: readonly LabEvent[]) => tail.add(session, fresh);
     const disks = await runSteps(
       replayEarlierSessions(cluster, sessions, { executorFor: createInProcessExecutor, events }),
     );
-    await flush(from, 0);
+    for (const batch of tail.batches()) await take(batch);
+
     const last = sessions.at(-1);
     return last === undefined ? [] : runSteps(replayStartupEvents(cluster, last, disks, createInProcessExecutor));
   },

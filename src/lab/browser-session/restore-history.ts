@@ -3,7 +3,7 @@
 
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
-import type { LabEvent } from '../../trace/events/event';
+import type { HistoryBatch } from '../../trace/log/history-tail';
 import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
 import type { ObservableLab } from '../api/lab-api';
 import type { RingLab } from '../facade/ring-lab';
@@ -15,8 +15,6 @@ const TIMEOUT_MS = 60_000;
 const MAX_JOURNAL_BYTES = 4 * 1024 * 1024;
 /** Pause between batches to keep the main thread responsive. */
 const PAUSE_MS = 6;
-/** Keeps only the most recent events across all earlier sessions. */
-const LIMITS = { ...TRACE_LIMITS, events: 200_000 };
 
 const DATA_IS_SAFE = 'The stored data is not affected.';
 
@@ -69,9 +67,9 @@ async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker
   if (sessions.length < 2)
     return `Its journal is no longer available; a new one was started from the data on disk. ${DATA_IS_SAFE}`;
   let restored: { readonly session: number; readonly log: TraceLog } | undefined;
-  const addSessionEvents = async (session: number, events: readonly LabEvent[]): Promise<void> => {
+  const addSessionEvents = async ({ session, events, before: start }: HistoryBatch): Promise<void> => {
     const before = restored;
-    const log = before?.session === session ? before.log : new TraceLog(LIMITS);
+    const log = before?.session === session ? before.log : new TraceLog(TRACE_LIMITS, start);
     log.append(events);
     log.latest(); // compute the cluster state now rather than on first access
     if (log !== before?.log) {

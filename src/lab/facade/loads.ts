@@ -15,7 +15,7 @@ interface LoadPorts {
   readonly submit: (command: Command) => Promise<void>;
   readonly nodeNamed: (name: string) => NodeId;
   readonly settings: Settings;
-  readonly view: () => ClusterView['loads'];
+  readonly view: () => ClusterView;
   readonly now: () => LabTime;
 }
 
@@ -59,7 +59,7 @@ export class Loads {
   }
 
   async stop(name: string | undefined): Promise<void> {
-    const { all } = this.ports.view();
+    const { all } = this.ports.view().loads;
     const begun = [...all].flatMap(([load, view]) => (isLoadRunning(view) ? load : []));
     const submitted = [...this.#open.keys()].filter((load) => !all.has(load)); // submitted but not yet in the trace
     const running = [...begun, ...submitted];

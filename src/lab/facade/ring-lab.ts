@@ -127,7 +127,7 @@ export class RingLab implements ObservableLab {
       session: port.opening.value.session,
       submit: (command) => this.queue.submit(command),
       nodeNamed: (name) => this.requireNode(name),
-      view: () => this.view('loads'),
+      view: () => this.trace.latest(),
       now: this.now,
     });
     this.queue = new CallQueue({

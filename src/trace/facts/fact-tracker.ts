@@ -2,24 +2,29 @@
 // projections as the trace log, so that its answers cannot differ from those of the views.
 import type { LabEvent } from '../events/event';
 import { applyEvent, copyState, type FoldState, initialState } from '../projections/cluster-fold';
-import type { ClusterView, FactView } from '../views/views';
+import type { ClusterView, FactView, ViewName } from '../views/views';
 
 const NAMES = ['cluster', 'nodes', 'links', 'requests', 'versions', 'hints', 'ring'] as const;
 
-export class FactTracker {
+export class FactTracker<Extra extends ViewName = never> {
   private readonly state: FoldState;
+  private readonly names: readonly ViewName[];
 
-  /** `start` is a view from a TraceLog, which is copied. Without it, the tracker starts before the first event. */
-  constructor(start?: ClusterView) {
+  /**
+   * `start` is a view from a TraceLog, which is copied. Without it, the tracker starts before the first event. The
+   * `extra` views are updated after the others.
+   */
+  constructor(start?: ClusterView, extra: readonly Extra[] = []) {
+    this.names = [...NAMES, ...extra];
     this.state = start === undefined ? initialState() : copyState(start as FoldState);
   }
 
   /** The same object throughout, which `apply` modifies. */
-  get view(): FactView {
+  get view(): FactView & Pick<ClusterView, Extra> {
     return this.state;
   }
 
   apply(event: LabEvent): void {
-    if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyEvent(this.state, event, NAMES);
+    if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyEvent(this.state, event, this.names);
   }
 }

@@ -45,8 +45,12 @@ export class TraceLog {
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
 
-  constructor(private readonly limits: TraceLimits = TRACE_LIMITS) {
-    this.checkpoints = new Checkpoints(limits.checkpoints);
+  /** `start` is the view before the first event, if earlier events have been left out. */
+  constructor(
+    private readonly limits: TraceLimits = TRACE_LIMITS,
+    start?: FoldState,
+  ) {
+    this.checkpoints = new Checkpoints(limits.checkpoints, start);
     this.live = this.newCursor();
     this.past = this.newCursor();
     this.lookahead = this.newCursor();
@@ -147,6 +151,12 @@ export class TraceLog {
   atIndex(count: number): ClusterView {
     if (count <= 0 && this.earlier !== undefined) return this.earlier.atIndex(count + this.earlier.length);
     return this.past.viewAt(Math.min(Math.max(count, this.first), this.length));
+  }
+
+  /** Like `atIndex`, but returns a copy, which stays valid and invalidates no other view. */
+  copyAtIndex(count: number): ClusterView {
+    if (count <= 0 && this.earlier !== undefined) return this.earlier.copyAtIndex(count + this.earlier.length);
+    return this.newCursor().viewAt(Math.min(Math.max(count, this.first), this.length));
   }
 
   /**

@@ -16,6 +16,7 @@ import { type RequestsState, requestsProjection } from './requests';
 import { type RingState, ringProjection } from './ring';
 import { type StorageState, storageProjection } from './storage';
 import { type SuspicionsState, suspicionsProjection } from './suspicions';
+import { type TrafficState, trafficProjection } from './traffic';
 import { type TransfersState, transfersProjection } from './transfers';
 import { type VersionsState, versionsProjection } from './versions';
 
@@ -36,10 +37,11 @@ export interface FoldState {
   readonly ring: RingState;
   readonly transfers: TransfersState;
   readonly loads: LoadsState;
+  readonly traffic: TrafficState;
 }
 
 // Order matters. `nodes` and `storage` need `versions` as it was before the event, to see what a node lost. `versions`
-// needs `hints` likewise. `versions` and `loads` need the updated `requests`.
+// needs `hints` likewise. `versions` and `loads` need the updated `requests`, and `traffic` needs all updates.
 const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } = {
   cluster: clusterProjection,
   nodes: nodesProjection,
@@ -56,6 +58,7 @@ const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } 
   ring: ringProjection,
   transfers: transfersProjection,
   loads: loadsProjection,
+  traffic: trafficProjection,
 };
 
 const buildState = (part: <Name extends ViewName>(name: Name) => FoldState[Name]): FoldState => ({
@@ -74,6 +77,7 @@ const buildState = (part: <Name extends ViewName>(name: Name) => FoldState[Name]
   ring: part('ring'),
   transfers: part('transfers'),
   loads: part('loads'),
+  traffic: part('traffic'),
 });
 
 export const initialState = (): FoldState => buildState((name) => PROJECTIONS[name].initial());

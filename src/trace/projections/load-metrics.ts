@@ -1,8 +1,8 @@
-// Computes the load generator's metrics, in total and per node, for a whole load or its last second.
+// Computes the load generator's metrics, in total and per node.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
 import type { LoadCount } from '../../cluster/wire/lab-event';
-import type { LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
+import type { ClusterView, StaleReadCounts } from '../views/views';
 import { sendingEndTime, sumLoadCounts } from './loads';
 
 export interface LoadFigures {
@@ -30,12 +30,18 @@ export interface LoadResult extends LoadFigures {
   readonly load: RequestId;
   /** Elapsed lab time in ms. */
   readonly ms: number;
+  /** Acknowledged writes that have been lost or discarded so far; undefined unless the load is fully traced. */
+  readonly lostWrites: number | undefined;
   /** Metrics for each entry node. */
   readonly nodes: Readonly<Record<string, LoadFigures>>;
 }
 
 /** Returns a load's metrics from its start until `now`. */
-export function computeLoadResult({ all, reads }: LoadsView, name: RequestId, now: LabTime): LoadResult | undefined {
+export function computeLoadResult(
+  { loads: { all, reads }, traffic }: Pick<ClusterView, 'loads' | 'traffic'>,
+  name: RequestId,
+  now: LabTime,
+): LoadResult | undefined {
   const load = all.get(name);
   if (load === undefined) return undefined;
   const us = Math.min(now, sendingEndTime(load)) - load.startedAt;
@@ -47,31 +53,11 @@ export function computeLoadResult({ all, reads }: LoadsView, name: RequestId, no
     load: name,
     ms: us / 1000,
     ...computeMetrics(counts, us, stale),
+    lostWrites: load.plan.trace === 'all' ? (traffic.lostByLoad.get(name) ?? 0) : undefined,
     nodes: Object.fromEntries(
       counts.map((count, i) => [count.node, computeMetrics([count], us, stale.slice(i, i + 1))]),
     ),
   };
-}
-
-/** Interval between LoadCounted events. None is emitted for an interval without activity. */
-const COUNTED_EVERY_US = 100_000;
-
-/** Returns the time up to which the metrics are complete. The latest interval may not have been reported yet. */
-export function metricsCompleteUntil({ recent, endedAt }: LoadView, now: LabTime): number {
-  const reportedUntil = recent.at(-1)?.to ?? 0;
-  return endedAt === undefined
-    ? Math.max(reportedUntil, (Math.floor(now / COUNTED_EVERY_US) - 1) * COUNTED_EVERY_US)
-    : reportedUntil;
-}
-
-/** Returns the metrics of the last second. */
-export function recentMetrics(load: LoadView, now: LabTime): LoadFigures | undefined {
-  const [first] = load.recent;
-  if (first === undefined) return undefined;
-  const until = metricsCompleteUntil(load, now);
-  const since = Math.max(first.from, until - 1_000_000);
-  const counts = load.recent.flatMap(({ from, nodes }) => (from < since ? [] : nodes));
-  return computeMetrics(counts, until - since, [undefined]);
 }
 
 function computeMetrics(
@@ -91,7 +77,7 @@ function computeMetrics(
     refused,
     unknown,
     lost,
-    siblings,
+    siblings: reads.reduce((left, one) => Math.max(0, left - (one?.merged ?? 0)), siblings),
     staleReads: reads.reduce<number | undefined>(
       (sum, one) => (sum === undefined || one === undefined ? undefined : sum + one.stale),
       0,

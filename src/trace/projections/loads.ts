@@ -1,9 +1,11 @@
 // Projects the state and counters of each generated load.
+
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { addHistograms } from '../../base/latency-histogram';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import type { LoadCount } from '../../cluster/wire/lab-event';
 import type { EventOf, LabEvent } from '../events/event';
+import { countResponse } from '../traffic/outcomes';
 import { setBounded } from '../views/bounded';
 import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
 import type { ClusterView } from '../views/views';
@@ -12,7 +14,7 @@ import type { Projection } from './projection';
 /** The number of reporting intervals kept: ten seconds of lab time. */
 const MAX_SPANS = 100;
 /** The number of loads kept; older ones are evicted. */
-const MAX_LOADS = 100;
+export const MAX_LOADS = 100;
 
 export interface LoadsState extends LoadsView {
   readonly all: Map<RequestId, LoadView>;
@@ -48,8 +50,7 @@ export const loadsProjection: Projection<LoadsState> = {
         updateLoad(state, event.load, (load) => ({ ...load, endedAt: event.at }));
         return;
       case 'RequestAnswered':
-        if (event.op === 'get' && event.outcome === 'ok' && isTracedLoadRequest(event.request))
-          countFreshOrStaleRead(state, event, whole);
+        if (event.outcome === 'ok' && isTracedLoadRequest(event.request)) countSuccess(state, event, whole);
         return;
       default:
     }
@@ -86,17 +87,18 @@ export function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
   };
 }
 
-/** Skips a read that has already been evicted from the `requests` view. */
-function countFreshOrStaleRead(
-  { reads }: LoadsState,
-  { request, node }: EventOf<'RequestAnswered'>,
-  { requests }: ClusterView,
-): void {
-  const view = requests.recent.get(request);
-  if (view === undefined || view.via !== node) return;
-  const place = `${loadOf(request)} ${node}`;
-  const { judged, stale } = reads.get(place) ?? { judged: 0, stale: 0 };
-  reads.set(place, { judged: judged + 1, stale: stale + (view.missed === undefined ? 0 : 1) });
+/** Skips a request that has already been evicted from the `requests` view. */
+function countSuccess({ reads }: LoadsState, event: EventOf<'RequestAnswered'>, { requests }: ClusterView): void {
+  const view = requests.recent.get(event.request);
+  if (view === undefined || view.via !== event.node) return;
+
+  const counts = countResponse(event, view);
+  const isMerged = (event.siblings?.length ?? 0) > 1 && counts.siblings === 0;
+  if (counts.reads === 0 && !isMerged) return;
+
+  const place = `${loadOf(event.request)} ${event.node}`;
+  const { judged = 0, stale = 0, merged = 0 } = reads.get(place) ?? {};
+  reads.set(place, { judged: judged + counts.reads, stale: stale + counts.stale, merged: merged + Number(isMerged) });
 }
 
 /** True while the load is sending requests or awaiting responses. */

@@ -4,6 +4,7 @@ import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 export type BeatTopic =
   | 'fault'
   | 'request'
+  | 'traffic'
   | 'hint'
   | 'read-repair'
   | 'failure-detection'
@@ -35,7 +36,7 @@ export interface Beat {
   readonly request?: RequestId | undefined;
   /** The id of the version whose fate the beat states, such as `n1:2`. */
   readonly version?: string | undefined;
-  /** A second sentence for readers who want the vector clocks: a new version's clock, and what it replaced. */
+  /** More for readers who want it: a new version's clock, an anomaly's cause or a period's other counts. */
   readonly detail?: string | undefined;
   /** Routine background work, which is narrated only while the stage shows this view. */
   readonly onlyIn?: 'gossip' | 'merkle' | 'storage' | undefined;

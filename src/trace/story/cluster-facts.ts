@@ -6,12 +6,13 @@ import { FactTracker } from '../facts/fact-tracker';
 import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
 import { shortKey } from '../text/short-value';
 import { setBounded } from '../views/bounded';
-import type { VersionNode } from '../views/views';
+import type { ClusterView, VersionNode } from '../views/views';
 import { quoted, versionsText } from './wording';
 
 /** An event that a node emitted, as opposed to the lab. */
 export type NodeEvent<Kind extends LabEvent['kind'] = LabEvent['kind']> = EventOf<Kind> & { readonly node: NodeId };
 
+type Tracker = FactTracker<'loads' | 'traffic'>;
 type Obstacle = ReturnType<typeof obstacleBetween>;
 
 /** Beyond this many writes under faults, the oldest are forgotten and beats about them omit the cause. */
@@ -20,14 +21,21 @@ const MAX_REMEMBERED = 5_000;
 const COMPARED_VERSIONS = 12;
 
 export class ClusterFacts {
-  private readonly tracker = new FactTracker();
-  readonly view = this.tracker.view;
+  private readonly tracker: Tracker;
+  readonly view: Tracker['view'];
   /** What kept each write from its home replicas when it was made, by `versionId key`. */
   private readonly obstacles = new Map<string, ReadonlyMap<NodeId, Obstacle>>();
   /** Cached until the next fault. */
   private healthy: boolean | undefined;
   /** False once a load has written without tracing, because the replicas' contents are then unknown. */
-  isFullyTraced = true;
+  isFullyTraced: boolean;
+
+  /** `start` is the view before the first event, if that is not the beginning of the run. */
+  constructor(start?: ClusterView) {
+    this.tracker = new FactTracker(start, ['loads', 'traffic']);
+    this.view = this.tracker.view;
+    this.isFullyTraced = [...this.view.loads.all.values()].every(({ plan }) => plan.trace === 'all');
+  }
 
   get settings(): Settings | undefined {
     return this.view.cluster.settings;

@@ -1,5 +1,7 @@
 // Beats for what happens to data after its request has ended: losses, discards, purges and resurrections.
+
 import type { NodeId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import { isResponsive } from '../facts/faults';
 import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
@@ -149,6 +151,7 @@ export class FateBeats {
       const isCurrent = (version: VersionNode) => fates.state.siblings.includes(version);
       // Current versions come last, so that a lost delete is narrated before the value that it lets back.
       for (const version of fates.versions.toSorted((a, b) => Number(isCurrent(a)) - Number(isCurrent(b)))) {
+        if (version.request !== undefined && isLoadRequest(version.request)) continue; // counted by period
         const before = said.get(version.id);
         if (!isCurrent(version) && (before === 'settled' || version.acknowledged === undefined)) continue;
         const fate = fates.of(version);

@@ -1,4 +1,4 @@
-// Beats for injected faults, their repair, and the life cycle of nodes and loads.
+// Beats for injected faults, their repair, and the life cycle of nodes.
 import type { NodeId } from '../../base/ids';
 import type { EventOf } from '../events/event';
 import { isCut } from '../facts/faults';
@@ -134,12 +134,6 @@ export class FaultBeats {
         return;
       case 'CopiesRebuilt':
         say('disk-rebuilt', 'success', [node], `${node} is rebuilt from other replicas and serves reads again.`);
-        return;
-      case 'LoadStarted':
-        say('load-started', 'neutral', [], `A generated load starts on ${countText(event.keys, 'key')}.`);
-        return;
-      case 'LoadEnded':
-        say('load-ended', 'neutral', [], 'The generated load ends.');
         return;
       default:
     }

@@ -1,8 +1,10 @@
 // The story of a run: a projection of its trace into beats.
-import type { LabTime, NodeId } from '../../base/ids';
+
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { isCut } from '../facts/faults';
 import { isReplacement } from '../projections/versions';
+import type { ClusterView } from '../views/views';
 import type { Beat } from './beat';
 import { BeatList } from './beat-list';
 import { ClusterFacts, type NodeEvent } from './cluster-facts';
@@ -14,6 +16,7 @@ import { RequestBeats } from './request-beats';
 import { RingBeats } from './ring-beats';
 import { addStorageBeat } from './storage-beats';
 import type { StoryRequest } from './story-request';
+import { TrafficBeats } from './traffic-beats';
 
 /** What the user is looking at, which decides the routine background work that is narrated. */
 export interface StoryFocus {
@@ -22,9 +25,18 @@ export interface StoryFocus {
   readonly node?: NodeId | undefined;
 }
 
+interface StoryScope {
+  /** The view before the first event, if that is not the beginning of the run. */
+  readonly start?: ClusterView;
+  /** Narrates this request in full, even if it is a load's, and no other. */
+  readonly only?: RequestId;
+}
+
 export class Story {
   private readonly list: BeatList;
-  private readonly facts = new ClusterFacts();
+  private readonly facts: ClusterFacts;
+  private readonly only: RequestId | undefined;
+  private readonly traffic: TrafficBeats;
   private readonly requests: RequestBeats;
   private readonly faults: FaultBeats;
   private readonly fates: FateBeats;
@@ -35,9 +47,12 @@ export class Story {
   private openedAt: LabTime | undefined;
 
   /** With many requests or repairs at once, those of `key` are followed. Only the last `limit` beats are kept. */
-  constructor(key?: string, limit = Number.POSITIVE_INFINITY) {
-    const { facts } = this;
+  constructor(key?: string, limit = Number.POSITIVE_INFINITY, { start, only }: StoryScope = {}) {
+    const facts = new ClusterFacts(start);
+    this.facts = facts;
+    this.only = only;
     this.list = new BeatList(key, limit);
+    this.traffic = new TrafficBeats(this.list, facts);
     this.requests = new RequestBeats(this.list, facts);
     this.faults = new FaultBeats(this.list, facts);
     this.fates = new FateBeats(this.list, facts, this.requests);
@@ -65,6 +80,11 @@ export class Story {
     return this.list.dependsOnKey;
   }
 
+  /** Whether a load is running. */
+  get hasTraffic(): boolean {
+    return this.facts.view.traffic.periods.at(-1)?.conditions.load !== undefined;
+  }
+
   get unansweredRequests(): ReadonlyMap<string, StoryRequest> {
     return this.requests.open;
   }
@@ -86,24 +106,45 @@ export class Story {
     const event = labEvent as NodeEvent; // the lab's own events name their node in `subject`
     const { list } = this;
     list.moveTo(event.at, index);
+    if (this.isLeftOut(event)) {
+      this.facts.apply(event);
+      this.traffic.add(event);
+      this.traffic.addEffects();
+      if (event.kind === 'VersionStored') this.ring.add(event, index); // counts the keys that a ring change copies
+      return;
+    }
+
     const isNews = this.isNews(event);
     if (isNews) this.repairs.add(event);
     this.fates.prepare(event);
     this.facts.apply(event);
+    this.traffic.add(event);
     this.requests.add(event);
     this.membership.add(event);
     if (!isNews || isReplacement(event, next)) return; // the next event says why the disk went
+
     this.faults.add(event);
     this.ring.add(event, index);
     addStorageBeat(event, list, this.requests, this.facts);
     this.fates.add(event);
+    this.traffic.addEffects();
     if (event.kind === 'MessageSent') list.attach(event, isCut(this.facts.view, event.node, event.to));
+  }
+
+  /** Ends the story with the counts of traffic that is still running. REQUIRES: no event is added afterwards. */
+  finish(): void {
+    this.traffic.finish();
   }
 
   beats({ view, node }: StoryFocus = {}): readonly Beat[] {
     const all = this.list.all().filter(({ onlyIn }) => onlyIn === undefined || onlyIn === view);
     const storageNode = node ?? all.find(({ onlyIn }) => onlyIn === 'storage')?.nodes[0];
     return all.filter(({ onlyIn, nodes }) => onlyIn !== 'storage' || nodes[0] === storageNode);
+  }
+
+  private isLeftOut(event: NodeEvent): boolean {
+    if (this.only === undefined) return this.traffic.absorbs(event);
+    return 'request' in event && event.request !== undefined && event.request !== this.only;
   }
 
   /** A session opens by restating its cut links and stopped nodes, and then starts the others. None of that is news. */
@@ -130,5 +171,6 @@ export function beatsOf(
 ): readonly Beat[] {
   const story = new Story(key);
   for (const [offset, event] of events.entries()) story.add(event, firstIndex + offset, events[offset + 1]);
+  story.finish();
   return story.beats(focus);
 }

@@ -26,6 +26,8 @@ export interface LoadSpan {
 export interface StaleReadCounts {
   readonly judged: number;
   readonly stale: number;
+  /** Responses that the node counted as siblings, although the client received one merged value. */
+  readonly merged?: number;
 }
 
 export interface LoadsView {

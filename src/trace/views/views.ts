@@ -21,6 +21,7 @@ import type { MembershipView, SuspicionsView } from './membership-views';
 import type { MerkleView } from './merkle-views';
 import type { RingView, TransferView } from './ring-views';
 import type { StorageView } from './storage-views';
+import type { TrafficView } from './traffic-views';
 import type { HintsView, VersionsView } from './version-views';
 
 export type * from './load-views';
@@ -28,6 +29,7 @@ export type * from './membership-views';
 export type * from './merkle-views';
 export type * from './ring-views';
 export type * from './storage-views';
+export type * from './traffic-views';
 export type * from './version-views';
 
 /** The whole cluster at one time, with one view per projection. */
@@ -48,6 +50,7 @@ export interface ClusterView {
   /** Range transfers of the current or last ring change, keyed by sending and receiving node: `n1 n4`. */
   readonly transfers: ReadonlyMap<string, TransferView>;
   readonly loads: LoadsView;
+  readonly traffic: TrafficView;
 }
 
 /** The views from which src/trace/facts derives everything. A ClusterView is one. */

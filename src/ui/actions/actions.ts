@@ -12,7 +12,6 @@ import type {
   OperationResult,
   PlainValue,
 } from '../../lab/api/lab-api';
-import type { LoadOptions } from '../../lab/api/load-options';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
 import type { branchOf, RerunQuorums } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
@@ -34,6 +33,7 @@ import { asUserAction } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { openDialog, useUiStore } from '../state/ui-store';
 import { keepPause } from '../state/user-playback';
+import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
 import type { ActionRunner } from './action-runner';
 import { nodeActions } from './node-actions';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
@@ -47,8 +47,7 @@ export function createActions(lab: ObservableLab, past: HistoryPlayer) {
     ...requestActions(lab, run),
     ...nodeActions(lab, run),
     ...linkActions(lab, run),
-    startLoad: async (options: LoadOptions) => void (await run(() => lab.startLoad(options))),
-    stopLoad: async () => void (await run(() => lab.stopLoad())),
+    ...trafficActions(lab, run),
     ...playbackActions(lab, past),
     ...branchActions(lab),
   };
@@ -185,6 +184,32 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
+function trafficActions(lab: ObservableLab, run: ActionRunner) {
+  /** Starts run one at a time, so that each finds and stops the load of the one before. */
+  let starting: Promise<unknown> = Promise.resolve();
+
+  const replaceLoads = async (): Promise<void> => {
+    const earlier = sendingLoads(lab.view('loads'));
+    const options = trafficOptions(useWorkload.getState(), [...lab.view('nodes').keys()]);
+    await lab.startLoad(options);
+
+    const stillSending = sendingLoads(lab.view('loads')).filter((plan) =>
+      earlier.some(({ load }) => load === plan.load),
+    );
+    await Promise.all(stillSending.map(({ load }) => lab.stopLoad(load)));
+    if (earlier.length === 0) await lab.play();
+  };
+
+  return {
+    /** Starts the chosen workload, in place of any that is running. */
+    async startTraffic(): Promise<void> {
+      starting = starting.then(() => run(replaceLoads));
+      await starting;
+    },
+    stopTraffic: async () => void (await run(() => lab.stopLoad())),
+  };
+}
+
 /** Delays a write after a reload until the clients' contexts are restored. Without them it would create a sibling. */
 async function waitForContexts(restoring: Promise<void>): Promise<void> {
   toast('The write will be sent when the history before the reload is restored.', { id: RESTORING_TOAST });
@@ -235,7 +260,8 @@ function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: 
  * clients would not notice the partition.
  */
 function showPartitionTip(): void {
-  const { clients, forms } = useUiStore.getState();
+  const { clients, forms, stage } = useUiStore.getState();
+  if (stage === 'traffic') return; // generated clients already use every node
   if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {

@@ -1,8 +1,10 @@
 // The story that the page is narrating. The narrator derives it from the trace after start-up; views only read it.
+
 import { create } from 'zustand';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
+import type { TrafficMark } from '../../trace/views/views';
 
 /** Moves through the story. */
 export interface StoryNavigator {
@@ -28,6 +30,8 @@ interface StoryState {
   readonly steppedTo: LabEvent | undefined;
   /** The timing with which history replays at the `auto` speed. */
   readonly tempo: Tempo | undefined;
+  /** The request of the traffic that is being replayed. Its beats take the place of the run's. */
+  readonly watched: { readonly mark: TrafficMark; readonly beats: readonly Beat[] } | undefined;
   /** The number of captions on the page. While there is one, it announces the events to screen readers. */
   readonly captions: number;
   /** The user's actions on the cluster, which the narrator tells apart from a program's calls. */
@@ -40,6 +44,7 @@ export const useStoryStore = create<StoryState>()(() => ({
   current: undefined,
   steppedTo: undefined,
   tempo: undefined,
+  watched: undefined,
   captions: 0,
   actions: { started: 0, pending: 0 },
 }));

@@ -11,13 +11,14 @@ import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form'
 import type { StepMode } from './step-modes';
 
 export type Theme = 'system' | 'light' | 'dark';
-export const SIDE_TABS = ['story', 'events', 'load'] as const;
+export const SIDE_TABS = ['story', 'events'] as const;
 export type SideTab = (typeof SIDE_TABS)[number];
 /** The views that can fill the centre of the page. */
-export const STAGES = ['ring', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
+export const STAGES = ['ring', 'traffic', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
 export type Stage = (typeof STAGES)[number];
 export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   ring: 'Ring',
+  traffic: 'Traffic',
   messages: 'Messages',
   versions: 'Versions',
   gossip: 'Gossip',
@@ -124,7 +125,7 @@ const preferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
     projector: z.boolean(),
-    sideTab: z.enum(SIDE_TABS),
+    sideTab: z.enum(SIDE_TABS).catch('story'), // earlier releases also had `load`
     /** Earlier releases had one row of tabs for the side tabs and the views. */
     inspectorTab: z.string(),
     hiddenEvents: z.array(z.enum(EVENT_CLASS_NAMES)),

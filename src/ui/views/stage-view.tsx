@@ -1,4 +1,4 @@
-// Draws the selected main view: ring, messages, versions, gossip, Merkle trees or storage. Each fills a flex column.
+// Draws the selected main view. Each fills a flex column.
 import type { ComponentType } from 'react';
 import { prefetchedComponent } from '../browser/lazy-component';
 import type { Stage } from '../state/ui-store';
@@ -6,6 +6,7 @@ import { RingDiagram } from './ring/ring-diagram';
 
 const VIEWS: Readonly<Record<Stage, ComponentType>> = {
   ring: RingDiagram,
+  traffic: prefetchedComponent(async () => (await import('./traffic/traffic-view')).TrafficView),
   messages: prefetchedComponent(async () => (await import('./messages/messages-view')).MessagesView),
   versions: prefetchedComponent(async () => (await import('./versions/versions-view')).VersionsView),
   gossip: prefetchedComponent(async () => (await import('./gossip/gossip-view')).GossipView),

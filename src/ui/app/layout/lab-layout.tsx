@@ -27,7 +27,8 @@ const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ?
 export function LabLayout() {
   const storageKey = useSizesKey();
   const isRing = useUiStore((ui) => ui.stage === 'ring');
-  const hasTwoViews = useBreakpoint('double') && !isRing;
+  const isTraffic = useUiStore((ui) => ui.stage === 'traffic'); // its time axis needs the width
+  const hasTwoViews = useBreakpoint('double') && !isRing && !isTraffic;
   return (
     // A new `key` remounts the panels, so that they read the sizes saved for that layout.
     <div key={storageKey} className="flex h-full">
@@ -62,6 +63,8 @@ export function LabLayout() {
 
 export function PhoneLayout() {
   const isStage = useUiStore((ui) => ui.phoneTab === 'ring');
+  const isTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const hasSelection = useUiStore((ui) => ui.selectedRequest !== undefined); // its card needs the ring's room
   const live = useViewSelector((shown) => shown.live);
   const isFirstScreen = useIsFirstScreen();
   return (
@@ -69,7 +72,15 @@ export function PhoneLayout() {
       <CourseCard className="max-h-[35%] border-b border-line" />
       {isStage && isFirstScreen && <WelcomeCard compact />}
       <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
-      {live ? isStage && <QuickForm /> : <HistoryBanner />}
+      {isStage && isTraffic && !hasSelection && (
+        <section
+          aria-label="Ring"
+          className="h-[min(12rem,21vh)] shrink-0 border-t border-line [container-type:size] low:hidden"
+        >
+          <RingDiagram compact />
+        </section>
+      )}
+      {live ? isStage && !isTraffic && <QuickForm /> : <HistoryBanner />}
       <PlayerWithLanes />
     </div>
   );

@@ -8,11 +8,12 @@ import { useScreen } from '../../state/use-screen';
 import { StageView } from '../../views/stage-view';
 
 const UntracedLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/load/load-notices')).UntracedLoadNotice,
+  async () => (await import('../../features/traffic/load-notices')).UntracedLoadNotice,
 );
 const SlowLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/load/load-notices')).SlowLoadNotice,
+  async () => (await import('../../features/traffic/load-notices')).SlowLoadNotice,
 );
+const WatchBar = prefetchedComponent(async () => (await import('../../features/traffic/watch-bar')).WatchBar);
 const RingChangeCard = prefetchedComponent(
   async () => (await import('../../features/membership/ring-change-card')).RingChangeCard,
 );
@@ -47,6 +48,7 @@ export function StageSection({ stage, children }: { readonly stage: Stage; reado
       data-stage={stage}
       className="flex h-full min-w-0 flex-1 flex-col bg-stage [container-type:size]"
     >
+      <WatchBar />
       {children ?? <StageView stage={stage} />}
     </section>
   );

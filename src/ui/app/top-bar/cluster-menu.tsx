@@ -10,7 +10,7 @@ import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useLastFault } from '../../state/fault-history';
 import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { type Dialog, showTab, useUiStore } from '../../state/ui-store';
+import { type Dialog, useUiStore } from '../../state/ui-store';
 import { useScreen } from '../../state/use-screen';
 import { AppearanceItems } from './appearance-menu';
 
@@ -33,7 +33,6 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
         <MenuGroup label="Add data">
           <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
           <MenuItem onSelect={createDialogOpener('data')}>Import data…</MenuItem>
-          <MenuItem onSelect={() => showTab('load')}>Generate load…</MenuItem>
         </MenuGroup>
         <MenuGroup label="Break and repair">
           <ClusterActionMenuItem onSelect={createDialogOpener('cut')} hint="c">

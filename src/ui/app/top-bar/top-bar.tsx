@@ -1,16 +1,19 @@
 // The header: the cluster's mode with N, R and W, the view tabs, and the menus.
 
+import { ChevronDown } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
+import { Menu } from '../../components/menu';
+import { MenuItem } from '../../components/menu-item';
 import { useIsFirstScreen } from '../../context/use-first-screen';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/settings/settings-chip';
 import { useAllows, useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
 import { COURSE_ROUTE } from '../../state/routes';
-import { openDialog, parseStage, STAGE_NAMES, STAGES, showTab, useUiStore } from '../../state/ui-store';
+import { openDialog, parseStage, STAGE_NAMES, STAGES, type Stage, showTab, useUiStore } from '../../state/ui-store';
 import type { Screen } from '../../state/use-screen';
 import { HelpMenu } from './appearance-menu';
 import { ClusterMenu } from './cluster-menu';
@@ -63,7 +66,11 @@ export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly
 }
 
 const TAB_CLASS =
-  'border-y-2 border-transparent px-3 text-ink-2 -outline-offset-2 hover:text-ink data-[state=on]:border-b-accent data-[state=on]:text-accent max-sm:grow max-sm:px-0.5 max-sm:text-xs low:px-1.5';
+  'border-y-2 border-transparent px-2.5 text-ink-2 -outline-offset-2 hover:text-ink data-[state=on]:border-b-accent data-[state=on]:text-accent max-sm:grow max-sm:px-0.5 max-sm:text-xs low:px-1.5';
+
+/** A phone's row has room for this many views. With more, the last ones move into a menu. */
+const MAX_PHONE_VIEWS = 6;
+const PHONE_VIEWS_BEFORE_MENU = 4;
 
 /** `hasStory` adds a tab for the side column, which a phone shows in place of the stage. */
 function ViewTabs({ hasStory }: { readonly hasStory: boolean }) {
@@ -76,6 +83,9 @@ function ViewTabs({ hasStory }: { readonly hasStory: boolean }) {
     if (stage !== undefined) showTab(stage);
     else if (name === 'story') choose({ phoneTab: 'client' });
   };
+
+  const stages = STAGES.filter((stage) => needed?.includes(stage) ?? true);
+  const folded = hasStory && stages.length > MAX_PHONE_VIEWS ? stages.slice(PHONE_VIEWS_BEFORE_MENU) : [];
   return (
     <ToggleGroup.Root
       type="single"
@@ -84,16 +94,43 @@ function ViewTabs({ hasStory }: { readonly hasStory: boolean }) {
       onValueChange={show}
       className="flex h-full justify-center font-medium"
     >
-      {STAGES.filter((stage) => needed?.includes(stage) ?? true).map((stage) => (
-        <ToggleGroup.Item key={stage} value={stage} className={TAB_CLASS}>
-          {STAGE_NAMES[stage]}
-        </ToggleGroup.Item>
-      ))}
+      {stages
+        .filter((stage) => !folded.includes(stage))
+        .map((stage) => (
+          <ToggleGroup.Item key={stage} value={stage} className={TAB_CLASS}>
+            {STAGE_NAMES[stage]}
+          </ToggleGroup.Item>
+        ))}
+      {folded.length > 0 && <MoreViews stages={folded} shown={folded.find((stage) => stage === shown)} />}
       {hasStory && (
         <ToggleGroup.Item value="story" className={TAB_CLASS}>
           Story
         </ToggleGroup.Item>
       )}
     </ToggleGroup.Root>
+  );
+}
+
+function MoreViews({ stages, shown }: { readonly stages: readonly Stage[]; readonly shown: Stage | undefined }) {
+  const name = shown && STAGE_NAMES[shown];
+  const trigger = (
+    <button
+      type="button"
+      aria-label={name ? `More views: ${name}` : 'More views'}
+      data-state={shown && 'on'}
+      className={`${TAB_CLASS} flex items-center justify-center`}
+    >
+      {name ?? 'More'}
+      <ChevronDown aria-hidden size="0.875rem" />
+    </button>
+  );
+  return (
+    <Menu trigger={trigger}>
+      {stages.map((stage) => (
+        <MenuItem key={stage} checked={stage === shown} onSelect={() => showTab(stage)}>
+          {STAGE_NAMES[stage]}
+        </MenuItem>
+      ))}
+    </Menu>
   );
 }

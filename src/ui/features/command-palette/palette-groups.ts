@@ -91,7 +91,11 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
   return [
     { label: 'Load sample data', disabled, run: () => void actions.loadSamples() },
     { label: 'Import data…', words: ['csv', 'json', 'leveldb', 'file'], run: () => openDialog('data') },
-    { label: 'Generate load…', words: ['clients', 'throughput', 'latency', 'benchmark'], run: () => showTab('load') },
+    {
+      label: 'Generate traffic…',
+      words: ['load', 'clients', 'throughput', 'latency', 'benchmark'],
+      run: () => showTab('traffic'),
+    },
     {
       label: 'Write until the memtables are full',
       disabled: disabled || lab.config.memtableBytes > MAX_FILLED_BYTES,

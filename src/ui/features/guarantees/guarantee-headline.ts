@@ -8,16 +8,25 @@ interface Headline {
   readonly text: string;
 }
 
-/** A loss is named whether or not the settings guarantee anything against it. */
-export function guaranteeHeadline(guarantees: readonly GuaranteeState[], losses: readonly WriteFate[]): Headline {
+/**
+ * A loss is named whether or not the settings guarantee anything against it. Under traffic the checks lag and replicas
+ * agree only for moments, so the headline leaves the figures to the Traffic view.
+ */
+export function guaranteeHeadline(
+  guarantees: readonly GuaranteeState[],
+  losses: readonly WriteFate[],
+  hasTraffic = false,
+): Headline {
   const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
   const [broken, undecided] = [first('broken'), first('undecided')];
   if (losses.length > 0) {
     const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
-    return { state: broken ? 'broken' : 'lost', text: `${countText(losses.length, 'acknowledged write')} ${fate}` };
+    const writes = hasTraffic ? 'Acknowledged writes' : countText(losses.length, 'acknowledged write');
+    return { state: broken ? 'broken' : 'lost', text: `${writes} ${fate}` };
   }
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
+  if (hasTraffic && first('holds') !== undefined) return { state: 'not-checked', text: 'No violation found so far' };
   if (first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };

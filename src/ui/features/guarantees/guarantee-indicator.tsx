@@ -1,4 +1,5 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
+
 import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { GuaranteeState } from '../../../checks/guarantee-status';
@@ -6,9 +7,10 @@ import { lostWrites, type WriteFate } from '../../../trace/facts/write-fate';
 import { byValue, fateText } from '../../../trace/story/fate-text';
 import { shortKey } from '../../../trace/text/short-value';
 import { Popover } from '../../components/popover';
-import { useGuarantees, useLab, useViewSource } from '../../context/lab-context';
+import { useGuarantees, useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { showTab, useUiStore } from '../../state/ui-store';
+import { sendingLoads } from '../../state/workload';
 import { guaranteeHeadline } from './guarantee-headline';
 
 interface Style {
@@ -43,7 +45,8 @@ export function GuaranteeIndicator() {
     const view = currentView();
     return lostWrites(view, new Set([...view.requests.recent.values()].map(({ key }) => key)));
   }, [snapshot]);
-  const { state, text } = guaranteeHeadline(guarantees, losses);
+  const hasTraffic = useViewSelector(({ view }) => sendingLoads(view.loads).length > 0);
+  const { state, text } = guaranteeHeadline(guarantees, losses, hasTraffic);
   const { icon: Icon, look } = STYLES[state];
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">

@@ -1,4 +1,5 @@
 // Banner shown while viewing history. Lessons omit it, because their steps always play from history.
+
 import { useEffect } from 'react';
 import { HISTORY_TOAST, REQUEST_TOAST } from '../../actions/actions';
 import { toast } from '../../browser/toast';
@@ -7,12 +8,14 @@ import { useActions, useLab, useStatus, useView, useViewSelector } from '../../c
 import { clockText } from '../../format/numbers';
 import { useShownLesson } from '../../state/lesson-player';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
+import { useStoryStore } from '../../state/story-store';
 
 export function HistoryBanner() {
   const lesson = useShownLesson();
   const live = useViewSelector((shown) => shown.live);
   const isRerun = useIsPlayingRerun(); // the run strip describes it
-  return live || lesson !== undefined || isRerun ? null : <HistoryBannerContent />;
+  const isWatching = useStoryStore((story) => story.watched !== undefined); // its own bar leads back
+  return live || lesson !== undefined || isRerun || isWatching ? null : <HistoryBannerContent />;
 }
 
 function HistoryBannerContent() {

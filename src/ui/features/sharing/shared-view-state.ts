@@ -34,7 +34,8 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
   if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
   const sideTab = parseSideTab(tab);
   // Earlier releases could name a view in `tab`, which they showed beside the ring.
-  choose({ stage: parseStage(stage) ?? parseStage(tab) ?? 'ring', ...(sideTab === undefined ? {} : { sideTab }) });
+  const formerView = tab === 'load' ? 'traffic' : parseStage(tab);
+  choose({ stage: parseStage(stage) ?? formerView ?? 'ring', ...(sideTab === undefined ? {} : { sideTab }) });
   return true;
 }
 

@@ -1,9 +1,9 @@
-// The side column: the client form above the story, the event log and a generated load.
+// The side column: the client form above the story and the event log.
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useViewSelector } from '../../context/lab-context';
 import { useIsFirstScreen } from '../../context/use-first-screen';
+import { useStoryStore } from '../../state/story-store';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
 import { RequestForm } from '../client-panel/request-form';
@@ -12,20 +12,35 @@ import { WelcomeCard } from '../help/welcome-card';
 const MessageCard = prefetchedComponent(async () => (await import('./message-card')).MessageCard);
 const NodeCard = prefetchedComponent(async () => (await import('./node-card')).NodeCard);
 const EventsTab = prefetchedComponent(async () => (await import('./events-tab')).EventsTab);
-const LoadTab = prefetchedComponent(async () => (await import('../load/load-tab')).LoadTab);
 const StoryList = prefetchedComponent(async () => (await import('../story/story-list')).StoryList);
 
-const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Events', load: 'Load' };
+const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Events' };
 
 /** `children` stay in view at the bottom of the column. */
 export function SideColumn({ children }: { readonly children?: ReactNode }) {
   const isFirstScreen = useIsFirstScreen();
+  const isWatching = useStoryStore((story) => story.watched !== undefined);
+  const isTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const isFormWanted = useUiStore((ui) => ui.phoneTab === 'client');
+  const form = (
+    <ClientTabs>
+      <RequestForm />
+    </ClientTabs>
+  );
+
   return (
     <div className="flex h-full flex-col bg-panel">
       <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
-        <ClientTabs>
-          <RequestForm />
-        </ClientTabs>
+        {isTraffic || isWatching ? (
+          <details open={isFormWanted} className="shrink-0">
+            <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 hover:text-ink">
+              Send your own request
+            </summary>
+            {form}
+          </details>
+        ) : (
+          form
+        )}
         <div className="flex flex-1 flex-col border-t border-line">
           {isFirstScreen ? <WelcomeCard /> : <SideTabs />}
         </div>
@@ -38,7 +53,6 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
 export function SideTabs() {
   const tab = useUiStore((ui) => ui.sideTab);
   const choose = useUiStore((ui) => ui.choose);
-  const hasLoad = useViewSelector(({ view }) => view.loads.all.size > 0) || tab === 'load';
   return (
     <Tabs.Root
       value={tab}
@@ -48,7 +62,7 @@ export function SideTabs() {
     >
       <SelectionCards />
       <Tabs.List aria-label="Side column" className="flex shrink-0 gap-0.5 px-2.5 pt-1.5">
-        {SIDE_TABS.filter((value) => value !== 'load' || hasLoad).map((value) => (
+        {SIDE_TABS.map((value) => (
           <Tabs.Trigger
             key={value}
             value={value}
@@ -64,20 +78,17 @@ export function SideTabs() {
       <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
         <EventsTab />
       </Tabs.Content>
-      <Tabs.Content value="load" tabIndex={-1}>
-        <LoadTab />
-      </Tabs.Content>
     </Tabs.Root>
   );
 }
 
-/** Details of the selected message and node. The storage view describes its node itself. */
+/** Details of the selected message and node. Storage describes its node itself, and Traffic needs the room. */
 export function SelectionCards() {
-  const isStorage = useUiStore((ui) => ui.stage === 'storage');
+  const hasNodeCard = useUiStore((ui) => ui.stage !== 'storage' && ui.stage !== 'traffic');
   return (
     <>
       <MessageCard />
-      {!isStorage && <NodeCard />}
+      {hasNodeCard && <NodeCard />}
     </>
   );
 }

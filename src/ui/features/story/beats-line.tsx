@@ -114,6 +114,9 @@ const BeatButton = ({ beat, isCurrent, className }: BeatButtonProps) => (
     onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(beat))}
     className={className}
   >
-    {beat.text}
+    <span className={beat.kind === 'traffic-period' ? 'font-semibold' : ''}>
+      {beat.text}
+      {beat.kind === 'traffic-period' && beat.detail && <span className="font-normal text-ink-2"> {beat.detail}</span>}
+    </span>
   </button>
 );

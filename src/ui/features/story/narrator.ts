@@ -57,7 +57,6 @@ export class Narrator implements StoryNavigator {
   /** The position that `goTo` chose for a beat. Several beats can share their last event. */
   private pinned: { readonly position: ViewPosition; readonly id: number } | undefined;
   private programRequests: string[] = [];
-  private isLoadRunning = false;
   /** The end of the trace when it last gained an event for which the conductor stops. */
   private seen = { at: labTime(0), length: 0 };
   private lastSent: string | undefined;
@@ -77,7 +76,8 @@ export class Narrator implements StoryNavigator {
       lab.on('events', (events) => this.onEvents(events)),
       lab.on('status', () => this.updateSoon()),
       useUiStore.subscribe((now, before) => this.onChoice(now, before)),
-      useStoryStore.subscribe(({ actions }, before) => {
+      useStoryStore.subscribe(({ actions, watched }, before) => {
+        if (watched !== before.watched) this.onWatch(watched !== undefined);
         if (actions.started > before.actions.started) this.onAction();
         else if (actions !== before.actions) this.update();
       }),
@@ -138,8 +138,6 @@ export class Narrator implements StoryNavigator {
     for (const event of events) {
       if (event.kind === 'RequestReceived' && !isByUser)
         this.programRequests = [...this.programRequests.slice(-1), event.request];
-      else if (event.kind === 'LoadStarted' || event.kind === 'LoadEnded')
-        this.isLoadRunning = event.kind === 'LoadStarted';
     }
     const passes = passingKinds();
     if (events.some(({ kind }) => !passes.includes(kind))) this.markSeen();
@@ -177,6 +175,14 @@ export class Narrator implements StoryNavigator {
       : undefined;
   }
 
+  /** The run's beats and a watched request's have separate ids, so the caption cannot carry over. */
+  private onWatch(isWatching: boolean): void {
+    this.current = undefined;
+    if (isWatching) return; // the move of the playhead follows
+    this.skipToEnd();
+    this.update();
+  }
+
   private onAction(): void {
     const { waitsBetweenActions } = useUiStore.getState();
     this.skipToEnd();
@@ -197,6 +203,12 @@ export class Narrator implements StoryNavigator {
   }
 
   private refresh(): void {
+    const { watched } = useStoryStore.getState();
+    if (watched !== undefined) {
+      this.beats = watched.beats;
+      return;
+    }
+
     const { selectedKey, selectedNode, stage } = useUiStore.getState();
     const { story } = this.feed;
     const { current } = this;
@@ -242,6 +254,7 @@ export class Narrator implements StoryNavigator {
     this.refresh();
     const position = useUiStore.getState().viewPosition;
     const isPaced = position === 'live' && this.canPace();
+    if (position === 'live' && useStoryStore.getState().watched !== undefined) return; // watching begins or ends
     if (position === 'live') this.chooseLiveCaption(isPaced);
     else this.choosePastCaption(position);
     const { beats, current } = this;
@@ -255,7 +268,7 @@ export class Narrator implements StoryNavigator {
   private canPace(): boolean {
     const open = this.feed.story.unansweredRequests;
     const isCrowded =
-      this.isLoadRunning || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
+      this.feed.story.hasTraffic || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
     const isHidden = document.hidden || useUiStore.getState().dialog === 'resolve';
     const { speed, transport } = this.lab.status();
     return speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !isHidden;
@@ -295,7 +308,7 @@ export class Narrator implements StoryNavigator {
 
   private isActionOver(): boolean {
     const now = this.lab.now();
-    const isBusy = this.isLoadRunning || this.feed.story.isInProgress(now) !== undefined;
+    const isBusy = this.feed.story.hasTraffic || this.feed.story.isInProgress(now) !== undefined;
     const hasRun = this.lab.trace.lastAt >= (this.pauseAfter?.since ?? 0) || now > (this.pauseAfter?.since ?? 0);
     return hasRun && !isBusy && now >= this.follow.until && useStoryStore.getState().actions.pending === 0;
   }

@@ -14,13 +14,13 @@ export class StoryFeed {
 
   constructor(private readonly trace: TraceLog) {}
 
-  /** Reads the new events. Starts again if earlier sessions were attached, or if another key changes the story. */
+  /** Reads the new events. Starts again if sessions were attached or unread events dropped, or another key matters. */
   catchUp(key: string | undefined): void {
     const { trace } = this;
     const { firstIndex, length } = trace;
     const hasOtherKey = key !== this.story.key;
-    if (firstIndex < this.read.from || (hasOtherKey && this.story.dependsOnKey)) {
-      this.story = new Story(key, MAX_BEATS);
+    if (firstIndex < this.read.from || firstIndex > this.read.to || (hasOtherKey && this.story.dependsOnKey)) {
+      this.story = new Story(key, MAX_BEATS, { start: trace.earliestView() });
       this.read = { from: firstIndex, to: firstIndex };
     } else if (hasOtherKey) this.story.key = key;
     for (let index = Math.max(firstIndex, this.read.to); index < length; index++) {

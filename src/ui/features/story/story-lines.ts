@@ -1,5 +1,7 @@
 // Groups the story's beats into lines: one for each request, fault or repair.
+
 import type { LabTime, RequestId } from '../../../base/ids';
+import { isLoadRequest } from '../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../trace/story/beat';
 import type { RequestView } from '../../../trace/views/views';
 
@@ -16,6 +18,7 @@ export interface StoryLine {
 const TITLES: Readonly<Record<BeatTopic, string | undefined>> = {
   fault: undefined,
   request: undefined,
+  traffic: undefined,
   hint: 'Hinted handoff',
   'read-repair': 'Read repair',
   'failure-detection': 'Failure detection',
@@ -33,7 +36,8 @@ export function storyLines(
   requests: ReadonlyMap<RequestId, RequestView>,
 ): readonly StoryLine[] {
   const byRequest = new Map<RequestId, OpenLine>();
-  for (const [id, request] of requests) byRequest.set(id, { id, at: request.startedAt, request, beats: [] });
+  for (const [id, request] of requests)
+    if (!isLoadRequest(id)) byRequest.set(id, { id, at: request.startedAt, request, beats: [] });
   const lines: OpenLine[] = [];
   const unplaced = [...byRequest.values()].reverse();
   const work = new Map<BeatTopic, OpenLine>();

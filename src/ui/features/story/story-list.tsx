@@ -1,6 +1,8 @@
 // The story as a list with a line for each request, fault or repair. The current line is open.
+
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../trace/story/beat';
+import type { RequestsView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useLab, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -11,6 +13,7 @@ import { RequestLine } from './request-line';
 import { storyLines } from './story-lines';
 
 const LINES = 30;
+const NO_REQUESTS: RequestsView['recent'] = new Map();
 const NO_BEATS: readonly Beat[] = [];
 
 /** `requestsOnly` leaves out the beats, and everything after the playhead, which would give a lesson's answer away. */
@@ -22,11 +25,12 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const current = useStoryStore((story) => (requestsOnly ? undefined : story.current));
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
-  const shown = view.requests.recent;
+  const isWatching = useStoryStore((story) => story.watched !== undefined);
+  const shown = isWatching ? NO_REQUESTS : view.requests.recent;
   const found = beats.findIndex(({ id }) => id === current?.id);
   // The live list ends at the caption, so that it does not give away the beats that wait to be read.
   const told = live && found !== -1 ? beats.slice(0, found + 1) : beats;
-  const lines = storyLines(told, live || beats.length === 0 ? shown : trace.latest().requests.recent);
+  const lines = storyLines(told, live || isWatching || beats.length === 0 ? shown : trace.latest().requests.recent);
   const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
   const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
   const selectedIndex = lines.findIndex(({ id }) => id === selected);

@@ -16,6 +16,10 @@ export interface ResolvedTheme {
   readonly warn: string;
   readonly bad: string;
   readonly warnSoft: string;
+  readonly badSoft: string;
+  readonly accentSoft: string;
+  readonly stale: string;
+  readonly siblings: string;
   readonly sans: string;
 }
 
@@ -41,6 +45,10 @@ function readTheme(): ResolvedTheme {
     warn: cssVariable('--warn'),
     bad: cssVariable('--bad'),
     warnSoft: cssVariable('--warn-soft'),
+    badSoft: cssVariable('--bad-soft'),
+    accentSoft: cssVariable('--accent-soft'),
+    stale: cssVariable('--stale'),
+    siblings: cssVariable('--node-2-ink'),
     sans: cssVariable('--font-sans') || 'sans-serif',
   };
 }

@@ -1,4 +1,4 @@
-// The frame shared by the Versions, Gossip, Merkle and Storage views.
+// The frame shared by the Traffic, Versions, Gossip, Merkle and Storage views.
 import { Loader } from 'lucide-react';
 import { createContext, type ReactNode } from 'react';
 import { Button } from '../../components/button';

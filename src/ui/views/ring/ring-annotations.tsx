@@ -1,8 +1,10 @@
 // Everything around the ring's drawing that has text: the labels, the cards and the toolbar.
+
 import type { ClusterView } from '../../../trace/views/views';
 import { useLab } from '../../context/lab-context';
 import { useGuidedLesson, useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
 import { useRequestSettings } from '../../state/request-quorum';
+import { useStoryStore } from '../../state/story-store';
 import { RingCards } from './cards/ring-cards';
 import { RingToolbar } from './controls/ring-toolbar';
 import { RingLabels } from './labels/ring-labels';
@@ -20,6 +22,7 @@ interface RingAnnotationsProps {
 export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsProps) {
   const config = useRequestSettings(useLab().config);
   const hidesAvailability = useIsQuestionPending();
+  const isWatching = useStoryStore((story) => story.watched !== undefined);
   const lesson = useShownLesson();
   const isGuided = useGuidedLesson() !== undefined;
   // The clients' last requests would distract from the keys that a ring change moves.
@@ -30,6 +33,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
     since: lesson?.story.steps[lesson.step]?.from,
     hidden,
     narrated: isGuided ? undefined : scene.request,
+    isAlone: isWatching,
     clientCount: frame.cards?.clientSlots.length ?? 1,
     isStill: isGuided,
   });
@@ -40,7 +44,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
       {scene.heat === undefined && (
         <RingLabels {...{ frame, scene, annotations, hidden, scale, isAlone }} isLesson={lesson !== undefined} />
       )}
-      {scene.controls !== 'none' && <RingToolbar {...{ frame, scene, view }} />}
+      {scene.controls !== 'none' && !isWatching && <RingToolbar {...{ frame, scene, view }} />}
       {frame.cards !== undefined && <RingCards {...{ frame, scene, view, annotations, hidden }} area={frame.cards} />}
     </>
   );

@@ -71,6 +71,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const actions = useActions();
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
+  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic'); // the plot shows the requests
   const lesson = useGuidedLesson();
   const hidden = useLessonStepScene()?.hide ?? [];
   const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
@@ -91,7 +92,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
     if (meaning.kind === 'knife' && meaning.links.length > 0)
       void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
   };
-  const sprites = () => clickableMessages(view, pace);
+  const sprites = () => (isBesideTraffic ? [] : clickableMessages(view, pace));
   const gestures = useRingGestures({
     scene: { ...scene, layout, points, paths, sprites, tokens: frame.ring.tokens },
     canDraw: live,
@@ -127,16 +128,18 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         }}
       />
       <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />
-      <MessageCanvas
-        view={view}
-        frame={frame}
-        scene={scene}
-        theme={theme}
-        lingerUs={fadeOutDurationUs(pace)}
-        selected={selectedMessage}
-        stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
-        hovered={target?.kind === 'message' ? target.flight.id : undefined}
-      />
+      {!isBesideTraffic && (
+        <MessageCanvas
+          view={view}
+          frame={frame}
+          scene={scene}
+          theme={theme}
+          lingerUs={fadeOutDurationUs(pace)}
+          selected={selectedMessage}
+          stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
+          hovered={target?.kind === 'message' ? target.flight.id : undefined}
+        />
+      )}
       {tooltip !== undefined && tooltipAt !== undefined && (
         <RingTooltip text={tooltip} at={tooltipAt} layout={layout} points={points} scale={theme.scale} />
       )}

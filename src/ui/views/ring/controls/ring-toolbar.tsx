@@ -1,4 +1,5 @@
-// The actions on the whole cluster, in the ring's top left corner. The small ring has only Heal.
+// The actions on the whole cluster, in the ring's top left corner. The small ring has only Heal, except in Traffic.
+
 import { Undo2 } from 'lucide-react';
 import { Fragment } from 'react';
 import type { NodeId } from '../../../../base/ids';
@@ -8,11 +9,13 @@ import { Menu } from '../../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
+import { TrafficButton } from '../../../features/traffic/traffic-button';
 import { countText } from '../../../format/numbers';
 import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
-import { useAllows } from '../../../state/exercise-state';
+import { useAllows, useIsExercise } from '../../../state/exercise-state';
 import { useLastFault } from '../../../state/fault-history';
+import { useShownLesson } from '../../../state/lesson-player';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
@@ -32,11 +35,14 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const [mayCut, mayChangeRing] = [useAllows('cut'), useAllows('ring')];
   const lastFault = useLastFault(lab);
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
-  const isFull = cards !== undefined && scene.controls === 'all';
+  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const isExercise = useIsExercise();
+  const hasTrafficButton = useShownLesson() === undefined && !isExercise && cards !== undefined;
+  const isFull = (cards !== undefined || isBesideTraffic) && scene.controls === 'all';
   const isColumn = cards?.kind !== 'columns';
   const look = isColumn ? ({ size: 'small', className: 'min-h-0! px-1! text-xs' } as const) : {};
   const datacenters = datacenterNames(lab.config);
-  const withoutCard = hosts.filter((node) => !scene.slots.has(node));
+  const withoutCard = isBesideTraffic ? [] : hosts.filter((node) => !scene.slots.has(node));
   const lastChange = view.ring.changes.at(-1);
   return (
     <>
@@ -44,6 +50,7 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
         data-controls=""
         className={`absolute flex! ${isColumn ? `top-1 left-1 flex-col gap-1 ${isFull ? 'w-19' : ''}` : 'top-2.5 left-3 gap-1.5'}`}
       >
+        {hasTrafficButton && <TrafficButton {...look} />}
         {mayCut && (isFull || cuts > 0) && (
           <Button
             {...look}

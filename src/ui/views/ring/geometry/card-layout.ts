@@ -53,7 +53,9 @@ export function layoutStage(
   size: Size,
   content: StageContent,
 ): { readonly layout: RingLayout; readonly cards: CardArea | undefined } {
-  const found = content.isCompact ? undefined : (layoutColumns(size, content) ?? layoutRows(size, content));
+  const found = content.isCompact
+    ? layoutBesideToolbar(size, content)
+    : (layoutColumns(size, content) ?? layoutRows(size, content));
   if (found === undefined)
     return {
       layout: layoutRing(size.width, size.height, content.places, { ...content, isCompact: true }),
@@ -61,6 +63,14 @@ export function layoutStage(
     };
   const { side, centre, cards } = found;
   return { layout: { ...layoutRing(side, side, content.places, content), ...size, centre }, cards };
+}
+
+/** Leaves a column for a compact ring's toolbar. Undefined if it has none. */
+function layoutBesideToolbar({ width, height }: Size, { toolbarWidth, nodeScale = 1 }: StageContent) {
+  if (toolbarWidth === 0) return undefined;
+  const gutter = TOOLBAR.column * nodeScale;
+  const centre = { x: (width + gutter) / 2, y: height / 2 };
+  return { side: Math.min(width - gutter, height), centre, cards: undefined };
 }
 
 function layoutColumns({ width, height }: Size, content: StageContent) {

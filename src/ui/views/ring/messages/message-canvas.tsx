@@ -1,8 +1,10 @@
 // Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
+
 import { useEffect, useMemo, useRef } from 'react';
 import type { ClusterView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useStatus } from '../../../context/lab-context';
+import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
@@ -61,6 +63,14 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ? movingKeys(view, config, beat?.key ?? followed.key)
       : [];
 
+  const watched = useStoryStore((story) => story.watched);
+  const isShown = ({ flight }: MessageSprite) => {
+    if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(flight.type);
+    return (
+      flight.request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(flight.id))
+    );
+  };
+
   const draw = (at: number) => {
     if (canvas.current === null) return;
     drawnAt.current = at;
@@ -70,7 +80,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
       steps && beat !== undefined && beat.messages.length > 0 && !hidden.includes('message')
         ? stillSprites(view.messages, beat.messages)
         : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
-    ).filter(({ flight }) => !hidden.includes('gossip') || !BACKGROUND.test(flight.type));
+    ).filter(isShown);
     // A label that would last only one frame cannot be read. A hint's label stays after it arrives.
     const isReadable = ({ flight }: MessageSprite) =>
       steps || flight.type === 'DeliverHint' || flight.due - flight.sentAt >= MIN_ANIMATED_FLIGHT_US * pace;

@@ -55,6 +55,8 @@ interface AnnotationOptions {
   readonly hidden?: readonly string[];
   /** The request that the caption describes. It takes precedence over later ones. */
   readonly narrated?: RequestView | undefined;
+  /** Only `narrated` gets a card, even if it is a load's request. */
+  readonly isAlone?: boolean;
   /** The number of clients that have a card. */
   readonly clientCount?: number;
   /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
@@ -78,12 +80,13 @@ export function annotationsOf(
     since = 0,
     hidden = [],
     narrated,
+    isAlone = false,
     clientCount = MAX_CLIENTS,
     isStill,
   }: AnnotationOptions = {},
 ): Annotations {
-  const latest = lastRequestPerClient(view);
-  const isNarrated = narrated !== undefined && !isLoadRequest(narrated.request);
+  const latest = isAlone ? [] : lastRequestPerClient(view);
+  const isNarrated = narrated !== undefined && (isAlone || !isLoadRequest(narrated.request));
   const requests = isNarrated ? [...latest.filter(({ client }) => client !== narrated.client), narrated] : latest;
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);

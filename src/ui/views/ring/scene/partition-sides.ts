@@ -1,32 +1,15 @@
-// Finds the sides of a network partition: groups of nodes between which no message can pass in either direction.
+// Names the sides of a network partition.
+
 import type { NodeId } from '../../../../base/ids';
+import { sidesOf } from '../../../../trace/facts/partition';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { NodeGroup } from '../geometry/node-groups';
 
 /** Returns the sides in the order of their first nodes, or none if the cuts leave the cluster connected. */
 export function partitionSides(nodes: readonly NodeId[], view: ClusterView): readonly NodeGroup[] {
-  const { cut } = view.links;
-  if (cut.size === 0) return [];
-  const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
-  const remaining = new Set([...nodes.filter(isLive), ...nodes]);
-  const rootOf = new Map<NodeId, NodeId>();
-  for (const root of remaining) {
-    const side = [root];
-    remaining.delete(root);
-    for (const node of side) {
-      rootOf.set(node, root);
-      if (isLive(root) && !isLive(node)) continue; // a node that is down cannot relay messages between live nodes
-      for (const other of remaining) {
-        if (cut.has(`${node}>${other}`) && cut.has(`${other}>${node}`)) continue;
-        remaining.delete(other);
-        side.push(other);
-      }
-    }
-  }
-  const roots = [...new Set(nodes.map((node) => rootOf.get(node)))];
-  if (roots.length < 2) return [];
-  return roots.map((root, i) => {
-    const shortName = roots.length > 26 ? String(i + 1) : String.fromCharCode(65 + i);
-    return { name: `Side ${shortName}`, shortName, nodes: nodes.filter((node) => rootOf.get(node) === root) };
+  const sides = sidesOf(nodes, view);
+  return sides.map((side, i) => {
+    const shortName = sides.length > 26 ? String(i + 1) : String.fromCharCode(65 + i);
+    return { name: `Side ${shortName}`, shortName, nodes: side };
   });
 }

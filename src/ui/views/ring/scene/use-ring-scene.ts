@@ -132,7 +132,7 @@ const MAX_KEY_DOTS = 400;
 const PLACES_PER_TOKEN = 1.5;
 const MAX_FALLBACK_BADGES = 3;
 const MAX_TRANSFER_ARROWS = 6;
-const TOOLBAR_WIDTH = { plain: 300, withMenu: 410 };
+const TOOLBAR_WIDTH = { plain: 385, withMenu: 495 };
 /** A cluster of more nodes may need the toolbar's menu of all nodes. */
 const MAX_NODES_WITHOUT_MENU = 7;
 
@@ -187,7 +187,9 @@ export function useRingFrame(
   // A lesson step ends on a still picture, which may compare what two clients received.
   const clientCards = step !== undefined && hasSeveralClients(lab.trace.latest()) ? 2 : 1;
   const hasMenu = datacenters.length > 0 || hosts.length > MAX_NODES_WITHOUT_MENU;
-  const toolbarWidth = hasControls(step) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
+  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const toolbarWidth =
+    hasControls(step) && (!compact || isBesideTraffic) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
   return useMemo(() => {
     if (size === undefined) return undefined;
     const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
@@ -273,7 +275,9 @@ export function useRingScene(
   const lab = useLab();
   // The story and the dialogs are about the displayed run, not one that is compared with it.
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
-  const beat = useStoryStore(({ current }) => (isShown ? current : undefined));
+  // Beside the traffic plot, the ring shows only the faults.
+  const isPlain = useUiStore((ui) => ui.stage === 'traffic');
+  const beat = useStoryStore(({ current }) => (isShown && !isPlain ? current : undefined));
   const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
   const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
@@ -289,7 +293,7 @@ export function useRingScene(
   const step = lesson && currentScene(lesson);
   const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
   const parts = participantsOf(request);
-  const hidesBeliefs = frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
+  const hidesBeliefs = isPlain || frame.layout.size === 'heat' || step?.hide?.includes('gossip') === true;
   const isNamed = !hidesUserText || namedKey !== undefined;
   const key =
     shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
@@ -297,7 +301,7 @@ export function useRingScene(
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),
     heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
-    dots: frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
+    dots: isPlain || frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
     beat,
     request: followed,
     timed: lesson === undefined ? followed : (request ?? lastRequestSince(view, stepStart)),

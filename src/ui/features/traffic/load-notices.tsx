@@ -7,7 +7,7 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { showTab } from '../../state/ui-store';
 
-const SAMPLE_MS = 3000;
+const SAMPLE_MS = 5000;
 /** A load counts as falling behind when it runs at less than this fraction of the playback speed. */
 const BEHIND_SHARE = 0.8;
 
@@ -39,11 +39,11 @@ function SlowLoadNoticeBody() {
   return (
     <aside
       aria-label="Slow load"
-      className="mx-3.5 mt-2 flex shrink-0 items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-2"
+      className="mx-3.5 mt-2 flex shrink-0 items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-1 max-sm:text-xs"
     >
       <p className="min-w-0 flex-1">
-        The load is falling behind, because the workers are waiting for IndexedDB. A Simulation produces the same trace
-        in memory.
+        The workers cannot keep up, so lab time runs slowly.
+        <span className="max-sm:hidden"> The results are the same, and a Simulation gives them faster.</span>
       </p>
       <Button onClick={ignoreDoubleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
     </aside>
@@ -59,7 +59,7 @@ export function UntracedLoadNotice() {
   return (
     <p className="px-4 pb-1 text-center text-xs text-ink-2">
       Keys and versions written by{' '}
-      <Button look="link" onClick={() => showTab('load')}>
+      <Button look="link" onClick={() => showTab('traffic')}>
         {names}
       </Button>{' '}
       are not shown, because only metrics were recorded for those requests.

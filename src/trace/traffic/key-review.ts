@@ -1,0 +1,146 @@
+// Follows which keys have differing replicas and which acknowledged writes are lost. Only the keys that have changed are
+// examined, in batches, so the cost does not grow with the length of the run.
+import type { LabTime, RequestId } from '../../base/ids';
+import type { LabEvent } from '../events/event';
+import { isGone } from '../facts/faults';
+import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
+import { MAX_KEYS } from '../projections/versions';
+import { setBounded } from '../views/bounded';
+import type { FactView } from '../views/views';
+
+/** A write that has been lost, or that is no longer lost because a copy has come back. */
+export interface LossChange {
+  readonly request: RequestId;
+  readonly key: string;
+  /** When the write was acknowledged. */
+  readonly at: LabTime;
+  readonly isLost: boolean;
+}
+
+/** What the last review found of one key's writes. */
+interface Reviewed {
+  /** The fates of the writes that were acknowledged before this time are final. */
+  readonly openFrom: number;
+  /** The reviewed writes that were lost. */
+  readonly lost: readonly RequestId[];
+}
+
+export interface KeyReview {
+  /** The keys that have changed since the last review. With `isAllChanged`, any key may have. */
+  readonly changed: Set<string>;
+  isAllChanged: boolean;
+  /** Whether a copy has ever been removed other than by a merge. Until then only last-write-wins can lose a write. */
+  hasRemovals: boolean;
+  readonly differing: Map<string, true>;
+  readonly reviewed: Map<string, Reviewed>;
+}
+
+export const initialReview = (): KeyReview => ({
+  changed: new Set(),
+  isAllChanged: false,
+  hasRemovals: false,
+  differing: new Map(),
+  reviewed: new Map(),
+});
+
+export const copyReview = (review: KeyReview): KeyReview => ({
+  ...review,
+  changed: new Set(review.changed),
+  differing: new Map(review.differing),
+  reviewed: new Map(review.reviewed),
+});
+
+/** Notes the keys whose replicas or fates the event may have changed. */
+export function noteChanges(review: KeyReview, event: LabEvent, { ring }: FactView): void {
+  switch (event.kind) {
+    case 'RequestAnswered':
+      if (event.op !== 'get') review.changed.add(event.key);
+      return;
+    case 'VersionStored':
+    case 'WriteOverruled':
+    case 'HintStored':
+    case 'HintDeleted':
+      review.changed.add(event.key);
+      return;
+    case 'TombstoneReaped':
+    case 'RecordUnreadable':
+    case 'HintLost':
+    case 'HintExpired':
+    case 'KeyHandedOff':
+      review.changed.add(event.key);
+      review.hasRemovals = true;
+      return;
+    case 'DiskWiped':
+    case 'HintsRecovered':
+    case 'NodeLeft':
+      review.isAllChanged = true;
+      review.hasRemovals = true;
+      return;
+    case 'RingAdopted':
+    case 'NodeKilled':
+    case 'NodeCrashed':
+      if (ring.removed.size === 0) return; // the disk of a removed node stops counting when that node is down
+      review.isAllChanged = true;
+      review.hasRemovals = true;
+      return;
+    default:
+  }
+}
+
+/** Examines the changed keys. Returns the writes that have been lost or recovered since the last review. */
+export function reviewKeys(review: KeyReview, view: FactView): readonly LossChange[] {
+  const keys = [...(review.isAllChanged ? view.versions.keys() : review.changed)];
+  review.changed.clear();
+  review.isAllChanged = false;
+
+  for (const key of keys) {
+    if (replicasDiffer(view, key)) setBounded(review.differing, key, true, MAX_KEYS);
+    else review.differing.delete(key);
+  }
+
+  if (!review.hasRemovals && view.cluster.settings?.conflicts !== 'last-write-wins') return [];
+  return [...KeyFates.ofKeys(view, keys)].flatMap((fates) => reviewWrites(review, fates));
+}
+
+/** Whether fewer than N nodes store the key, or two store different versions. Hints are not replicas. */
+function replicasDiffer(view: FactView, key: string): boolean {
+  const contents: string[] = [];
+  for (const [node, { holds }] of view.versions.get(key)?.holders ?? [])
+    if (!isGone(view, node)) contents.push(holds.toSorted().join());
+
+  if (contents.length === 0) return false;
+  return contents.length < (view.cluster.settings?.n ?? 0) || contents.some((each) => each !== contents[0]);
+}
+
+function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossChange[] {
+  const key = fates.name;
+  const before = reviewed.get(key) ?? { openFrom: 0, lost: [] };
+  const changes: LossChange[] = [];
+  const lost: RequestId[] = [];
+  let firstOpen = Number.POSITIVE_INFINITY;
+  let latest = before.openFrom;
+
+  for (const version of fates.versions) {
+    const { request, acknowledged } = version;
+    if (request === undefined || acknowledged === undefined || acknowledged.at < before.openFrom) continue;
+
+    const { at } = acknowledged;
+    const fate = fates.of(version);
+    const isLost = isLoss(fate) && !fates.hasSurvivingDuplicate(version);
+    if (isLost) lost.push(request);
+    if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, isLost });
+
+    latest = Math.max(latest, at);
+    const dependsOnDuplicate = isLoss(fate) && !isLost;
+    if (!isFinal(fate) || dependsOnDuplicate) firstOpen = Math.min(firstOpen, at);
+  }
+
+  setBounded(reviewed, key, { openFrom: Math.min(firstOpen, latest), lost }, MAX_KEYS);
+  return changes;
+}
+
+function isFinal(fate: WriteFate | undefined): boolean {
+  if (fate === undefined || fate.holders.length > 0) return false;
+  if (fate.kind === 'replaced') return fate.by.acknowledged !== undefined;
+  return fate.kind === 'discarded' || fate.kind === 'purged';
+}

@@ -1,0 +1,94 @@
+// Divides a run into periods, at each change of its faults, membership or load.
+import type { NodeId } from '../../base/ids';
+import type { LabEvent } from '../events/event';
+import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
+import { sidesOf } from '../facts/partition';
+import { isLoadRunning } from '../projections/loads';
+import { pushBounded } from '../views/bounded';
+import type { ClusterView, Conditions, NodeFault, ServiceTotals, TrafficPeriod } from '../views/views';
+import { NO_TOTALS } from './outcomes';
+
+/** Beyond this limit the oldest periods are dropped. Their requests stay in the slices. */
+const MAX_PERIODS = 500;
+/** Finding the sides costs n² for each link that changes, so a larger cluster's cuts are only counted. */
+const MAX_NODES_WITH_SIDES = 16;
+
+const RING_AND_LOAD_EVENTS: ReadonlySet<LabEvent['kind']> = new Set([
+  'RingAdopted',
+  'RingChangeProposed',
+  'RingChangeRefused',
+  'LoadStarted',
+  'LoadEnded',
+]);
+/** These can make a fault milder or worse without beginning or ending it. */
+const ADJUSTMENTS: ReadonlySet<LabEvent['kind']> = new Set(['DiskChanged', 'NodeClockSet']);
+
+export const mayChangeConditions = (event: LabEvent): boolean =>
+  changesFaults(event) || RING_AND_LOAD_EVENTS.has(event.kind);
+
+/** Begins a period if the event has changed the conditions. All changes of one instant begin one period. */
+export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: ClusterView): void {
+  const last = periods.at(-1);
+  const conditions = conditionsAfter(event, view, last?.conditions);
+  const wiped = event.kind === 'DiskWiped' ? [event.subject] : [];
+  if (last && wiped.length === 0 && !ADJUSTMENTS.has(event.kind) && areSame(last.conditions, conditions)) return;
+
+  if (last?.from !== event.at) {
+    const empty = { ...NO_TOTALS, earlierLost: 0, markedDown: undefined, overloaded: 0, service: new Map() };
+    pushBounded(periods, { ...empty, from: event.at, conditions, wiped }, MAX_PERIODS);
+    return;
+  }
+  periods[periods.length - 1] = { ...last, conditions, wiped: [...last.wiped, ...wiped] };
+}
+
+/** Returns the nodes that rejected work in the period because they were too busy, the one that rejected most first. */
+export function bottlenecksOf({ service }: TrafficPeriod): readonly (ServiceTotals & { readonly node: NodeId })[] {
+  return [...service]
+    .flatMap(([node, totals]) => (totals.rejected > 0 ? { node, ...totals } : []))
+    .sort((a, b) => b.rejected - a.rejected);
+}
+
+export const hasFault = ({ faults, cutLinks, changedLinks }: Conditions): boolean =>
+  faults.length + cutLinks + changedLinks > 0;
+
+function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions | undefined): Conditions {
+  const { nodes, links, ring, loads } = view;
+  const isSmall = nodes.size <= MAX_NODES_WITH_SIDES;
+  const isPresent = (node: NodeId) => !isGone(view, node);
+  const countLinks = (all: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId }>) =>
+    isSmall ? [...all.values()].filter(({ from, to }) => isPresent(from) && isPresent(to)).length : all.size;
+
+  return {
+    faults: faultsAfter(event, view, before?.faults).filter(({ node }) => isPresent(node)),
+    cutLinks: countLinks(links.cut),
+    changedLinks: countLinks(links.changed),
+    sides: isSmall ? sidesOf([...nodes.keys()].filter(isPresent), view) : [],
+    members: ring.members.length,
+    joining: ring.joining,
+    leaving: ring.leaving,
+    load: [...loads.all.values()].findLast(isLoadRunning)?.plan.load,
+  };
+}
+
+/** Examines only the event's node where it can, because a cluster may have 10,000. */
+function faultsAfter(
+  event: LabEvent,
+  { nodes }: ClusterView,
+  before: readonly NodeFault[] | undefined,
+): readonly NodeFault[] {
+  const faultsOf = (node: NodeId): NodeFault[] => {
+    const state = nodes.get(node);
+    const kinds = state === undefined ? [] : faultsOfNode(state);
+    return kinds.map((kind) => ({ node, kind: kind === 'crashed' ? 'down' : kind }));
+  };
+  if (before === undefined || event.kind === 'LabOpened') return [...nodes.keys()].flatMap(faultsOf);
+
+  const subject = 'subject' in event ? event.subject : event.node;
+  if (subject === 'lab' || !changesFaults(event)) return before;
+  return [...before.filter(({ node }) => node !== subject), ...faultsOf(subject)];
+}
+
+const areSame = (one: Conditions, other: Conditions): boolean =>
+  one.cutLinks === other.cutLinks &&
+  one.faults.length === other.faults.length &&
+  JSON.stringify(one) === JSON.stringify(other);

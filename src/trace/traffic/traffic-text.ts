@@ -1,0 +1,170 @@
+// Words a period of traffic: its conditions, its counts and its main fact.
+
+import type { NodeId } from '../../base/ids';
+import { quantileUs } from '../../base/latency-histogram';
+import { joinWithAnd } from '../../base/text/format-list';
+import { agree, nodesText } from '../story/wording';
+import { countText, timeSpanText } from '../text/units';
+import type { ClusterView, Conditions, NodeFault, TrafficPeriod, TrafficTotals } from '../views/views';
+import { hasManySiblings } from './outcomes';
+import { bottlenecksOf, hasFault } from './periods';
+
+export type TrafficFacts = Pick<ClusterView, 'traffic' | 'loads'>;
+
+export interface PeriodName {
+  /** For a band or a row: `n3 down`. */
+  readonly label: string;
+  /** For a narrow band. */
+  readonly shortLabel: string;
+  /** Opens a sentence: `With n3 down`. */
+  readonly opening: string;
+  readonly kind: 'fault' | 'ring' | 'healthy';
+}
+
+const FAULT_STATES: Readonly<Record<NodeFault['kind'], string>> = {
+  down: 'down',
+  paused: 'paused',
+  full: 'out of disk space',
+  rebuilding: 'rebuilding',
+  'disk-latency': 'on a changed disk speed',
+  'clock-skew': 'on a skewed clock',
+};
+
+/** The most nodes that a partition's label names. */
+const MAX_NAMED_NODES = 8;
+/** A period's latency is worth a mention if its p99 is this many times that of a healthy period. */
+const NOTABLE_SLOWDOWN = 2;
+
+const listNodes = (nodes: readonly NodeId[]): string =>
+  nodesText(nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
+
+export function namePeriod(view: TrafficFacts, period: TrafficPeriod): PeriodName {
+  const { conditions, wiped } = period;
+  const { sides, joining, leaving } = conditions;
+  const states = [
+    ...(wiped.length > 0 ? [`${listNodes(wiped)} wiped`] : []),
+    ...faultStates(conditions),
+    ...(joining.length > 0 ? [`${listNodes(joining)} joining`] : []),
+    ...(leaving.length > 0 ? [`${listNodes(leaving)} leaving`] : []),
+  ];
+
+  if (sides.length > 0) {
+    const named =
+      sides.flat().length > MAX_NAMED_NODES ? sides.map(({ length }) => length) : sides.map((side) => side.join(' '));
+    const others = states.length > 0 ? `, with ${joinWithAnd(states)}` : '';
+    return {
+      label: [`partition ${named.join(' | ')}`, ...states].join(', '),
+      shortLabel: 'partition',
+      opening: `During the partition${others}`,
+      kind: 'fault',
+    };
+  }
+  if (states.length === 0) {
+    const { label, opening, shortLabel = label } = nameHealthyPeriod(view, period);
+    return { label, shortLabel, opening, kind: 'healthy' };
+  }
+
+  const kind = hasFault(conditions) || wiped.length > 0 ? 'fault' : 'ring';
+  return { label: states.join(', '), shortLabel: states.join(', '), opening: `With ${joinWithAnd(states)}`, kind };
+}
+
+function faultStates({ faults, cutLinks, changedLinks, sides }: Conditions): readonly string[] {
+  const states = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
+    const nodes = faults.flatMap((fault) => (fault.kind === kind ? fault.node : []));
+    return `${listNodes(nodes)} ${FAULT_STATES[kind]}`;
+  });
+  if (cutLinks > 0 && sides.length === 0) states.push('links cut');
+  if (changedLinks > 0) states.push('link latency or loss changed');
+  return states;
+}
+
+/** A healthy period is named after the change that began it. */
+function nameHealthyPeriod(
+  { traffic, loads }: TrafficFacts,
+  period: TrafficPeriod,
+): { label: string; opening: string; shortLabel?: string } {
+  const { members, load } = period.conditions;
+  const before = traffic.periods.findLast(({ from }) => from < period.from)?.conditions ?? period.conditions;
+  const after = (label: string) => ({ label, opening: `After ${label}` });
+
+  if (before.members !== members || before.leaving.length > 0)
+    return { label: countText(members, 'node'), opening: `With ${countText(members, 'node')}` };
+  if (before.cutLinks > 0) return { label: 'healed', opening: 'After the network healed' };
+
+  const recovered = listNodes([...new Set(before.faults.map(({ node }) => node))]);
+  if (before.faults.some(({ kind }) => kind !== 'down')) return after(`${recovered} recovered`);
+  if (before.faults.length > 0) return { ...after(`${recovered} restarted`), shortLabel: `${recovered} up` };
+
+  if (load === undefined && before.load !== undefined) return { ...after('traffic stopped'), shortLabel: 'stopped' };
+  const rate = load && loads.all.get(load)?.plan.perSecond;
+  if (rate !== undefined && before.load !== undefined && before.load !== load)
+    return {
+      label: `${rate} per second`,
+      shortLabel: `${rate}/s`,
+      opening: `At ${countText(rate, 'operation')} per second`,
+    };
+  return { label: 'healthy', opening: 'With no fault' };
+}
+
+/** Returns the period's main fact as a clause, and its other anomalies as a sentence. */
+export function describeCounts({ counts, earlierLost }: TrafficPeriod): {
+  readonly main: string;
+  readonly others: string | undefined;
+} {
+  const { requests, failed, reads, stale, writes, lost, siblings } = counts;
+  const were = (count: number) => (count === 1 ? 'was' : 'were');
+
+  const clauses: string[] = [];
+  if (earlierLost > 0) clauses.push(`${countText(earlierLost, 'earlier write')} ${were(earlierLost)} lost`);
+  if (lost > 0) clauses.push(`${lost} of ${countText(writes, 'acknowledged write')} ${were(lost)} later lost`);
+  if (failed > 0) clauses.push(`${failed} of ${countText(requests, 'request')} failed`);
+
+  const withSiblings = `${siblings} of ${countText(requests - failed, 'response')} had siblings`;
+  const areSiblingsFirst = hasManySiblings(counts) && siblings > stale;
+  if (areSiblingsFirst) clauses.push(withSiblings);
+  if (stale > 0) clauses.push(`${stale} of ${countText(reads, 'read')} ${were(stale)} stale`);
+  if (clauses.length === 0) clauses.push(successClause(requests));
+  if (siblings > 0 && !areSiblingsFirst) clauses.push(withSiblings);
+
+  const [main = '', ...others] = clauses;
+  return { main, others: others.length === 0 ? undefined : `${joinWithAnd(others)}.` };
+}
+
+function successClause(requests: number): string {
+  if (requests === 0) return 'no request was answered';
+  return requests === 1 ? 'the one request succeeded' : `all ${requests} requests succeeded`;
+}
+
+/** States the period's main fact, without a full stop: `During the partition, 61 of 184 reads were stale`. */
+export const mainFact = (view: TrafficFacts, period: TrafficPeriod): string =>
+  `${namePeriod(view, period).opening}, ${describeCounts(period).main}`;
+
+/** Formats a quantile of the latency. Undefined if no request succeeded. */
+export function latencyText({ latencies }: TrafficTotals, fraction: number): string | undefined {
+  const us = quantileUs(latencies, fraction);
+  return us === undefined ? undefined : timeSpanText(us < 10_000 ? us : Math.round(us / 1000) * 1000);
+}
+
+/** Compares a faulty period's latency with that of the last period without a fault, if it is much higher. */
+export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): string | undefined {
+  const healthy = traffic.periods.findLast(
+    ({ from, conditions, latencies }) => from < period.from && !hasFault(conditions) && latencies.length > 0,
+  );
+  if (healthy === undefined || !hasFault(period.conditions)) return undefined;
+
+  const p99Of = ({ latencies }: TrafficTotals) => quantileUs(latencies, 0.99) ?? 0;
+  if (p99Of(period) < NOTABLE_SLOWDOWN * p99Of(healthy)) return undefined;
+  return `The slowest 1 % took ${latencyText(period, 0.99)}, up from ${latencyText(healthy, 0.99)}.`;
+}
+
+/** Names the nodes that were too busy, if that made requests fail. */
+export function bottleneckText(period: TrafficPeriod): string | undefined {
+  const { counts, overloaded, conditions } = period;
+  const nodes = bottlenecksOf(period).map(({ node }) => node);
+  const mayBeOverloaded = overloaded > 0 || (counts.unchecked > 0 && counts.failed > 0);
+  if (nodes.length === 0 || !mayBeOverloaded) return undefined;
+
+  if (nodes.length > 1 && nodes.length >= conditions.members)
+    return `All ${nodes.length} nodes are overloaded and reject work, ${nodes[0]} the most.`;
+  return `The bottleneck is ${listNodes(nodes)}, which ${agree(nodes, 'is overloaded and rejects', 'are overloaded and reject')} work.`;
+}

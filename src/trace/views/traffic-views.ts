@@ -1,0 +1,116 @@
+// View types for traffic: what clients saw over time, and the periods between two changes of the cluster's conditions.
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { Histogram } from '../../base/latency-histogram';
+import type { Operation } from '../events/event';
+
+/** `failed` includes unknown outcomes. `lost`: the write was acknowledged, and has been lost or discarded since. */
+export type MarkKind = 'ok' | 'stale' | 'siblings' | 'failed' | 'lost';
+
+/** One answered request. */
+export interface TrafficMark {
+  readonly request: RequestId;
+  readonly op: Operation;
+  readonly key: string;
+  readonly via: NodeId | 'lab';
+  /** When the client received the response. */
+  readonly at: LabTime;
+  readonly latencyUs: number;
+  /** What the response showed. A stale read that has siblings is `stale`. */
+  readonly response: Exclude<MarkKind, 'lost'>;
+  /** Set while the write is lost: a time at which the trace shows that. */
+  readonly lostAt?: LabTime | undefined;
+}
+
+/** Counts of the requests that were answered in a span of time. */
+export interface TrafficCounts {
+  readonly requests: number;
+  readonly failed: number;
+  /** Responses with more than one version. */
+  readonly siblings: number;
+  /** Successful reads that were checked for staleness, and those of them that missed an acknowledged write. */
+  readonly reads: number;
+  readonly stale: number;
+  /** Acknowledged writes whose fate is followed, and those of them that are lost now. */
+  readonly writes: number;
+  readonly lost: number;
+  /** Successful requests that are in neither `reads` nor `writes`, because the trace has too little about them. */
+  readonly unchecked: number;
+}
+
+export interface TrafficTotals {
+  readonly counts: TrafficCounts;
+  /** Of successful requests. The metrics of an untraced load include its failures. */
+  readonly latencies: Histogram;
+}
+
+/** The repair work that is outstanding at one time. */
+export interface Backlog {
+  readonly hints: number;
+  /** Keys whose replicas differ. Undefined once a load has written without tracing. */
+  readonly differing: number | undefined;
+}
+
+/** A short span of time. Old slices are merged into longer ones. */
+export interface TrafficSlice extends TrafficTotals {
+  readonly from: number;
+  readonly to: number;
+  /** Fewer than `counts.requests` in a slice that is old, crowded or not fully traced. */
+  readonly marks: readonly TrafficMark[];
+  /** As last sampled in the slice. It holds until the next slice. */
+  readonly backlog: Backlog;
+}
+
+export interface NodeFault {
+  readonly node: NodeId;
+  readonly kind: 'down' | 'paused' | 'full' | 'rebuilding' | 'disk-latency' | 'clock-skew';
+}
+
+/** The faults, membership and load in force. */
+export interface Conditions {
+  readonly faults: readonly NodeFault[];
+  /** The numbers of directed links that are cut, and that have their own latency or loss. */
+  readonly cutLinks: number;
+  readonly changedLinks: number;
+  /** The sides of a partition. Empty if the cluster is connected or large. */
+  readonly sides: readonly (readonly NodeId[])[];
+  readonly members: number;
+  readonly joining: readonly NodeId[];
+  readonly leaving: readonly NodeId[];
+  /** The newest load that is running. */
+  readonly load: RequestId | undefined;
+}
+
+/** What one node served in a period (rule 47). */
+export interface ServiceTotals {
+  readonly busyUs: number;
+  readonly rejected: number;
+}
+
+/** A span of time with constant conditions. It ends where the next begins. */
+export interface TrafficPeriod extends TrafficTotals {
+  readonly from: LabTime;
+  readonly conditions: Conditions;
+  /** The nodes whose disks were wiped or replaced at `from`. */
+  readonly wiped: readonly NodeId[];
+  /** Writes of earlier periods that were lost in this one. */
+  readonly earlierLost: number;
+  /** The first node that gossip marked down in the period. */
+  readonly markedDown: { readonly node: NodeId; readonly at: LabTime } | undefined;
+  /** Requests that failed because a node was too busy. */
+  readonly overloaded: number;
+  /** Empty without `serviceRate`. */
+  readonly service: ReadonlyMap<NodeId, ServiceTotals>;
+}
+
+export interface TrafficView {
+  /** Oldest first. Both lists are empty before the first request or load. A span without any change has no slice. */
+  readonly slices: readonly TrafficSlice[];
+  readonly periods: readonly TrafficPeriod[];
+  readonly backlog: Backlog;
+  /** When and where each unanswered request was received. */
+  readonly open: ReadonlyMap<RequestId, { readonly at: LabTime; readonly node: NodeId | 'lab' }>;
+  /** The number of lost writes of each load that has had any. */
+  readonly lostByLoad: ReadonlyMap<RequestId, number>;
+  /** The write that was most recently found to be lost. */
+  readonly lastLost: { readonly request: RequestId; readonly key: string } | undefined;
+}

@@ -1,0 +1,47 @@
+// The workload that Start traffic sends, as the user has chosen it.
+import { create } from 'zustand';
+import type { LoadOptions } from '../../lab/api/load-options';
+import type { LoadPlan } from '../../trace/events/event';
+import { isLoadRunning } from '../../trace/projections/loads';
+import type { LoadsView } from '../../trace/views/views';
+
+export type Workload = Pick<
+  LoadPlan,
+  'reads' | 'keys' | 'prefix' | 'skew' | 'blind' | 'valueBytes' | 'via' | 'trace' | 'quorum'
+> & { readonly perSecond: number };
+
+export const useWorkload = create<Workload>()(() => ({
+  perSecond: 12,
+  reads: 0.5,
+  keys: 40,
+  prefix: 'load:',
+  skew: 'uniform',
+  blind: false,
+  valueBytes: 0,
+  via: undefined,
+  trace: 'all',
+}));
+
+/** Returns the plans of the loads that are still sending, oldest first. */
+export const sendingLoads = ({ all }: LoadsView): readonly LoadPlan[] =>
+  [...all.values()].flatMap((load) => (isLoadRunning(load) && load.stoppedAt === undefined ? load.plan : []));
+
+/** A `via` node that the cluster no longer has is left out. */
+export function trafficOptions(workload: Workload, nodes: readonly string[]): LoadOptions {
+  const { perSecond, reads, keys, prefix, skew, blind, valueBytes, trace, quorum } = workload;
+  const via = workload.via?.filter((node) => nodes.includes(node)) ?? [];
+  return {
+    perSecond,
+    reads,
+    keys,
+    prefix,
+    skew,
+    blind,
+    valueBytes,
+    trace,
+    ...quorum,
+    ...(via.length > 0 && { via }),
+    failover: true,
+    untilStopped: true,
+  };
+}

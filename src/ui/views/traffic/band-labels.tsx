@@ -1,0 +1,68 @@
+// The name and counts of each period, above its band. Pressing one selects the period.
+
+import type { LabTime } from '../../../base/ids';
+import { hasManySiblings } from '../../../trace/traffic/outcomes';
+import type { TrafficCounts } from '../../../trace/views/views';
+import type { Band, PlotScene } from './plot-scene';
+
+interface BandLabelsProps {
+  readonly scene: PlotScene;
+  /** The start of the selected period. */
+  readonly selected: LabTime | undefined;
+  readonly onSelect: (from: LabTime | undefined) => void;
+}
+
+const MIN_LABEL_PX = 30;
+/** A narrower label is shortened. */
+const FULL_LABEL_PX = 150;
+const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
+
+export function BandLabels({ scene: { bands, x, right, latency }, selected, onSelect }: BandLabelsProps) {
+  return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
+    const left = Math.round(x(from));
+    const width = (i === bands.length - 1 ? right : x(to)) - left;
+    if (width < MIN_LABEL_PX) return null;
+
+    const isSelected = period.from === selected;
+    const counts = countTexts(period.counts);
+    return (
+      <button
+        key={period.from}
+        type="button"
+        data-band={kind}
+        aria-pressed={isSelected}
+        title={`${label}: ${counts.join(', ') || 'no requests'}`}
+        onClick={() => onSelect(isSelected ? undefined : period.from)}
+        style={{ left, width, height: latency.top - 1 }}
+        className="absolute top-0 z-1 flex min-h-0! min-w-0! flex-col overflow-hidden border-l border-line-strong pl-1 text-left text-xs leading-[1.0625rem] -outline-offset-2 hover:bg-raised aria-pressed:bg-accent-soft @max-xl:pl-0.5 @max-xl:text-[0.6875rem] @max-xl:leading-3.5"
+      >
+        <span className={`w-full shrink-0 truncate font-semibold ${LABEL_TONES[kind]}`}>
+          {width < FULL_LABEL_PX ? shortLabel : label}
+        </span>
+        <span className="flex w-full flex-wrap gap-x-2 text-ink-2 tabular-nums">
+          {counts.map((text) => (
+            <span key={text} className="truncate">
+              {text}
+            </span>
+          ))}
+        </span>
+      </button>
+    );
+  });
+}
+
+/** The worst comes first, because a narrow band shows only that one. */
+function countTexts(counts: TrafficCounts): readonly string[] {
+  if (counts.requests === 0) return [];
+  const { lost, failed, stale, siblings, reads } = counts;
+
+  const texts = [
+    lost > 0 && `${lost} lost`,
+    failed > 0 && `${failed} failed`,
+    stale > 0 && `${stale} stale`,
+    siblings > 1 && hasManySiblings(counts) && `${siblings} siblings`,
+    failed === 0 && '0 failed',
+    stale === 0 && reads > 0 && '0 stale',
+  ];
+  return texts.filter((text) => text !== false);
+}

@@ -1,0 +1,159 @@
+// Draws the traffic plot on a canvas.
+import { curveStepAfter, group, line } from 'd3';
+import { quantileUs } from '../../../base/latency-histogram';
+import { isLoadRequest } from '../../../base/load-request-ids';
+import { kindOfMark } from '../../../trace/traffic/outcomes';
+import type { TrafficSlice } from '../../../trace/views/views';
+import { durationText } from '../../format/numbers';
+import type { ResolvedTheme } from '../common/use-theme';
+import { drawMark, MARK_KINDS, markColour } from './mark-styles';
+import { MIN_LATENCY_US, type PlotScene, positionOf } from './plot-scene';
+
+type Context = CanvasRenderingContext2D;
+
+const FONT_PX = 12;
+const TIME_TICK_PX = 90;
+const MIN_BAND_PX = 2;
+/** An aggregate in which every request is an anomaly fills this share of the panel's height. */
+const ANOMALY_BAR_SHARE = 0.3;
+/** An ordinary hand-made request would vanish among the generated ones, so it is drawn this many times larger. */
+const HAND_MADE_SIZE = 2.4;
+
+export function drawPlot(context: Context, scene: PlotScene, theme: ResolvedTheme): void {
+  context.font = `${FONT_PX * theme.scale}px ${theme.sans}`;
+  context.textBaseline = 'middle';
+
+  drawPanels(context, scene, theme);
+  drawAxes(context, scene, theme);
+  drawDetections(context, scene, theme);
+  drawBacklog(context, scene, theme);
+  for (const slice of scene.aggregates) drawAggregate(context, scene, slice, theme);
+
+  const byKind = group(scene.marks, kindOfMark);
+  for (const kind of MARK_KINDS) {
+    for (const mark of byKind.get(kind) ?? []) {
+      const emphasis = kind === 'ok' && !isLoadRequest(mark.request) ? HAND_MADE_SIZE : 1;
+      drawMark(context, kind, positionOf(scene, mark), scene.markSize * emphasis, theme);
+    }
+  }
+}
+
+function drawPanels(
+  context: Context,
+  { left, right, x, bands, latency, repairs }: PlotScene,
+  theme: ResolvedTheme,
+): void {
+  for (const { top, bottom } of [latency, repairs]) {
+    const height = bottom - top;
+    context.fillStyle = theme.line;
+    context.fillRect(left - 1, top - 1, right - left + 2, height + 2);
+    context.fillStyle = theme.bg;
+    context.fillRect(left, top, right - left, height);
+
+    for (const { kind, from, to } of bands) {
+      const start = Math.round(x(from));
+      context.fillStyle = kind === 'fault' ? theme.badSoft : theme.accentSoft;
+      if (kind !== 'healthy') context.fillRect(start, top, Math.max(MIN_BAND_PX, x(to) - start), height);
+      context.fillStyle = kind === 'ring' ? theme.accent : theme.lineStrong;
+      context.fillRect(start, top, 1, height);
+    }
+  }
+}
+
+function drawAxes(context: Context, { left, right, x, latency, repairs }: PlotScene, theme: ResolvedTheme): void {
+  const labelX = left - 6;
+  context.textAlign = 'right';
+  for (let us = MIN_LATENCY_US; us <= (latency.y.domain()[1] ?? 0); us *= 10) {
+    const y = Math.round(latency.y(us));
+    context.fillStyle = theme.line;
+    context.fillRect(left, y, right - left, 1);
+    context.fillStyle = theme.ink2;
+    context.fillText(`${us === MIN_LATENCY_US ? '≤' : ''}${durationText(us / 1000)}`, labelX, y);
+  }
+  for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
+
+  for (const us of x.ticks((right - left) / (TIME_TICK_PX * theme.scale))) {
+    const text = `${us / 1e6} s`;
+    context.textAlign = x(us) + context.measureText(text).width / 2 > right ? 'right' : 'center';
+    context.fillText(text, x(us), repairs.bottom + FONT_PX * theme.scale);
+  }
+}
+
+/** Shows when gossip noticed a fault, because from then on coordinators skip the node instead of waiting for it. */
+function drawDetections(context: Context, { bands, x, right, latency }: PlotScene, theme: ResolvedTheme): void {
+  context.textAlign = 'left';
+  context.fillStyle = theme.ink2;
+  context.strokeStyle = theme.ink2;
+  context.lineWidth = 1;
+
+  for (const [i, { period, from }] of bands.entries()) {
+    const { markedDown, conditions } = period;
+    if (markedDown === undefined || markedDown.at < from) continue;
+
+    const at = Math.round(x(markedDown.at)) + 0.5;
+    const next = bands.slice(i + 1).find(({ kind }) => kind === 'fault');
+    const room = (next ? x(next.from) : right) - at - 6;
+    const full = conditions.sides.length > 0 ? 'gossip detects it' : `${markedDown.node} marked down`;
+    const text = [full, 'detected'].find((each) => context.measureText(each).width <= room);
+    if (text === undefined) continue;
+
+    context.fillText(text, at + 4, latency.top + 1.6 * FONT_PX * theme.scale);
+    context.setLineDash([4, 4]);
+    context.beginPath();
+    context.moveTo(at, latency.top);
+    context.lineTo(at, latency.bottom);
+    context.stroke();
+    context.setLineDash([]);
+  }
+}
+
+/** The two lines often coincide, so the second is dashed. */
+function drawBacklog(context: Context, { backlog, x, repairs }: PlotScene, theme: ResolvedTheme): void {
+  for (const series of ['hints', 'differing'] as const) {
+    const path = line<PlotScene['backlog'][number]>()
+      .defined((point) => point[series] !== undefined)
+      .x(({ at }) => x(at))
+      .y((point) => repairs.y(point[series] ?? 0))
+      .curve(curveStepAfter)
+      .context(context);
+
+    context.strokeStyle = series === 'hints' ? theme.warn : theme.accent;
+    context.lineWidth = 2 * theme.scale;
+    context.setLineDash(series === 'hints' ? [] : [4, 3]);
+    context.beginPath();
+    path(backlog);
+    context.stroke();
+  }
+  context.setLineDash([]);
+}
+
+/** A grey bar from the median to the 99th percentile, above a stack with each anomaly's share of the requests. */
+function drawAggregate(
+  context: Context,
+  { x, latency, markSize }: PlotScene,
+  slice: TrafficSlice,
+  theme: ResolvedTheme,
+): void {
+  const { counts, latencies } = slice;
+  const left = x(slice.from);
+  const width = Math.max(1, x(slice.to) - left - 1);
+
+  const median = quantileUs(latencies, 0.5);
+  if (median !== undefined) {
+    const top = latency.y(quantileUs(latencies, 0.99) ?? median);
+    context.fillStyle = theme.lineStrong;
+    context.fillRect(left, top, width, latency.y(median) - top);
+    context.fillStyle = theme.ink2;
+    context.fillRect(left, latency.y(median) - 1, width, 2);
+  }
+
+  let base = latency.bottom;
+  for (const kind of ['failed', 'stale', 'siblings'] as const) {
+    if (counts[kind] === 0) continue;
+    const height = Math.max(2, (ANOMALY_BAR_SHARE * (latency.bottom - latency.top) * counts[kind]) / counts.requests);
+    base -= height;
+    context.fillStyle = markColour(kind, theme);
+    context.fillRect(left, base, width, height);
+  }
+  if (counts.lost > 0) drawMark(context, 'lost', { x: left + width / 2, y: base - 8 * markSize }, markSize, theme);
+}

@@ -1,0 +1,41 @@
+// The diagnosis of the selected request, with a button that replays it on the ring.
+import { X } from 'lucide-react';
+import { useMemo } from 'react';
+import { beatsOfRequest, diagnoseMark } from '../../../trace/story/single-request';
+import type { TrafficMark } from '../../../trace/views/views';
+import { Button } from '../../components/button';
+import { useLab } from '../../context/lab-context';
+import { watchRequest } from '../../features/traffic/watch-request';
+import { markTitle } from './mark-styles';
+
+export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readonly onClose: () => void }) {
+  const lab = useLab();
+  const { trace } = lab;
+  const diagnosis = useMemo(() => diagnoseMark(trace, mark, beatsOfRequest(trace, mark)), [trace, mark]);
+  const isRetained = mark.at - mark.latencyUs >= trace.beginsAt;
+
+  return (
+    <section
+      aria-label="Selected request"
+      className="rounded-lg border border-accent bg-panel px-2.5 py-2 shadow-raised @max-xl:text-xs"
+    >
+      <h3 className="font-semibold wrap-anywhere">{markTitle(mark)}</h3>
+      <p className="mt-0.5 wrap-anywhere">
+        {isRetained ? diagnosis.join(' ') : 'The trace no longer has the beginning of this request.'}
+      </p>
+      <div data-controls="" className="mt-1.5 flex justify-between">
+        <Button
+          size="small"
+          look="primary"
+          disabled={!isRetained}
+          onClick={() => watchRequest(lab, mark, beatsOfRequest(trace, mark))}
+        >
+          Watch this request
+        </Button>
+        <Button size="small-square" look="quiet" aria-label="Close" onClick={onClose}>
+          <X aria-hidden size="1rem" />
+        </Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+// The key to the plot's marks, drawn by the same code.
+import { memo } from 'react';
+import type { MarkKind } from '../../../trace/views/views';
+import { beginDrawing, drawAndRecord } from '../common/canvas';
+import { useTheme } from '../common/use-theme';
+import { drawMark, MARK_KINDS, MARK_NAMES } from './mark-styles';
+
+const SAMPLE_PX = 16;
+
+export const MarkLegend = memo(function MarkLegend() {
+  const theme = useTheme();
+
+  const drawSample = (canvas: HTMLCanvasElement | null, kind: MarkKind) => {
+    const context = canvas && beginDrawing(canvas, SAMPLE_PX, SAMPLE_PX);
+    const centre = { x: SAMPLE_PX / 2, y: SAMPLE_PX / 2 };
+    if (context) drawAndRecord(canvas, context, (on) => drawMark(on, kind, centre, 1, theme));
+  };
+
+  return (
+    <p aria-hidden className="flex flex-wrap items-center gap-x-2.5 text-xs text-ink-2">
+      <span className="@max-xl:hidden">Latency of each request:</span>
+      {MARK_KINDS.map((kind) => (
+        <span key={kind} className="flex items-center gap-0.5">
+          <canvas ref={(canvas) => drawSample(canvas, kind)} style={{ width: SAMPLE_PX, height: SAMPLE_PX }} />
+          {MARK_NAMES[kind]}
+        </span>
+      ))}
+    </p>
+  );
+});

@@ -1,0 +1,86 @@
+// How each outcome is named and drawn. Shapes differ as well as colours.
+import { truncateMiddle } from '../../../base/text/truncate';
+import { kindOfMark } from '../../../trace/traffic/outcomes';
+import type { MarkKind, TrafficMark } from '../../../trace/views/views';
+import { durationText } from '../../format/numbers';
+import type { ResolvedTheme } from '../common/use-theme';
+
+/** In drawing order, so that the worst outcomes are on top. */
+export const MARK_KINDS: readonly MarkKind[] = ['ok', 'siblings', 'stale', 'failed', 'lost'];
+
+export const MARK_NAMES: Readonly<Record<MarkKind, string>> = {
+  ok: 'ok',
+  siblings: 'siblings',
+  stale: 'stale read',
+  failed: 'failed',
+  lost: 'lost write',
+};
+
+const MAX_KEY_CHARACTERS = 24;
+
+/** `get load:22 via n3 · 13 ms · stale read` */
+export function markTitle(mark: TrafficMark): string {
+  const { op, key, via, latencyUs } = mark;
+  const request = `${op} ${truncateMiddle(key, MAX_KEY_CHARACTERS)}${via === 'lab' ? '' : ` via ${via}`}`;
+  return `${request} · ${durationText(latencyUs / 1000)} · ${MARK_NAMES[kindOfMark(mark)]}`;
+}
+
+export const markColour = (kind: MarkKind, theme: ResolvedTheme): string =>
+  ({ ok: theme.ink2, siblings: theme.siblings, stale: theme.stale, failed: theme.bad, lost: theme.bad })[kind];
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** `size` scales the mark; 1 is about 8 px wide. */
+export function drawMark(
+  context: CanvasRenderingContext2D,
+  kind: MarkKind,
+  { x, y }: Point,
+  size: number,
+  theme: ResolvedTheme,
+): void {
+  const colour = markColour(kind, theme);
+  const trace = (...corners: readonly (readonly [number, number])[]) => {
+    for (const [i, [dx, dy]] of corners.entries()) context[i === 0 ? 'moveTo' : 'lineTo'](x + dx * size, y + dy * size);
+  };
+
+  context.fillStyle = colour;
+  context.strokeStyle = colour;
+  context.lineWidth = 1.7 * size;
+  context.beginPath();
+
+  switch (kind) {
+    case 'ok':
+      context.globalAlpha = 0.45;
+      context.arc(x, y, 1.8 * size, 0, 2 * Math.PI);
+      context.fill();
+      context.globalAlpha = 1;
+      return;
+    case 'siblings':
+      context.arc(x, y, 3.2 * size, 0, 2 * Math.PI);
+      context.stroke();
+      return;
+    case 'stale':
+      trace([0, -4.5], [4.5, 3.5], [-4.5, 3.5]);
+      context.fill();
+      return;
+    case 'failed':
+      trace([-3.3, -3.3], [3.3, 3.3]);
+      trace([-3.3, 3.3], [3.3, -3.3]);
+      context.stroke();
+      return;
+    case 'lost':
+      trace([0, -8], [8, 0], [0, 8], [-8, 0]);
+      context.closePath();
+      context.fill();
+
+      // An outline and an exclamation mark, in the background colour.
+      trace([0, -4], [0, 1]);
+      trace([0, 2.4], [0, 4]);
+      context.strokeStyle = theme.bg;
+      context.lineWidth = 1.4 * size;
+      context.stroke();
+  }
+}

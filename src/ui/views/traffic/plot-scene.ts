@@ -1,0 +1,166 @@
+// Lays out the traffic plot: its scales, a band for each period, and marks or aggregates for the requests.
+import { least, max, type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3';
+import { quantileUs } from '../../../base/latency-histogram';
+import { kindOfMark } from '../../../trace/traffic/outcomes';
+import { mergeSlices, sliceWidthFor } from '../../../trace/traffic/slices';
+import { namePeriod, type PeriodName, type TrafficFacts } from '../../../trace/traffic/traffic-text';
+import type { Backlog, TrafficMark, TrafficPeriod, TrafficSlice, TrafficView } from '../../../trace/views/views';
+import type { Size } from '../../browser/use-size';
+
+type Scale = ScaleContinuousNumeric<number, number>;
+
+/** A span of lab time, in µs. */
+export interface TimeRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What the plot shows of the traffic, whatever its size. */
+export interface PlotData {
+  readonly range: TimeRange;
+  /** The time up to which the run is shown. */
+  readonly now: number;
+  readonly bands: readonly Band[];
+  /** In time order. */
+  readonly marks: readonly TrafficMark[];
+  /** The slices that lack a mark for some request. */
+  readonly aggregates: readonly TrafficSlice[];
+  readonly backlog: readonly (Backlog & { readonly at: number })[];
+}
+
+export interface Band extends PeriodName, TimeRange {
+  readonly period: TrafficPeriod;
+}
+
+export interface Panel {
+  readonly top: number;
+  readonly bottom: number;
+  readonly y: Scale;
+}
+
+export interface PlotScene extends PlotData {
+  readonly left: number;
+  readonly right: number;
+  readonly x: Scale;
+  readonly latency: Panel;
+  readonly repairs: Panel;
+  readonly markSize: number;
+}
+
+/** The axis moves in steps, so that the marks stand still and can be selected. */
+const AXIS_STEP_US = 15_000_000;
+const MIN_SPAN_US = 30_000_000;
+/** The room that the current period's label always has. */
+const HEADROOM_US = 4_000_000;
+export const RECENT_US = 120_000_000;
+
+/** Faster responses, such as immediate rejections, are drawn at this latency. */
+export const MIN_LATENCY_US = 1_000;
+const MIN_TOP_LATENCY_US = 1_000_000;
+const MIN_BACKLOG = 10;
+
+/** In px at the default text size. */
+const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8 };
+const NARROW_PX = 560;
+const AGGREGATE_PX = 5;
+const HIT_RADIUS_PX = 16;
+/** An anomaly is selected in preference to an ordinary mark that is this much nearer. */
+const ANOMALY_BONUS_PX = 7;
+const REPAIRS_SHARE = 0.28;
+
+/** Returns the axis for at most `spanUs` of traffic. It stays put once nothing more happens. */
+export function timeRangeOf({ slices, periods }: TrafficView, now: number, spanUs: number): TimeRange {
+  const last = periods.at(-1);
+  const first = Math.min(slices[0]?.from ?? now, periods[0]?.from ?? now);
+  const end = last?.conditions.load === undefined ? Math.max(slices.at(-1)?.to ?? now, last?.from ?? now) : now;
+
+  const steps = Math.ceil((end + HEADROOM_US - first) / AXIS_STEP_US);
+  const to = first + Math.max(MIN_SPAN_US, steps * AXIS_STEP_US);
+  return { from: Math.max(first, to - spanUs), to };
+}
+
+/** Requests answered before `marksFrom` are aggregated, because the trace no longer has them. */
+export function plotDataOf(view: TrafficFacts, range: TimeRange, at: number, marksFrom: number): PlotData {
+  const { periods, slices, backlog } = view.traffic;
+  const now = Math.min(at, range.to);
+
+  const bands = periods.flatMap((period, i): Band[] => {
+    const to = periods[i + 1]?.from ?? now;
+    return to < range.from
+      ? []
+      : [{ ...namePeriod(view, period), period, from: Math.max(period.from, range.from), to }];
+  });
+
+  const visible = slices.filter(({ to }) => to > range.from);
+  const retained = visible.flatMap(({ marks }) => ((marks[0]?.at ?? 0) >= marksFrom ? marks : []));
+  const isComplete = ({ marks, counts }: TrafficSlice) =>
+    counts.requests === 0 || (marks.length >= counts.requests && (marks[0]?.at ?? 0) >= marksFrom);
+
+  const before = slices.findLast(({ to }) => to <= range.from);
+  return {
+    range,
+    now,
+    bands,
+    marks: retained.filter((mark) => mark.at >= range.from),
+    aggregates: visible.filter((slice) => !isComplete(slice)),
+    backlog: [
+      ...(before ? [{ ...before.backlog, at: range.from }] : []),
+      ...visible.map((slice) => ({ ...slice.backlog, at: Math.min(now, (slice.from + slice.to) / 2) })),
+      { ...backlog, at: now },
+    ],
+  };
+}
+
+export function layoutPlot(data: PlotData, { width, height }: Size, scale: number): PlotScene {
+  const { range, marks, backlog } = data;
+  const isNarrow = width < NARROW_PX * scale;
+  const left = MARGIN.left * scale;
+  const right = width - 1;
+  const x = scaleLinear([range.from, range.to], [left, right]).clamp(true);
+  const aggregates = mergeSlices(
+    data.aggregates,
+    sliceWidthFor(range.to - range.from, Math.max(1, (right - left) / AGGREGATE_PX)),
+  );
+
+  const top = (isNarrow ? MARGIN.narrowLabels : MARGIN.labels) * scale;
+  const bottom = height - MARGIN.axis * scale;
+  const repairsTop = Math.round(bottom - REPAIRS_SHARE * (bottom - top - MARGIN.between * scale));
+  const latencyBottom = repairsTop - MARGIN.between * scale;
+
+  const slowest = Math.max(
+    MIN_TOP_LATENCY_US,
+    max(marks, ({ latencyUs }) => latencyUs) ?? 0,
+    max(aggregates, ({ latencies }) => quantileUs(latencies, 0.99)) ?? 0,
+  );
+  const latencyY = scaleLog([MIN_LATENCY_US, slowest], [latencyBottom - MARGIN.inner, top + MARGIN.inner]).clamp(true);
+
+  const peak = max(backlog, ({ hints, differing = 0 }) => Math.max(hints, differing)) ?? 0;
+  const repairsY = scaleLinear([0, Math.max(MIN_BACKLOG, peak)], [bottom - 2, repairsTop + 4]).nice(3);
+
+  return {
+    ...data,
+    aggregates,
+    left,
+    right,
+    x,
+    latency: { top, bottom: latencyBottom, y: latencyY },
+    repairs: { top: repairsTop, bottom, y: repairsY },
+    markSize: (isNarrow ? 0.75 : 1) * scale,
+  };
+}
+
+export const positionOf = ({ x, latency }: PlotScene, mark: TrafficMark) => ({
+  x: x(mark.at),
+  y: latency.y(mark.latencyUs),
+});
+
+/** Returns the mark that a click at this point selects. */
+export function markNear(scene: PlotScene, point: { readonly x: number; readonly y: number }): TrafficMark | undefined {
+  const distanceTo = (mark: TrafficMark) => {
+    const { x, y } = positionOf(scene, mark);
+    return Math.hypot(x - point.x, y - point.y);
+  };
+
+  const near = scene.marks.filter((mark) => distanceTo(mark) <= HIT_RADIUS_PX);
+  return least(near, (mark) => distanceTo(mark) - (kindOfMark(mark) === 'ok' ? 0 : ANOMALY_BONUS_PX));
+}

@@ -1,0 +1,106 @@
+// The Traffic view: what clients saw while the cluster was being broken and repaired.
+import { useEffect, useMemo, useState } from 'react';
+import type { LabTime } from '../../../base/ids';
+import {
+  bottleneckText,
+  describeCounts,
+  latencyText,
+  mainFact,
+  slowdownText,
+  type TrafficFacts,
+} from '../../../trace/traffic/traffic-text';
+import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
+import { SegmentedControl } from '../../components/segmented-control';
+import { useLab, useView } from '../../context/lab-context';
+import { TrafficControls } from '../../features/traffic/traffic-controls';
+import { useIsExercise } from '../../state/exercise-state';
+import { useUiStore } from '../../state/ui-store';
+import { ViewFrame } from '../common/view-frame';
+import { BusyNodes } from './busy-nodes';
+import { MarkCard } from './mark-card';
+import { MarkLegend } from './mark-legend';
+import { PeriodTable } from './period-table';
+import { plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
+import { TrafficPlot } from './traffic-plot';
+
+const SPANS = [
+  { value: 'recent', label: 'Last 2 min' },
+  { value: 'all', label: 'Whole run' },
+] as const;
+const INVITATION = 'Start traffic, then kill a node or partition the network on the small ring.';
+
+const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ selectedRequest: mark?.request });
+
+export function TrafficView() {
+  const { trace, config } = useLab();
+  const { view, at, live } = useView();
+  const isExercise = useIsExercise();
+  const selectedRequest = useUiStore((ui) => ui.selectedRequest);
+  const [selectedFrom, setSelectedFrom] = useState<LabTime>();
+  const [span, setSpan] = useState<'recent' | 'all'>('recent');
+
+  const data = useMemo(() => {
+    const range = timeRangeOf(view.traffic, at, span === 'all' ? Number.POSITIVE_INFINITY : RECENT_US);
+    return plotDataOf(view, range, at, trace.beginsAt);
+  }, [view, at, span, trace]);
+  const whole = timeRangeOf(view.traffic, at, Number.POSITIVE_INFINITY);
+
+  const mark = data.marks.find(({ request }) => request === selectedRequest);
+  const isSelectionHidden = selectedRequest !== undefined && mark === undefined;
+  useEffect(() => {
+    if (isSelectionHidden && live) selectMark();
+  }, [isSelectionHidden, live]);
+
+  const selected = data.bands.find(({ period }) => period.from === selectedFrom)?.period;
+  const period =
+    selected ?? view.traffic.periods.findLast(({ counts, earlierLost }) => counts.requests + earlierLost > 0);
+
+  return (
+    <ViewFrame
+      name="traffic"
+      headline={period === undefined ? 'No requests yet' : mainFact(view, period)}
+      detail={period === undefined ? INVITATION : <span className="@max-xl:sr-only">{otherFacts(view, period)}</span>}
+      controls={isExercise ? undefined : <TrafficControls />}
+    >
+      {config.serviceRate !== null && <BusyNodes nodes={[...view.nodes.values()]} />}
+      <TrafficPlot
+        data={data}
+        mark={mark}
+        onSelectMark={selectMark}
+        period={selectedFrom}
+        onSelectPeriod={setSelectedFrom}
+      >
+        {mark && <MarkCard mark={mark} onClose={() => selectMark()} />}
+      </TrafficPlot>
+      <div className="flex flex-wrap items-center justify-between gap-x-4 pt-1">
+        <MarkLegend />
+        <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
+          {data.marks.length > 0 && <span className="@max-3xl:hidden">Select a mark to see why.</span>}
+          {whole.to - whole.from > RECENT_US && (
+            <SegmentedControl small label="Time span" value={span} options={SPANS} onChange={setSpan} />
+          )}
+        </div>
+      </div>
+      {data.aggregates.length > 0 && (
+        <p className="text-xs text-ink-2">
+          Bars aggregate requests that are too old, too many or not traced. Grey spans the median to the 99th
+          percentile; colours show each anomaly’s share.
+        </p>
+      )}
+      <PeriodTable data={data} />
+    </ViewFrame>
+  );
+}
+
+/** Returns what the headline leaves out. */
+function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
+  const { unchecked } = period.counts;
+  const median = latencyText(period, 0.5);
+
+  const sentences = [
+    describeCounts(period).others,
+    bottleneckText(period) ?? slowdownText(view, period) ?? (median && `The median latency was ${median}.`),
+    unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
