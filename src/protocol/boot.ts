@@ -103,7 +103,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
     ...spec,
     newestRing: dataLoss && spec.newestRing,
   });
-  const purgedKeys = recoverPurgedKeys(purged, ringState.configuration.changes.length);
+  const purgedKeys = recoverPurgedKeys(spec.settings, purged, ringState.configuration.changes.length);
   const core = newCore(spec, {
     incarnation,
     identity,

@@ -16,6 +16,13 @@ export class RecordReader {
     return this.offset >= this.all.length;
   }
 
+  /** Skips the next byte if it has this value. Returns true if it did. */
+  skipByte(value: number): boolean {
+    if (this.all[this.offset] !== value) return false;
+    this.offset++;
+    return true;
+  }
+
   number(): number {
     const value = decodeVarint(this.all, this.offset);
     while ((this.all[this.offset] ?? 0) >= 0x80) this.offset++;

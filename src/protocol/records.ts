@@ -2,7 +2,7 @@
 // - d/<key>: the version set of a key that this node owns
 // - h/<owner>/<key>: a hint, which is a version set held for another node (rule 26)
 // - a/<key>: the last fallback actor and counter, kept while the key has hints (rule 15)
-// - r/<key>: a purged tombstone (purged-keys.ts)
+// - r/<key>: the key's purge record (purge-record.ts)
 // - m/incarnation, m/identity, m/forgotten (counter-floor.ts), m/stand-ins (local-replica.ts)
 // - m/ring (ring-state.ts), m/stream (range-receiver.ts), m/rebuilding (amnesia.ts)
 import { decode as decodeVarint } from 'uint8-varint';
@@ -98,16 +98,32 @@ export function decodeHint(bytes: Uint8Array): Hint {
   return { storedAtMs: reader.number(), set: readSet(reader) };
 }
 
-interface PurgedTombstone {
+interface PurgedTombstones {
   readonly atMs: number;
-  readonly tombstone: VersionSet;
+  readonly tombstones: readonly VersionSet[];
 }
 
-export const encodePurged = ({ atMs, tombstone }: PurgedTombstone): Uint8Array => encodeTimestampedSet(atMs, tombstone);
+/** Takes the place of a version set's format byte if a list of length-prefixed sets follows. */
+const SET_LIST = 0;
 
-export function decodePurged(bytes: Uint8Array): PurgedTombstone {
+export function encodePurged({ atMs, tombstones }: PurgedTombstones): Uint8Array {
+  const [first, ...others] = tombstones;
+  if (first !== undefined && others.length === 0) return encodeTimestampedSet(atMs, first);
+
+  const out = new ByteWriter().varint(atMs).byte(SET_LIST);
+  for (const tombstone of tombstones) out.lengthPrefixed(encodeSet(tombstone));
+  return out.copyBytes();
+}
+
+export function decodePurged(bytes: Uint8Array): PurgedTombstones {
   const reader = new RecordReader(bytes);
-  return { atMs: reader.number(), tombstone: readSet(reader) };
+  const atMs = reader.number();
+  if (!reader.skipByte(SET_LIST)) return { atMs, tombstones: [readSet(reader)] };
+
+  const tombstones: VersionSet[] = [];
+  do tombstones.push(decodeSet(reader.bytes(reader.number())));
+  while (!reader.isAtEnd);
+  return { atMs, tombstones };
 }
 
 function encodeTimestampedSet(atMs: number, set: VersionSet): Uint8Array {

@@ -3,7 +3,7 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
-import { covers, versionId } from '../../trace/events/causality';
+import { covers } from '../../trace/events/causality';
 import type { Clock, Dot, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { isLater } from './ancestry';
 
@@ -76,7 +76,7 @@ export class ReplicaTracker {
         if (event.what === 'copy') this.#diskOf(node).own.delete(event.key); // absent until a peer repairs it (rule 37)
         break;
       case 'TombstoneReaped':
-        this.#purgeTombstones(node, event.key, event.dots);
+        this.#diskOf(node).own.delete(event.key);
         break;
       case 'HintStored':
         this.#hintsFor(node, event.owner).set(event.key, event);
@@ -107,16 +107,6 @@ export class ReplicaTracker {
     const unrecovered = [...own].filter(([, { since }]) => since !== startedAt);
     if (own.size - unrecovered.length >= MAX_TRACED_KEYS_AT_START) return;
     for (const [key] of unrecovered) own.delete(key);
-  }
-
-  #purgeTombstones(node: NodeId, key: string, dots: readonly Dot[]): void {
-    const { own } = this.#diskOf(node);
-    const held = own.get(key);
-    if (held === undefined) return;
-    const gone = new Set(dots.map(versionId));
-    const siblings = held.siblings.filter(({ dot }) => !gone.has(versionId(dot)));
-    if (siblings.length === 0) own.delete(key);
-    else own.set(key, { ...held, siblings });
   }
 
   #diskOf(node: NodeId): Disk {

@@ -1,10 +1,13 @@
 // Collects every key with its latest value or siblings by merging the disks of all nodes, including dead ones. It sends
 // no requests, so the run is unaffected.
 import { textOf } from '../../base/bytes';
+import { getOrInsert } from '../../base/collections';
 import { expectSync } from '../../base/maybe-promise';
 import { diskFromFiles, openEngineSync } from '../../cluster/conductor/disk-images/leveldb-files';
 import { unzipFiles } from '../../cluster/conductor/disk-images/zip-files';
-import { decodeHint, decodePurged, decodeSet, parseRecordKey } from '../../protocol/records';
+import { decodeHint, decodeSet, parseRecordKey } from '../../protocol/records';
+import { decodePurgeRecord, mergeAfterPurges } from '../../protocol/repair/purge-record';
+import type { PurgeRecord } from '../../protocol/repair/purged-key';
 import type { Settings } from '../../protocol/settings';
 import { unwrapValue } from '../../protocol/value';
 import type { VersionSet } from '../../protocol/versions/version-set';
@@ -17,21 +20,21 @@ export type StoredKey = Omit<Entry, 'location'>;
 
 /** Reads exported disks and returns their contents sorted by key. */
 export function storedKeysOnDisks(disks: readonly Uint8Array[], settings: Settings): readonly StoredKey[] {
-  const sets = new Map<string, VersionSet>();
+  const keys = new Map<string, KeyRecords>();
   for (const disk of disks) {
     const files = unzipFiles(disk, MAX_DISK_MIB, rejectData);
-    if (files.length > 0) addVersionSets(sets, readLiveRecords(files), settings);
+    if (files.length > 0) addRecords(keys, readLiveRecords(files), settings);
   }
-  return toStoredKeys(sets, settings);
+  return toStoredKeys(keys, settings);
 }
 
 const MAX_DISK_MIB = 1024;
 
 /** Like `storedKeysOnDisks`, for the records of a single node. */
 export function storedKeysInRecords(records: readonly KeyValue[], settings: Settings): readonly StoredKey[] {
-  const sets = new Map<string, VersionSet>();
-  addVersionSets(sets, records, settings);
-  return toStoredKeys(sets, settings);
+  const keys = new Map<string, KeyRecords>();
+  addRecords(keys, records, settings);
+  return toStoredKeys(keys, settings);
 }
 
 /** Returns the live records of a LevelDB directory. Throws LabError `corrupt`. */
@@ -44,29 +47,30 @@ export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyVal
   }
 }
 
-// Merges a node's stored versions into `sets`. This includes hints, which may be the only copy of a write, and purged
-// tombstones, which override deleted values still held by a node that was offline.
-function addVersionSets(sets: Map<string, VersionSet>, records: readonly KeyValue[], settings: Settings): void {
-  const { merge } = versioningOf(settings);
+interface KeyRecords {
+  readonly sets: VersionSet[];
+  readonly purges: PurgeRecord[];
+}
+
+// Adds a node's records to `keys`. This includes hints, which may be the only copy of a write, and purge records, which
+// hide deleted values still held by a node that was offline.
+function addRecords(keys: Map<string, KeyRecords>, records: readonly KeyValue[], settings: Settings): void {
   for (const [name, bytes] of records) {
     const record = parseRecordKey(textOf(name));
     if (record.kind !== 'data' && record.kind !== 'hint' && record.kind !== 'reaped') continue;
-    const set =
-      record.kind === 'data'
-        ? decodeSet(bytes)
-        : record.kind === 'hint'
-          ? decodeHint(bytes).set
-          : decodePurged(bytes).tombstone;
-    const known = sets.get(record.key);
-    sets.set(record.key, known === undefined ? set : merge(known, set));
+
+    const { sets, purges } = getOrInsert(keys, record.key, () => ({ sets: [], purges: [] }));
+    if (record.kind === 'reaped') purges.push(decodePurgeRecord(settings, bytes).record);
+    else sets.push(record.kind === 'data' ? decodeSet(bytes) : decodeHint(bytes).set);
   }
 }
 
-function toStoredKeys(sets: ReadonlyMap<string, VersionSet>, settings: Settings): readonly StoredKey[] {
-  const { mergeSiblings } = versioningOf(settings);
-  return [...sets]
-    .flatMap(([key, set]): StoredKey[] => {
-      const merged = mergeSiblings(set);
+function toStoredKeys(keys: ReadonlyMap<string, KeyRecords>, settings: Settings): readonly StoredKey[] {
+  const versioning = versioningOf(settings);
+  return [...keys]
+    .flatMap(([key, { sets, purges }]): StoredKey[] => {
+      const set = mergeAfterPurges({ settings, versioning }, purges, sets);
+      const merged = versioning.mergeSiblings(set);
       const values = merged?.outcome === 'merged' ? [merged.value] : set.siblings.map(({ value }) => value);
       const [first, ...others] = values.flatMap((value) => (value === undefined ? [] : [unwrapValue(value)]));
       return first === undefined ? [] : [{ key, values: [first, ...others] }];

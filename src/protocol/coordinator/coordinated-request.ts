@@ -2,6 +2,7 @@
 
 import { type LabTime, type NodeId, type RequestId, usFromMs } from '../../base/ids';
 import { type Reason, type ReasonCode, reasonFor, withNotes } from '../../base/reasons';
+import type { PurgeRecord } from '../repair/purged-key';
 import type { RequestRing } from '../ring/configuration';
 import type { Target } from '../ring/preference';
 import type { Settings } from '../settings';
@@ -21,8 +22,8 @@ export interface ReplicaSlot {
   readonly since: LabTime;
   /** Reads: the versions returned; undefined if the replica does not have the key. */
   found: VersionSet | undefined;
-  /** Reads: a tombstone for the key that the replica has purged but still remembers. */
-  purged: VersionSet | undefined;
+  /** Reads: the replica's purge record for the key. */
+  purged: PurgeRecord | undefined;
 }
 
 /**

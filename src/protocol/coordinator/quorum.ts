@@ -10,12 +10,13 @@ import { datacenterOf, writeUsesOutdatedRing } from '../membership/current-ring'
 import { isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
-import { withoutDeletedSiblings } from '../repair/purged-keys';
+import { mergeAfterPurges } from '../repair/purge-record';
+import { purgeRecordOf } from '../repair/purged-keys';
 import { mergeIntoHint } from '../replica/replica';
 import { type RingVersion, requestRingOf, versionText } from '../ring/configuration';
 import type { RequestPlan, Target } from '../ring/preference';
 import { EMPTY_CLOCK } from '../versions/clock';
-import { EMPTY_SET, type VersionSet } from '../versions/version-set';
+import type { VersionSet } from '../versions/version-set';
 import { responseEvent } from './client-response';
 import {
   type CoordinatedRequest,
@@ -130,6 +131,7 @@ export function sendToReplica(core: Core, request: CoordinatedRequest, slot: Rep
       key,
       ring: request.ring,
       set: request.result,
+      purged: purgeRecordOf(core, key),
       hintFor: slot.standsInFor,
     });
   }
@@ -195,11 +197,10 @@ export function markReplicaRebuilding(core: Core, request: CoordinatedRequest, r
 
 /** Merges the replicas' responses so far. Drops versions that a replica reports as deleted and purged. */
 export function mergeResponses(core: Core, request: CoordinatedRequest): VersionSet {
-  let set = EMPTY_SET;
-  for (const slot of request.slots)
-    if (isAcknowledged(slot) && slot.found !== undefined) set = core.versioning.merge(set, slot.found);
-  for (const slot of request.slots) if (isAcknowledged(slot)) set = withoutDeletedSiblings(core, slot.purged, set);
-  return set;
+  const responses = request.slots.filter(isAcknowledged);
+  const records = responses.flatMap(({ purged }) => purged ?? []);
+  const sets = responses.flatMap(({ found }) => found ?? []);
+  return mergeAfterPurges(core, records, sets);
 }
 
 /** Marks a replica as timed out and tries a fallback. Returns true if the request changed. */

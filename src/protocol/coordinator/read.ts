@@ -6,7 +6,7 @@ import { probe } from '../../base/probe';
 import type { Core } from '../core';
 import { isStrict } from '../quorum-kind';
 import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
-import { purgedTombstone } from '../repair/purged-keys';
+import { purgeRecordOf } from '../repair/purged-keys';
 import { repairReplicas } from '../repair/read-repair';
 import { readReplicaAndHints } from '../replica/replica';
 import { countReachable, newOwnerTargets, type RequestPlan } from '../ring/preference';
@@ -67,7 +67,7 @@ function readLocally(core: Core, open: CoordinatedRequest): void {
       return;
     }
 
-    recordResponse(core, open, core.self, { found, purged: purgedTombstone(core, open.key) });
+    recordResponse(core, open, core.self, { found, purged: purgeRecordOf(core, open.key) });
     advanceRead(core, open);
   });
 }

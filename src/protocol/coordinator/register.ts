@@ -9,7 +9,7 @@ import { type Reason, reasonFor } from '../../base/reasons';
 import { type Core, trace } from '../core';
 import { isDiskFull } from '../full-disk';
 import { isAwaitingRebuild } from '../repair/amnesia';
-import { purgedTombstone } from '../repair/purged-keys';
+import { purgeRecordOf } from '../repair/purged-keys';
 import { mergeIntoReplica, readReplicaAndHints } from '../replica/replica';
 import type { Target } from '../ring/preference';
 import { serveInTurn } from '../service/service-queue';
@@ -56,7 +56,7 @@ function learnLocally(core: Core, request: CoordinatedRequest): void {
       return;
     }
     if (isAwaitingRebuild(core)) markReplicaRebuilding(core, request, core.self);
-    else recordResponse(core, request, core.self, { found, purged: purgedTombstone(core, request.key) });
+    else recordResponse(core, request, core.self, { found, purged: purgeRecordOf(core, request.key) });
     advanceLearnPhase(core, request);
   });
 }
@@ -128,7 +128,7 @@ function writeBackTo(core: Core, request: CoordinatedRequest, slot: ReplicaSlot)
 
 function writeBackLocally(core: Core, request: CoordinatedRequest, newest: VersionSet): void {
   probe('write-back-here');
-  mergeIntoReplica(core, request.key, newest, 'read-repair', {
+  mergeIntoReplica(core, { key: request.key, set: newest }, 'read-repair', {
     onDurable: () => {
       if (!core.coordinated.has(request.request)) return;
       recordResponse(core, request, core.self);

@@ -3,6 +3,7 @@
 import type { NodeId, RequestId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import type { RequestQuorum } from '../quorum-levels';
+import type { WithPurgeRecord } from '../repair/purged-key';
 import type { RequestRing, RingConfiguration } from '../ring/configuration';
 import type { Value } from '../value';
 import type { Clock } from '../versions/clock';
@@ -66,7 +67,7 @@ export interface ReportWrite {
   readonly answered?: number | undefined;
 }
 
-export interface ReplicatePut {
+export interface ReplicatePut extends WithPurgeRecord {
   readonly kind: 'ReplicatePut';
   readonly request: RequestId;
   readonly key: string;
@@ -104,14 +105,12 @@ export interface ReadReplica {
   readonly ring: RequestRing | undefined;
 }
 
-export interface ReturnReplica {
+export interface ReturnReplica extends WithPurgeRecord {
   readonly kind: 'ReturnReplica';
   readonly request: RequestId;
   readonly key: string;
   /** The replica's versions; undefined if it does not have the key. */
   readonly set: VersionSet | undefined;
-  /** A tombstone that the replica has purged but remembers (purged-keys.ts). It hides other replicas' old versions. */
-  readonly purged?: VersionSet | undefined;
   /** `cp`: the counter that a write must exceed to supersede any tombstone of the key that the replica has purged. */
   readonly purgedCounter?: number;
 }

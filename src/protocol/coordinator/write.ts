@@ -11,6 +11,8 @@ import { isInLocalDatacenter } from '../membership/current-ring';
 import { isStrict } from '../quorum-kind';
 import { quorumSizeFor } from '../quorum-levels';
 import { isAwaitingRebuild } from '../repair/amnesia';
+import { createAfterPurge } from '../repair/purge-record';
+import { purgeRecordOf } from '../repair/purged-keys';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
 import { serveInTurn, shedNewRequest } from '../service/service-queue';
@@ -134,7 +136,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     lock.afterRelease(() => rejectConflict(core, write, stored, conflict));
     return;
   }
-  const created = core.versioning.mint(stored, {
+  const created = createAfterPurge(core, purgeRecordOf(core, lock.key), stored, {
     context,
     value,
     actor: replica.actorFor(context),

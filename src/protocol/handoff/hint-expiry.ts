@@ -55,7 +55,7 @@ function replicateToHomeReplicas(core: Core, hint: HeldHint, homeReplicas: reado
     }
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'HintTimeout', owner, key });
     if (!homeReplicas.includes(core.self)) return;
-    mergeIntoReplica(core, key, set, 'hint-delivery', {
+    mergeIntoReplica(core, { key, set }, 'hint-delivery', {
       onDurable: () => recordHintReplicated(core, core.self, key, set.clock),
     });
   });

@@ -8,6 +8,7 @@ import { sameSets } from '../versions/version-set';
 import { MAX_KEYS_PER_LISTING } from './anti-entropy';
 import type { DifferingKey } from './comparison';
 import { type MerkleTree, sameHash } from './merkle-tree';
+import { purgeRecordOf } from './purged-keys';
 import type { CompareMerkle, ExchangeCopies, ListBucket, ReplicaEntry } from './repair-messages';
 import { readReplicaBatch, splitBatch } from './replica-batch';
 
@@ -86,7 +87,7 @@ export function onExchangeCopies(core: Core, from: NodeId, { round, step, entrie
     const left = rest.map(({ key }) => key);
     send(core, from, { kind: 'ReturnCopies', round, step, entries: fitting, repaired, left });
   };
-  for (const { key, set } of entries) {
+  for (const { key, set, purged } of entries) {
     if (set === undefined) {
       readReplicaBatch(core, [{ key, read: true }], ([entry]) => {
         if (entry?.set !== undefined) responses.set(key, entry);
@@ -94,16 +95,16 @@ export function onExchangeCopies(core: Core, from: NodeId, { round, step, entrie
       });
       continue;
     }
-    mergeIntoReplica(core, key, set, 'anti-entropy', {
+    mergeIntoReplica(core, { key, set, purged }, 'anti-entropy', {
       onDurable(merged, changed) {
         if (changed) repaired += 1;
-        if (!sameSets(merged, set)) responses.set(key, { key, set: merged });
+        if (!sameSets(merged, set)) responses.set(key, { key, set: merged, purged: purgeRecordOf(core, key) });
         onKeyDone();
       },
       // A node with a full disk can still return its own versions.
       onNotStored(own) {
         if (!isDiskFull(core)) return;
-        if (own !== undefined) responses.set(key, { key, set: own });
+        if (own !== undefined) responses.set(key, { key, set: own, purged: purgeRecordOf(core, key) });
         onKeyDone();
       },
     });

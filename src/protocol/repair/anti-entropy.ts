@@ -238,7 +238,7 @@ function exchangeNextBatch(core: Core, round: Round): void {
 function onReturnedVersions(core: Core, round: Round, { entries, repaired, left }: ReturnCopies): void {
   round.repairedThere += repaired;
   round.differing = [...left.map((key): DifferingKey => ({ key, heldBy: 'peer' })), ...round.differing];
-  const theirs = entries.flatMap(({ key, set }) => (set === undefined ? [] : [{ key, set }]));
+  const theirs = entries.flatMap(({ key, set, purged }) => (set === undefined ? [] : [{ key, set, purged }]));
   let outstanding = theirs.length;
   if (outstanding === 0) {
     exchangeNextBatch(core, round);
@@ -248,8 +248,8 @@ function onReturnedVersions(core: Core, round: Round, { entries, repaired, left 
     outstanding -= 1;
     if (outstanding === 0 && core.antiEntropy.round === round) exchangeNextBatch(core, round);
   };
-  for (const { key, set } of theirs) {
-    mergeIntoReplica(core, key, set, 'anti-entropy', {
+  for (const entry of theirs) {
+    mergeIntoReplica(core, entry, 'anti-entropy', {
       onDurable(_, changed) {
         if (changed) round.repairedHere += 1;
         onKeyDone();

@@ -69,7 +69,7 @@ export function onSendCopies(core: Core, from: NodeId, batch: SendCopies): void 
   const onNotStored = (): void => {
     stream.storing = false;
   };
-  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'rebuilt', { onDurable, onNotStored });
+  for (const record of batch.records) mergeIntoReplica(core, record, 'rebuilt', { onDurable, onNotStored });
   const floor = adoptCounterFloor(core, batch.counterFloor);
   if (floor.length === 0) onDurable();
   else write(core, floor, () => {}, onDurable);

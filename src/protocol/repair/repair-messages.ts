@@ -2,6 +2,7 @@
 import type { RingVersion } from '../ring/configuration';
 import type { VersionSet } from '../versions/version-set';
 import type { DifferingKey, MerkleNode } from './comparison';
+import type { WithPurgeRecord } from './purged-key';
 
 export type RepairMessage =
   | RepairReplica
@@ -18,7 +19,7 @@ export type RepairMessage =
   | ReapTombstone
   | AcknowledgeReap;
 
-export interface RepairReplica {
+export interface RepairReplica extends WithPurgeRecord {
   readonly kind: 'RepairReplica';
   readonly key: string;
   readonly set: VersionSet;
@@ -76,7 +77,7 @@ export interface ExchangeCopies extends RoundStep {
   readonly entries: readonly ReplicaEntry[];
 }
 
-export interface ReplicaEntry {
+export interface ReplicaEntry extends WithPurgeRecord {
   readonly key: string;
   readonly set: VersionSet | undefined;
 }
@@ -116,7 +117,7 @@ export interface SendCopies {
 }
 
 /** Phase 1 of a purge (rule 28): asks whether the receiver has exactly this tombstone and no hint for the key. */
-export interface ConfirmTombstone {
+export interface ConfirmTombstone extends WithPurgeRecord {
   readonly kind: 'ConfirmTombstone';
   readonly key: string;
   /** Identifies the purge: a sequence number assigned by the replica that leads it. */
@@ -137,7 +138,7 @@ export interface AnswerTombstone {
 }
 
 /** Phase 2 of a purge: all home replicas have confirmed, so the receiver may delete the tombstone. */
-export interface ReapTombstone {
+export interface ReapTombstone extends WithPurgeRecord {
   readonly kind: 'ReapTombstone';
   readonly key: string;
   readonly number: number;

@@ -2,6 +2,7 @@
 import { type Core, read } from '../core';
 import { dataKey, decodeSet } from '../records';
 import { entryBytes } from './message-size';
+import { purgeRecordOf } from './purged-keys';
 import type { ReplicaEntry } from './repair-messages';
 import { treatUnreadableAsAbsent } from './unreadable-records';
 
@@ -26,7 +27,7 @@ export function readReplicaBatch(
     read(core, [dataKey(key)], (result) => {
       if (result.kind === 'Read') {
         const [bytes] = result.values;
-        if (bytes !== undefined) entries[i] = { key, set: decodeSet(bytes) };
+        if (bytes !== undefined) entries[i] = { key, set: decodeSet(bytes), purged: purgeRecordOf(core, key) };
       } else {
         treatUnreadableAsAbsent(core, key, result);
       }

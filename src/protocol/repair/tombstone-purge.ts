@@ -20,7 +20,7 @@
 
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
-import { type Core, read, send, setTimer, trace } from '../core';
+import { type Core, read, send, setTimer } from '../core';
 import { isDiskFull } from '../full-disk';
 import { type LockedKey, withKeyLock } from '../key-lock';
 import { requestExpiry } from '../membership/claimant';
@@ -28,13 +28,12 @@ import { isHealthy } from '../membership/health';
 import { isSloppy } from '../quorum-kind';
 import { dataKey, decodeSet } from '../records';
 import { mergeIntoReplica } from '../replica/replica';
-import { writeReplica } from '../replica/replica-store';
+import { purgeReplica } from '../replica/replica-store';
 import { rangesOf } from '../ring/ranges';
 import { mustHandOff } from '../transfer/unowned-keys';
-import { EMPTY_CLOCK } from '../versions/clock';
-import { raiseCounterFloor } from '../versions/counter-floor';
 import { sameSets, type VersionSet } from '../versions/version-set';
-import { expiredCountNeededToPurge, rememberLocalPurge } from './purged-keys';
+import { purgeRecordFrom } from './purge-record';
+import { expiredCountNeededToPurge, purgeRecordOf } from './purged-keys';
 import type { AcknowledgeReap, AnswerTombstone, ConfirmTombstone, ReapTombstone } from './repair-messages';
 import { isTombstone } from './tombstone';
 import type { Purge } from './tombstone-purge-state';
@@ -64,7 +63,7 @@ function purgeWithoutConfirmation(core: Core, key: string): void {
     postponePurge(core, key);
     return;
   }
-  purgeLocally(core, key, undefined, 'grace-only', (gone) => {
+  purgeLocally(core, key, undefined, (gone) => {
     if (!gone) postponePurge(core, key);
   });
 }
@@ -93,8 +92,9 @@ function tryConfirmedPurge(core: Core, key: string): void {
     const set = bytes === undefined ? undefined : decodeSet(bytes);
     if (set === undefined || !isTombstone(set) || core.purges.inProgress.has(key) || holdsHintFor(core, key)) return;
     const layout = purgeLayoutFingerprint(core, key);
+    const purged = purgeRecordOf(core, key);
     if (first === core.self) leadPurge(core, key, set, layout, participants);
-    else if (first !== undefined) send(core, first, { kind: 'ConfirmTombstone', key, number: 0, layout, set });
+    else if (first !== undefined) send(core, first, { kind: 'ConfirmTombstone', key, number: 0, layout, set, purged });
   });
 }
 
@@ -125,7 +125,8 @@ function sendPhaseRequests(core: Core, purge: Purge): void {
   const { key, number, set, layout, phase } = purge;
   purge.attempts += 1;
   const kind = phase === 'confirm' ? 'ConfirmTombstone' : 'ReapTombstone';
-  for (const node of purge.awaiting) send(core, node, { kind, key, number, layout, set });
+  const purged = purgeRecordOf(core, key);
+  for (const node of purge.awaiting) send(core, node, { kind, key, number, layout, set, purged });
   setTimer(core, usFromMs(core.settings.replicaTimeoutMs), { kind: 'ReapingTimeout', key, number, phase });
 }
 
@@ -138,7 +139,11 @@ export function onPurgeTimeout(core: Core, key: string, number: number, phase: P
 }
 
 /** Stores the tombstone if it is missing. Responds whether this node has held exactly this one for long enough. */
-export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layout, set }: ConfirmTombstone): void {
+export function onConfirmTombstone(
+  core: Core,
+  from: NodeId,
+  { key, number, layout, set, purged }: ConfirmTombstone,
+): void {
   const respond = (ready: boolean): void => send(core, from, { kind: 'AnswerTombstone', key, number, ready });
   if (!hasSameRangeLayout(core, key, layout) || isDiskFull(core)) {
     respond(false);
@@ -151,7 +156,7 @@ export function onConfirmTombstone(core: Core, from: NodeId, { key, number, layo
     return;
   }
   const wasReady = (core.tombstones.readyAt(key) ?? Number.POSITIVE_INFINITY) <= core.now;
-  mergeIntoReplica(core, key, set, 'reaping', {
+  mergeIntoReplica(core, { key, set, purged }, 'reaping', {
     onDurable(merged, changed) {
       respond(wasReady && !changed && sameSets(merged, set) && !holdsHintFor(core, key));
     },
@@ -203,7 +208,7 @@ function recordResponseAndCheckIfLast(purge: Purge, from: NodeId): boolean {
 export function onReapTombstone(core: Core, from: NodeId, { key, number, layout, set }: ReapTombstone): void {
   const respond = (gone: boolean): void => send(core, from, { kind: 'AcknowledgeReap', key, number, gone });
   if (!isDiskFull(core) && hasSameRangeLayout(core, key, layout) && isHomeReplica(core, key))
-    purgeLocally(core, key, set, 'confirmed', respond);
+    purgeLocally(core, key, set, respond);
   else respond(false);
 }
 
@@ -215,17 +220,11 @@ export function onAcknowledgeReap(core: Core, from: NodeId, { key, number, gone 
 }
 
 function finishPurge(core: Core, { key, set }: Purge): void {
-  purgeLocally(core, key, set, 'confirmed', () => core.purges.inProgress.delete(key));
+  purgeLocally(core, key, set, () => core.purges.inProgress.delete(key));
 }
 
 /** Deletes the key if it holds the `expected` tombstone, or any tombstone if `expected` is undefined. */
-function purgeLocally(
-  core: Core,
-  key: string,
-  expected: VersionSet | undefined,
-  because: 'confirmed' | 'grace-only',
-  then: (gone: boolean) => void,
-): void {
+function purgeLocally(core: Core, key: string, expected: VersionSet | undefined, then: (gone: boolean) => void): void {
   const purgeUnderLock = (lock: LockedKey): void => {
     const finish = (gone: boolean): void => lock.afterRelease(() => then(gone));
     lock.read([dataKey(key)], (result) => {
@@ -247,10 +246,7 @@ function purgeLocally(
         finish(false);
         return;
       }
-      const also = [...rememberLocalPurge(core, key, own), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
-      const dots = own.siblings.map(({ dot }) => dot);
-      const emitPurged = (): void => trace(core, { kind: 'TombstoneReaped', key, dots, because });
-      writeReplica(lock, undefined, emitPurged, also);
+      purgeReplica(lock, own, purgeRecordFrom(core.settings, [own]));
       finish(true);
     });
   };

@@ -13,7 +13,7 @@ export const maxRequestLifetimeUs = (settings: Core['settings']): number =>
   usFromMs(settings.requestTimeoutMs + 2 * settings.replicaTimeoutMs) + maxQueueWaitUs(settings);
 
 /** Returns the lab time at which the tombstone's grace period ends. */
-export function graceEndMs({ tombstoneGraceMs }: Core['settings'], { clock, siblings }: VersionSet): number {
+function graceEndMs({ tombstoneGraceMs }: Core['settings'], { clock, siblings }: VersionSet): number {
   const actors = new Set(siblings.map(({ dot }) => dot.actor));
   const deletedMs = clock.reduce(
     (latest, pair) => (actors.has(pair.actor) ? Math.max(latest, pair.timeMs) : latest),

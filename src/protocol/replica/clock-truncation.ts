@@ -1,7 +1,7 @@
 // Truncates a vector clock before it is stored (rule 14). Traces truncations and losses to last-write-wins.
 import { type Core, trace } from '../core';
 import type { TimedDot } from '../versions/version-events';
-import type { OverruledWrites, Sibling, VersionSet } from '../versions/version-set';
+import type { OverruledWrites, Timestamped, VersionSet } from '../versions/version-set';
 
 export interface TruncatedReplica {
   readonly set: VersionSet;
@@ -23,4 +23,4 @@ export function traceLwwDiscards(core: Core, key: string, overruled: OverruledWr
   trace(core, { kind: 'WriteOverruled', key, winner: toTimedDot(winner), losers: losers.map(toTimedDot) });
 }
 
-const toTimedDot = ({ dot, writtenUs }: Sibling): TimedDot => ({ dot, writtenMs: writtenUs / 1000 });
+const toTimedDot = ({ dot, writtenUs }: Timestamped): TimedDot => ({ dot, writtenMs: writtenUs / 1000 });

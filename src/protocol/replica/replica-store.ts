@@ -1,11 +1,15 @@
 // Writes a node's local replicas and keeps the in-memory indexes consistent. All replica writes must use this module.
-import type { Core } from '../core';
+import { type Core, trace } from '../core';
 import type { LockedKey } from '../key-lock';
 import type { WriteEntry } from '../outputs';
 import { dataKey, encodeSet } from '../records';
-import { traceResurrection } from '../repair/purged-keys';
+import { purgedDots } from '../repair/purge-record';
+import type { PurgeRecord } from '../repair/purged-key';
+import { rememberPurge, traceResurrection } from '../repair/purged-keys';
 import { earliestPurgeTime, isTombstone } from '../repair/tombstone';
 import { trackIfUnowned } from '../transfer/unowned-keys';
+import { EMPTY_CLOCK } from '../versions/clock';
+import { raiseCounterFloor } from '../versions/counter-floor';
 import type { VersionSet } from '../versions/version-set';
 
 /**
@@ -31,6 +35,18 @@ export function writeReplica(
     else core.merkleIndex?.put(key, set, entry.value?.length ?? 0);
     indexTombstone(core, key, set);
   });
+}
+
+/** Deletes the local replica `own`, which holds only deleted versions, and remembers the purge in the same batch. */
+export function purgeReplica(lock: LockedKey, own: VersionSet, record: PurgeRecord, release?: () => void): void {
+  const { core, key } = lock;
+  const also = [...rememberPurge(core, key, record), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
+
+  const emitPurged = (): void => {
+    trace(core, { kind: 'TombstoneReaped', key, dots: purgedDots(record), because: core.settings.tombstoneReap });
+    release?.();
+  };
+  writeReplica(lock, undefined, emitPurged, also);
 }
 
 /** Schedules a purge if the key holds only tombstones. Otherwise cancels any scheduled purge. */

@@ -11,16 +11,19 @@ import { type LockedKey, withKeyLock } from '../key-lock';
 import { usesOutdatedRing, writeUsesOutdatedRing } from '../membership/current-ring';
 import { dataKey, decodeHint, decodeSet, hintKey } from '../records';
 import { isAwaitingRebuild } from '../repair/amnesia';
-import { purgedTombstone, withoutDeletedSiblings } from '../repair/purged-keys';
+import { mergeIncoming } from '../repair/purge-record';
+import type { KeyVersions } from '../repair/purged-key';
+import { purgeRecordOf, rememberPurge } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
 import { purgedCounterOf, raiseCounterFloor } from '../versions/counter-floor';
 import type { StoreCause } from '../versions/version-events';
 import { EMPTY_SET, sameSets, summariseSiblings, type VersionSet } from '../versions/version-set';
 import { traceLwwDiscards, truncateForStorage } from './clock-truncation';
-import { reindexReplica, writeReplica } from './replica-store';
+import { purgeReplica, reindexReplica, writeReplica } from './replica-store';
 
-export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, set, hintFor }: ReplicatePut): void {
+export function onReplicatePut(core: Core, from: NodeId, put: ReplicatePut): void {
+  const { request, key, ring, set, hintFor } = put;
   const acknowledge = (): void => send(core, from, { kind: 'AcknowledgePut', request, key });
   const shouldCancel = (): boolean => rejectIfOutdated(writeUsesOutdatedRing(core, ring), core, from, request);
   const rejectWrite = (): void => send(core, from, { kind: 'RefuseWrite', request });
@@ -28,7 +31,7 @@ export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, s
     if (isDiskFull(core)) rejectWrite();
   };
   if (hintFor === undefined)
-    mergeIntoReplica(core, key, set, 'replicated', { release: acknowledge, shouldCancel, onNotStored });
+    mergeIntoReplica(core, put, 'replicated', { release: acknowledge, shouldCancel, onNotStored });
   else if (isDiskFull(core)) rejectWrite();
   else
     mergeIntoHint(core, hintFor, key, set, {
@@ -37,12 +40,12 @@ export function onReplicatePut(core: Core, from: NodeId, { request, key, ring, s
     });
 }
 
-export function onRepairReplica(core: Core, { key, set }: RepairReplica): void {
-  mergeIntoReplica(core, key, set, 'read-repair', {});
+export function onRepairReplica(core: Core, repair: RepairReplica): void {
+  mergeIntoReplica(core, repair, 'read-repair', {});
 }
 
 export function onDeliverHint(core: Core, from: NodeId, { key, set }: DeliverHint): void {
-  mergeIntoReplica(core, key, set, 'hint-delivery', {
+  mergeIntoReplica(core, { key, set }, 'hint-delivery', {
     release: (clock) => send(core, from, { kind: 'AcknowledgeHint', key, clock }),
   });
 }
@@ -52,7 +55,7 @@ export function onReadReplica(core: Core, from: NodeId, { request, key, ring }: 
     if (rejectIfOutdated(usesOutdatedRing(core, ring), core, from, request)) return;
     if (isAwaitingRebuild(core)) send(core, from, { kind: 'RefuseRead', request });
     else {
-      const purges = { purged: purgedTombstone(core, key), purgedCounter: purgedCounterOf(core, key) };
+      const purges = { purged: purgeRecordOf(core, key), purgedCounter: purgedCounterOf(core, key) };
       send(core, from, { kind: 'ReturnReplica', request, key, set, ...purges });
     }
   });
@@ -85,48 +88,66 @@ export interface MergeCallbacks {
 /** Every version from another node enters a replica here, so this is where purged deletes are applied (rule 28). */
 export function mergeIntoReplica(
   core: Core,
-  key: string,
-  set: VersionSet,
+  incoming: KeyVersions,
   cause: StoreCause,
-  { release, onDurable, shouldCancel, onNotStored }: MergeCallbacks,
+  callbacks: MergeCallbacks,
 ): void {
   const mergeUnderLock = (lock: LockedKey): void =>
     readOwnReplica(lock, (own) => {
-      if (shouldCancel?.() === true) return;
-      const purged = purgedTombstone(core, key);
-      const incoming = withoutDeletedSiblings(core, purged, set, own);
-      const untruncated = core.versioning.merge(own ?? EMPTY_SET, incoming);
-      const { set: merged, emitTruncation } = truncateForStorage(core, key, untruncated);
-      if (own !== undefined && sameSets(own, merged) && !core.unreadableKeys.has(key)) {
-        probe('nothing-new');
-        reindexReplica(core, key, own);
-        release?.(untruncated.clock);
-        lock.afterRelease(() => onDurable?.(merged, false));
-        return;
-      }
-      if (isDiskFull(core)) {
-        probe('not-stored-on-full-disk');
-        lock.afterRelease(() => onNotStored?.(own));
-        return;
-      }
-      const overruled = core.versioning.overruled((incoming === set ? own : purged) ?? EMPTY_SET, set);
-      const emitStored = (): void => {
-        if (!core.metricsOnly)
-          trace(core, {
-            kind: 'VersionStored',
-            key,
-            cause,
-            clock: merged.clock,
-            siblings: summariseSiblings(merged.siblings),
-          });
-        traceLwwDiscards(core, key, overruled);
-        emitTruncation();
-        release?.(untruncated.clock);
-      };
-      writeReplica(lock, merged, emitStored, raiseCounterFloor(core, untruncated.clock, merged.clock));
-      lock.afterRelease(() => onDurable?.(merged, true));
+      if (callbacks.shouldCancel?.() !== true) storeMerge(lock, own, incoming, cause, callbacks);
     });
-  withKeyLock(core, key, mergeUnderLock, () => onNotStored?.(undefined));
+  withKeyLock(core, incoming.key, mergeUnderLock, () => callbacks.onNotStored?.(undefined));
+}
+
+function storeMerge(
+  lock: LockedKey,
+  own: VersionSet | undefined,
+  incoming: KeyVersions,
+  cause: StoreCause,
+  { release, onDurable, onNotStored }: MergeCallbacks,
+): void {
+  const { core, key } = lock;
+  const purged = purgeRecordOf(core, key);
+  const { set: untruncated, overruled, adopted } = mergeIncoming(core, { set: own, purged }, incoming);
+  const { set: merged, emitTruncation } = truncateForStorage(core, key, untruncated);
+  const record = adopted ?? purged;
+  const isDeleted = record?.kind === 'timestamp' && merged.siblings.length === 0;
+  const isUnchanged = own === undefined ? isDeleted : sameSets(own, merged);
+
+  if (isUnchanged && adopted === undefined && !core.unreadableKeys.has(key)) {
+    probe('nothing-new');
+    if (own === undefined) traceLwwDiscards(core, key, overruled);
+    else reindexReplica(core, key, own);
+    release?.(untruncated.clock);
+    lock.afterRelease(() => onDurable?.(merged, false));
+    return;
+  }
+
+  if (isDiskFull(core)) {
+    probe('not-stored-on-full-disk');
+    lock.afterRelease(() => onNotStored?.(own));
+    return;
+  }
+
+  lock.afterRelease(() => onDurable?.(merged, true));
+  if (isDeleted) {
+    purgeReplica(lock, untruncated, record, () => release?.(untruncated.clock));
+    return;
+  }
+
+  const emitStored = (): void => {
+    if (!core.metricsOnly) {
+      const siblings = summariseSiblings(merged.siblings);
+      trace(core, { kind: 'VersionStored', key, cause, clock: merged.clock, siblings });
+    }
+    traceLwwDiscards(core, key, overruled);
+    emitTruncation();
+    release?.(untruncated.clock);
+  };
+  writeReplica(lock, merged, emitStored, [
+    ...raiseCounterFloor(core, untruncated.clock, merged.clock),
+    ...(adopted === undefined ? [] : rememberPurge(core, key, adopted)),
+  ]);
 }
 
 export function mergeIntoHint(

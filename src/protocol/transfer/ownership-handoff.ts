@@ -10,6 +10,7 @@ import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
 import { syncRingWithPeer } from '../membership/ring-adoption';
 import { dataKey, decodeHint, decodeSet, encodeText, hintKey, IDENTITY_KEY } from '../records';
+import { purgeRecordOf } from '../repair/purged-keys';
 import { traceUnreadable } from '../repair/unreadable-records';
 import { mergeIntoReplica } from '../replica/replica';
 import { writeReplica } from '../replica/replica-store';
@@ -65,7 +66,7 @@ function handOff(core: Core, unowned: UnownedKey): void {
     for (const owner of ownersOf(core, key)) {
       if (hasAcknowledged(core, unowned, owner, set)) continue;
       if (owner === core.self) mergeIntoOwnReplica(core, unowned, set);
-      else send(core, owner, { kind: 'HandOffKey', ring: { term, epoch }, key, set });
+      else send(core, owner, { kind: 'HandOffKey', ring: { term, epoch }, key, set, purged: purgeRecordOf(core, key) });
     }
     setTimer(core, usFromMs(core.settings.replicaTimeoutMs), {
       kind: 'HandOffTimeout',
@@ -86,7 +87,7 @@ function mergeIntoOwnReplica(core: Core, unowned: UnownedKey, set: VersionSet): 
       clock: set.clock,
       incarnation: core.incarnation,
     });
-  mergeIntoReplica(core, key, set, 'handed-off', { onDurable });
+  mergeIntoReplica(core, { key, set }, 'handed-off', { onDurable });
 }
 
 const recordKeyOf = ({ key, hintFor }: UnownedKey): string =>
@@ -110,11 +111,11 @@ export function onHandOffTimeout(core: Core, name: string): void {
   if (unowned !== undefined) unowned.inFlight = false;
 }
 
-export function onHandOffKey(core: Core, from: NodeId, { ring, key, set }: HandOffKey): void {
+export function onHandOffKey(core: Core, from: NodeId, { ring, key, set, purged }: HandOffKey): void {
   if (!syncRingWithPeer(core, from, ring) || core.nextRing !== undefined || !ownsKey(core, key)) return;
   const acknowledge = (): void =>
     send(core, from, { kind: 'AcknowledgeHandOff', ring, key, clock: set.clock, incarnation: core.incarnation });
-  mergeIntoReplica(core, key, set, 'handed-off', { release: acknowledge });
+  mergeIntoReplica(core, { key, set, purged }, 'handed-off', { release: acknowledge });
 }
 
 // True if the owner has acknowledged these versions since its last known restart. Older acknowledgements do not count,

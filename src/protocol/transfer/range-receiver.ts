@@ -140,7 +140,7 @@ export function onSendRange(core: Core, from: NodeId, batch: SendRange): void {
     left -= 1;
     if (left <= 0) onBatchStored(core, rangeTransfer, stream, batch);
   };
-  for (const { key, set } of batch.records) mergeIntoReplica(core, key, set, 'streamed', { onDurable });
+  for (const record of batch.records) mergeIntoReplica(core, record, 'streamed', { onDurable });
   if (batch.records.length === 0) onDurable();
 }
 

@@ -7,9 +7,9 @@ import type { Reason } from '../../base/reasons';
 import { type Core, scan, send } from '../core';
 import { dataKey, decodeSet, keyOfDataRecord } from '../records';
 import { hasIncompleteRanges, rebuildsAfterDataLoss } from '../repair/amnesia';
-import { purgedKeysForNewOwners } from '../repair/purged-keys';
+import type { KeyVersions } from '../repair/purged-key';
+import { purgedKeysForNewOwners, purgeRecordOf } from '../repair/purged-keys';
 import { handleScanResult } from '../repair/unreadable-records';
-import type { VersionSet } from '../versions/version-set';
 import type { StreamRange } from './transfer-messages';
 
 /** A batch ends once it reaches this size. */
@@ -41,7 +41,7 @@ export function onStreamRange(core: Core, from: NodeId, { since, after }: Stream
 }
 
 interface ReplicaBatch {
-  readonly records: readonly { readonly key: string; readonly set: VersionSet }[];
+  readonly records: readonly KeyVersions[];
   readonly bytes: number;
   /** The cursor for the next batch; undefined at the end. */
   readonly next: string | undefined;
@@ -63,7 +63,10 @@ export function scanReplicas(
     const scanned = handleScanResult(core, after, result);
     const wanted = scanned.records.filter((record) => isWanted(keyOfDataRecord(record.key)));
     then({
-      records: wanted.map(({ key, value }) => ({ key: keyOfDataRecord(key), set: decodeSet(value) })),
+      records: wanted.map((record) => {
+        const key = keyOfDataRecord(record.key);
+        return { key, set: decodeSet(record.value), purged: purgeRecordOf(core, key) };
+      }),
       bytes: wanted.reduce((sum, { value }) => sum + value.length, 0),
       next: scanned.next && keyOfDataRecord(scanned.next),
       damage: scanned.damage[0],

@@ -1,7 +1,7 @@
 // Messages that move data after a ring change (rule 32).
 
 import type { Reason } from '../../base/reasons';
-import type { PurgedKey } from '../repair/purged-key';
+import type { KeyVersions, PurgedKey, WithPurgeRecord } from '../repair/purged-key';
 import type { RingVersion } from '../ring/configuration';
 import type { Clock } from '../versions/clock';
 import type { VersionSet } from '../versions/version-set';
@@ -21,7 +21,7 @@ export interface SendRange {
   readonly since: string;
   /** Echoes the request's cursor, so that stale responses can be ignored. */
   readonly after: string;
-  readonly records: readonly { readonly key: string; readonly set: VersionSet }[];
+  readonly records: readonly KeyVersions[];
   readonly bytes: number;
   /** The cursor for the next batch; undefined at the end. */
   readonly next: string | undefined;
@@ -44,7 +44,7 @@ export interface ReportRangesReceived {
 }
 
 /** Hands a key that the sender does not own to one of its owners. Accepted only if both have the same ring. */
-export interface HandOffKey {
+export interface HandOffKey extends WithPurgeRecord {
   readonly kind: 'HandOffKey';
   readonly ring: RingVersion;
   readonly key: string;

@@ -4,7 +4,8 @@
 import type { Core } from '../core';
 import type { WriteEntry } from '../outputs';
 import { encodeNumber, FLOOR_KEY } from '../records';
-import { type Clock, counterOf, EMPTY_CLOCK } from './clock';
+import { purgedClock } from '../repair/purge-record';
+import { type Clock, counterOf } from './clock';
 
 /**
  * Raises the counter floor if this node's counter is in clock `before` but not in `after`. Returns the floor's updated
@@ -37,7 +38,7 @@ export function adoptCounterFloor(core: Core, theirs: number): readonly WriteEnt
 export function purgedCounterOf(core: Core, key: string): number {
   const { settings, purgedKeys, unlistedPurgeFloor } = core;
   if (settings.consistency !== 'cp' || settings.tombstoneReap !== 'grace-only') return 0;
-  return Math.max(unlistedPurgeFloor, counterToExceed(core, purgedKeys.get(key)?.tombstone.clock ?? EMPTY_CLOCK));
+  return Math.max(unlistedPurgeFloor, counterToExceed(core, purgedClock(purgedKeys.get(key)?.record)));
 }
 
 /** Returns this node's counter in `clock`. In `cp` mode, returns the highest counter of any actor (rule 18). */

@@ -8,6 +8,7 @@ import {
   type OverruledWrites,
   type Sibling,
   sameSibling,
+  type Timestamped,
   type VersionCreation,
   type VersionSet,
   type Write,
@@ -53,10 +54,14 @@ const latestVersion = (versions: readonly Sibling[]): Sibling | undefined =>
     undefined,
   );
 
-// Equal timestamps are ordered by actor name, then by counter.
 function isLater(a: Sibling, b: Sibling): boolean {
-  if (a.writtenUs !== b.writtenUs) return a.writtenUs > b.writtenUs;
-  if (a.dot.actor !== b.dot.actor) return a.dot.actor > b.dot.actor;
-  if (a.dot.counter !== b.dot.counter) return a.dot.counter > b.dot.counter;
-  return a.digest > b.digest;
+  const order = compareTimestamps(a, b);
+  return order === 0 ? a.digest > b.digest : order > 0;
+}
+
+/** Positive if `a` wins. Equal timestamps are ordered by actor name, then by counter. */
+export function compareTimestamps(a: Timestamped, b: Timestamped): number {
+  if (a.writtenUs !== b.writtenUs) return a.writtenUs - b.writtenUs;
+  if (a.dot.actor !== b.dot.actor) return a.dot.actor > b.dot.actor ? 1 : -1;
+  return a.dot.counter - b.dot.counter;
 }

@@ -66,9 +66,11 @@ export interface VersionCreation {
   readonly overruled?: OverruledWrites | undefined;
 }
 
+export type Timestamped = Pick<Sibling, 'dot' | 'writtenUs'>;
+
 /** Writes discarded by last-write-wins although the winner does not descend from them. */
 export interface OverruledWrites {
-  readonly winner: Sibling;
+  readonly winner: Timestamped;
   readonly losers: readonly Sibling[];
 }
 

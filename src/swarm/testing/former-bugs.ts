@@ -13,7 +13,7 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'accepts an older value that a purged tombstone never saw (rule 28)',
-    file: 'protocol/repair/purged-keys.ts',
+    file: 'protocol/repair/purge-cutoffs.ts',
     from: 'writtenMs < limitMs',
     to: 'false',
     kind: 'expression',

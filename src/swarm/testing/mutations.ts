@@ -82,7 +82,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'forgets purged tombstones',
     file: 'protocol/repair/purged-keys.ts',
-    from: 'preventsResurrection(settings) ? purgedKeys.get(key)?.tombstone : undefined',
+    from: 'preventsResurrection(settings) ? purgedKeys.get(key)?.record : undefined',
     to: 'undefined',
     kind: 'expression',
     config: { ...LOSES_DATA, nodes: 5, n: 3, r: 2, w: 3, tombstoneReap: 'confirmed', tombstoneGraceMs: 500 },
@@ -123,7 +123,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'sends a stale replica its own version as read repair',
     file: 'protocol/repair/read-repair.ts',
-    from: "{ kind: 'RepairReplica', key: request.key, set: merged }",
+    from: "{ kind: 'RepairReplica', ...repair }",
     to: "{ kind: 'RepairReplica', key: request.key, set: found ?? merged }",
     kind: 'expression',
     config: { ...LOSES_DATA, readRepair: true, antiEntropy: false, hintedHandoff: false },
