@@ -15,7 +15,7 @@ const hasSiblings = ({ outcome, siblings = [] }: RequestView): boolean =>
 const DETECTORS: Readonly<Record<Exclude<Anomaly, 'broken-promise'>, (request: RequestView) => boolean>> = {
   'stale-read': ({ missed }) => missed !== undefined,
   siblings: hasSiblings,
-  'lost-write': ({ outcome, overruledBy }) => outcome === 'ok' && overruledBy !== undefined,
+  'lost-write': ({ outcome, overruledBy, isOverwritten }) => outcome === 'ok' && overruledBy !== undefined && !isOverwritten,
   refusal: hasFailed,
 };
 

@@ -40,7 +40,7 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
   return { examined, violations };
 }
 
-function finalCopies({ events, lostNodes }: Run): ReplicaTracker {
+export function finalCopies({ events, lostNodes }: Run): ReplicaTracker {
   const copies = new ReplicaTracker();
   for (const event of events) copies.apply(event);
   for (const node of lostNodes) copies.dropDisk(node);
@@ -90,7 +90,7 @@ export function checkAcknowledgedWritesPresent(run: Run): CheckResult {
 }
 
 // Returns the first `ok` response to each write, even one that never reached the client.
-function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
+export function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
   const responses = new Map<RequestId, ResponseEvent>();
   for (const event of events) {
     if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') continue;

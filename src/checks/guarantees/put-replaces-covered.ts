@@ -1,9 +1,9 @@
 // Checks that a put replaces exactly the siblings that its context covers (rules 9, 10), and that the new version
 // carries the client's context. In `cp` mode the new version must be the only one, and a stale context must be rejected
-// (rule 18). Must hold at all times.
+// (rule 18). Under last-write-wins, a put without a context replaces any version. Must hold at all times.
 import type { NodeId, RequestId } from '../../base/ids';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
-import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
+import type { Clock, Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
@@ -37,7 +37,7 @@ export function checkPutReplacesCovered({ events, settings, olderThanTrace }: Ru
       const wrong =
         settings.consistency === 'cp'
           ? checkRegisterAfterPut(created, context, copy, event.siblings ?? [])
-          : checkSiblingsAfterPut(created, context, copy, event.siblings ?? [], settings.versioning === 'plain');
+          : checkSiblingsAfterPut(created, context, copy, event.siblings ?? [], settings);
       violations.push(...wrong.map((what) => violationOf(created, what)));
     }
     copies.apply(event);
@@ -68,11 +68,13 @@ function checkSiblingsAfterPut(
   context: Clock,
   before: LocalState,
   after: readonly SiblingSummary[],
-  plain: boolean,
+  { versioning, conflicts }: Settings,
 ): readonly string[] {
+  const plain = versioning === 'plain';
+  const overwrites = conflicts === 'last-write-wins' && context.length === 0;
   if (plain && before.clock === undefined) return [];
   const all = plain && (before.clock ?? []).every((pair) => counterOf(context, pair.actor) >= pair.counter);
-  const isReplaced = ({ dot: old }: SiblingSummary): boolean => (plain ? all : covers(context, old));
+  const isReplaced = ({ dot: old }: SiblingSummary): boolean => (plain ? all : overwrites || covers(context, old));
   const expected = new Set(
     [...before.siblings.filter((one) => !isReplaced(one)), { dot }].map((one) => versionId(one.dot)),
   );
@@ -84,7 +86,7 @@ function checkSiblingsAfterPut(
       ? []
       : [`was based on [${clockText(created)}], but its client sent [${clockText(context)}]`]),
     ...difference(expected, have).map((id) => `lost ${id}, which its context does not cover`),
-    ...difference(have, expected).map((id) => `kept ${id} as a sibling, although its context covers that version`),
+    ...difference(have, expected).map((id) => overwrites ? `did not replace ${id}` : `kept ${id} as a sibling, although its context covers that version`),
     ...difference(new Set(gone), shouldGo).map(
       (id) => `claims to replace ${id}, which was not stored or not covered by its context`,
     ),

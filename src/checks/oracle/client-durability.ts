@@ -1,7 +1,9 @@
 // Checks, as a client would, that acknowledged writes survive (rules 9, 10, 28). The only inputs are requests, their
 // coordinators, responses and injected faults. Each key's writes are compared with its last complete read: any get in
 // `ca`, or a get with `all` that every node answered in a cluster free of faults. For `cp`, see linearizability.ts.
+// Under last-write-wins, a reported purge makes the check stricter: its delete no longer excuses a later write's loss.
 import { getOrInsert, groupBy } from '../../base/collections';
+import { deletesPurgedBefore } from '../trace-model/earlier-purges';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '../../trace/events/event';
@@ -37,6 +39,7 @@ export function checkClientDurability(run: Run): CheckResult {
   const violations: Violation[] = [];
   if (run.settings.consistency === 'cp') return { examined, violations };
   const isComplete = completeReadTest(run);
+  const purgedBefore = deletesPurgedBefore(run);
   for (const [key, requests] of groupBy([...run.requests.values()], ({ received }) => received.key)) {
     const { received: call, answered: read } = requests.findLast(isComplete) ?? {};
     if (call === undefined || read === undefined) continue;
@@ -47,7 +50,7 @@ export function checkClientDurability(run: Run): CheckResult {
     const values = (read.siblings ?? []).filter(({ value }) => value !== undefined);
     const evidence = { requests, writes, read, values, sourcesOf: versionSources(run.settings, requests, writes) };
     const problemOf =
-      run.settings.conflicts === 'last-write-wins' ? timestampTest(run, evidence) : siblingTest(run.settings, evidence);
+      run.settings.conflicts === 'last-write-wins' ? timestampTest(run, evidence, purgedBefore) : siblingTest(run.settings, evidence);
     for (const write of writes.filter(({ acknowledgedAt }) => acknowledgedAt < call.at)) {
       const { op, request } = write;
       examined.push({ at: read.at, key, request });
@@ -166,7 +169,7 @@ function accountedWrites(
 
 // Under last-write-wins, a write may lose only to one that could have a later timestamp. A timestamp is the
 // coordinator's clock between the write's call and its acknowledgement.
-function timestampTest(run: Run, evidence: KeyEvidence): WriteTest {
+function timestampTest(run: Run, evidence: KeyEvidence, purgedBefore: ReturnType<typeof deletesPurgedBefore>): WriteTest {
   const { settings, olderThanTrace, events } = run;
   const { writes, values, read, sourcesOf } = evidence;
   const offsetsDuring = clockOffsetRange(events);
@@ -192,8 +195,15 @@ function timestampTest(run: Run, evidence: KeyEvidence): WriteTest {
       settings.tombstoneReap === 'grace-only' ||
       sources.some(({ acknowledgedAt }) => acknowledgedAt >= graceEndOf(settings, at)),
   );
-  return (write) =>
-    [...sources, ...forgotten].some((winner) => mayBeat(winner, write))
-      ? undefined
-      : `returned ${valueText(values)}, which cannot have a later timestamp`;
+  // A retry can give a delete a second tombstone, which outlives the purge of the first.
+  const wasPurged = ({ request }: Write, write: Write): boolean =>
+    coordinations.get(request)?.length === 1 &&
+    [...(purgedBefore.get(write.request) ?? [])].some((tombstone) => tombstone.request === request);
+
+  return (write) => {
+    const winners = [...sources, ...forgotten].filter((winner) => mayBeat(winner, write));
+    if (winners.length === 0) return `returned ${valueText(values)}, which cannot have a later timestamp`;
+    if (winners.some((winner) => !wasPurged(winner, write))) return undefined;
+    return `returned ${valueText(values)}, although the delete with a later timestamp had already been purged`;
+  };
 }

@@ -2,6 +2,7 @@
 // projections it evicts nothing, so it grows with the trace.
 
 import { getOrInsert, groupBy } from '../../base/collections';
+import { overwrittenDots } from '../../trace/facts/overwrite';
 import { type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
@@ -78,7 +79,7 @@ export function keyHistories(events: readonly LabEvent[], settings: Settings): R
     if (event.kind === 'CoordinationStarted') {
       getOrCreateHistory(histories, replicas, event.key).primaries = event.preference;
     } else if (event.kind === 'VersionMinted') {
-      recordVersion(getOrCreateHistory(histories, replicas, event.key), event);
+      recordVersion(getOrCreateHistory(histories, replicas, event.key), event, settings);
     } else if (event.kind === 'TombstoneReaped') {
       getOrCreateHistory(histories, replicas, event.key).reaped.push(...event.dots);
     } else if (event.kind === 'VersionStored' && event.cause === 'recovered') {
@@ -109,7 +110,12 @@ function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: Replic
   }));
 }
 
-function recordVersion({ ancestry, byRequest }: KeyHistory, { dot, context, request }: CreatedVersion): void {
+// A last-write-wins overwrite supersedes the version that it replaced, as if its client had read that version.
+function recordVersion({ ancestry, byRequest }: KeyHistory, event: EventOf<'VersionMinted'>, { conflicts }: Settings): void {
+  const { dot, request } = event;
+  const overwritten = conflicts === 'last-write-wins' ? overwrittenDots(event) : [];
+  const context = [...event.context, ...overwritten.map((one) => ({ ...one, timeMs: 0 }))];
+
   const version = { dot, context, request };
   ancestry.add(version);
   getOrInsert(byRequest, request, () => []).push(version);

@@ -3,13 +3,15 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { FactView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
-import { fateOfVersion, type WriteFate } from './write-fate';
+import { fateOfVersion, KeyFates, type WriteFate } from './write-fate';
 
 type Cause =
   /** No node had the write any more, so no quorum could have returned it. */
   | { readonly kind: 'lost'; readonly fate: WriteFate }
   /** These nodes had acknowledged the write, and responded without it. */
   | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[] }
+  /** These fallbacks had acknowledged the write, and then delivered and deleted their hints. */
+  | { readonly kind: 'hints-delivered'; readonly nodes: readonly NodeId[]; readonly hasOnlyFallbacks: boolean }
   /** The read waited for every node, but these did not respond. */
   | { readonly kind: 'silent'; readonly nodes: readonly NodeId[] }
   /** The key's home replicas changed between the write and the read. */
@@ -60,6 +62,26 @@ export function versionMissedSince(earlier: RequestView, read: RequestView, key:
   return dot && versionId(dot);
 }
 
+/**
+ * Returns the fate of a version that an earlier read returned and `read` missed, if it is still current and none of
+ * the responders has it.
+ */
+export function findBackwardRead(view: FactView, read: RequestView): WriteFate | undefined {
+  if (read.op !== 'get' || read.outcome !== 'ok') return undefined;
+  const fates = new KeyFates(view, read.key);
+  const isEarlierRead = ({ op, key, answeredAt }: RequestView): boolean =>
+    op === 'get' && key === read.key && answeredAt !== undefined && answeredAt <= read.startedAt;
+  const wasReturned = ({ id }: VersionNode): boolean =>
+    [...view.requests.recent.values()].some(
+      (other) => isEarlierRead(other) && other.siblings?.some(({ dot }) => versionId(dot) === id),
+    );
+
+  return fates.state.siblings
+    .filter((version) => version.purge === undefined && !covers(read.context, version.dot) && wasReturned(version))
+    .map((version) => fates.of(version))
+    .find((fate) => respondersOf(read).every(({ node }) => fate?.holders.includes(node) === false));
+}
+
 /** Whether the replica's response arrived before the client got its own. */
 export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
   state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;
@@ -73,11 +95,19 @@ function findCause(view: FactView, read: RequestView, missed: VersionNode): Caus
   if (fate?.kind === 'lost' && isBeforeRead(fate.loss?.at ?? 0)) return { kind: 'lost', fate };
   if (fate?.kind === 'discarded' && fate.holders.length === 0 && isBeforeRead(missed.removal?.at))
     return { kind: 'lost', fate };
+
   const responders = respondersOf(read);
-  const forgotten = responders.map(({ node }) => node).filter((node) => missed.acknowledged?.by.includes(node));
+  const formerHolders = responders.map(({ node }) => node).filter((node) => missed.acknowledged?.by.includes(node));
+  const forgotten = formerHolders.filter((node) => !missed.deliveredBy?.includes(node));
   if (forgotten.length > 0) return { kind: 'forgotten', nodes: forgotten };
+  if (formerHolders.length > 0) {
+    const hasOnlyFallbacks = responders.every(({ role }) => role === 'fallback');
+    return { kind: 'hints-delivered', nodes: formerHolders, hasOnlyFallbacks };
+  }
+
   const silent = read.replicas.filter((replica) => !responders.includes(replica)).map(({ node }) => node);
   if (read.all && silent.length > 0) return { kind: 'silent', nodes: silent };
+
   const write = missed.request && view.requests.recent.get(missed.request);
   const n = view.cluster.settings?.n;
   if (write === undefined || n === undefined) return undefined;

@@ -1,7 +1,7 @@
 // What each node stores for a key, which of those versions are current, and which replicas are stale.
 
 import type { NodeId } from '../../base/ids';
-import { covers } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import type { Dot, Settings } from '../events/event';
 import type { FactView, HintView, KeyView, VersionNode } from '../views/views';
 import { isGone } from './faults';
@@ -38,14 +38,30 @@ export function keyStateOf(
     ...hints.flatMap(({ holds }) => holds),
   ]);
   const purged = [...key.versions.values()].filter(({ purge }) => purge?.because === 'confirmed');
-  const held = [...ids]
+  const stored = [...ids]
     .flatMap((id) => key.versions.get(id) ?? [])
     .filter((version) => !purged.some((tombstone) => staysDeleted(key, version, tombstone, settings)));
+  const held = settings?.conflicts === 'last-write-wins' ? withoutPurged(stored) : stored;
   const concurrent = withoutAncestors(held);
   const winner = winningVersion(held, concurrent, settings);
   if (winner === undefined) return { key, siblings: concurrent, losing: [], nodes, hints };
-  return { key, siblings: [winner], losing: concurrent.filter((one) => one !== winner), nodes, hints };
+
+  const isOverwritten = ({ id }: VersionNode) => [...key.versions.values()].some(({ overwrote }) => overwrote?.includes(id));
+  const losing = concurrent.filter((one) => one !== winner && !isOverwritten(one));
+  return { key, siblings: [winner], losing, nodes, hints };
 }
+
+/** Under last-write-wins, a copy of a purged tombstone loses to every version that it did not delete (rule 28). */
+function withoutPurged(versions: readonly VersionNode[]): readonly VersionNode[] {
+  const others = versions.filter(({ purge }) => purge?.because !== 'confirmed');
+  return others.length > 0 ? others : versions;
+}
+
+/** Whether `version` was written after the purge of `tombstone`, and no replica that missed the purge discarded it. */
+const outlivesPurge = (version: VersionNode, { id, purge }: VersionNode): boolean =>
+  purge?.because === 'confirmed' &&
+  purge.at < version.mintedAt &&
+  (version.overruled === undefined || versionId(version.overruled.winner.dot) !== id);
 
 /**
  * After a confirmed purge, the replicas reject the deleted versions that an old disk brings back (rule 28). Such a
@@ -58,7 +74,8 @@ function staysDeleted(
   settings: Settings | undefined,
 ): boolean {
   const purgedAt = tombstone.purge?.at ?? 0;
-  if (version.value === undefined || (version.request !== undefined && version.mintedAt > purgedAt)) return false;
+  if (version.value === undefined && settings?.conflicts !== 'last-write-wins') return false;
+  if (version.request !== undefined && version.mintedAt > purgedAt) return false;
   if (!(outranks(tombstone, version, settings) ?? covers(tombstone.context, version.dot))) return false;
   return ![...key.holders.values()].some(
     ({ holds, cause, since }) => since > purgedAt && cause !== 'recovered' && holds.includes(version.id),
@@ -108,7 +125,8 @@ function statusOf({ siblings, losing }: KeyState, holds: readonly string[]): Rep
 export function outranks(one: VersionNode, other: VersionNode, settings: Settings | undefined): boolean | undefined {
   if (settings?.consistency === 'cp') return one.id !== other.id && compareCpVersions(one.dot, other.dot) > 0;
   const hasTimestamps = one.writtenMs !== undefined && other.writtenMs !== undefined;
-  return settings?.conflicts === 'last-write-wins' && hasTimestamps ? isWrittenLater(one, other) : undefined;
+  if (settings?.conflicts !== 'last-write-wins' || !hasTimestamps) return undefined;
+  return outlivesPurge(one, other) || (isWrittenLater(one, other) && !outlivesPurge(other, one));
 }
 
 /** Returns the one version that replicas converge on, in the modes that keep no siblings. */
@@ -134,8 +152,10 @@ function lastWriteWinsWinner(versions: readonly VersionNode[]): VersionNode | un
   );
 }
 
+type Timestamped = Pick<VersionNode, 'dot' | 'writtenMs'>;
+
 /** Compares as the nodes do: by timestamp, then actor name, then counter. */
-export function isWrittenLater(one: VersionNode, other: VersionNode): boolean {
+export function isWrittenLater(one: Timestamped, other: Timestamped): boolean {
   const [a, b] = [one.writtenMs ?? 0, other.writtenMs ?? 0];
   if (a !== b) return a > b;
   return one.dot.actor === other.dot.actor ? one.dot.counter > other.dot.counter : one.dot.actor > other.dot.actor;

@@ -2,6 +2,7 @@
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import { descendsFrom } from './overwrite';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
@@ -28,7 +29,10 @@ type Outcome =
       readonly isLosing: boolean;
       readonly undoes: VersionNode | undefined;
     }
-  /** `by` had not seen the version only if it is a retry of the same request, or an overlapping write in `cp`. */
+  /**
+   * `hadSeen`: the client of `by` had read the version or, in an overwrite, its coordinator held it. Otherwise `by` is
+   * a retry of the same request, or an overlapping write in `cp`.
+   */
   | { readonly kind: 'replaced'; readonly by: VersionNode; readonly hadSeen: boolean }
   /** `skewed` is the one of the two versions whose coordinator's clock reversed their order, if any did. */
   | { readonly kind: 'discarded'; readonly by: VersionNode | undefined; readonly skewed: VersionNode | undefined }
@@ -185,7 +189,7 @@ export class KeyFates {
 
   /** Whether `one` was written with knowledge of `other`, and wins against it. */
   private succeeds(one: VersionNode, other: VersionNode): boolean {
-    return one !== other && covers(one.context, other.dot) && this.outranks(one, other) !== false;
+    return one !== other && descendsFrom(one, other) && this.outranks(one, other) !== false;
   }
 
   private asCurrent(version: VersionNode, holders: readonly NodeId[]): Finding | undefined {

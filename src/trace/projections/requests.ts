@@ -1,6 +1,7 @@
 // Projects the lifecycle of each client request. An acknowledgement counts when the coordinator receives it
 // (ReplicaAnswered), not when it is sent.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
+import { isOverwrite } from '../facts/overwrite';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import {
@@ -38,8 +39,9 @@ export const requestsProjection: Projection<RequestsState> = {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) beginRequest(state, started);
-    dropObsoleteWrites(state.acknowledged, event);
-    if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event);
+    const isOverwritten = event.kind === 'WriteOverruled' && isOverwrite(whole.versions, event);
+    if (!isOverwritten) dropObsoleteWrites(state.acknowledged, event);
+    if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwritten);
     const request = requestIdOf(event);
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
@@ -82,7 +84,7 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
   // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
   if (whole.cluster.settings?.consistency === 'cp' && acknowledged.has(key))
     acknowledged.set(key, acknowledged.get(key)?.filter(({ at }) => at > view.startedAt) ?? []);
-  if (minted !== undefined && view.overruledBy === undefined)
+  if (minted !== undefined && (view.overruledBy === undefined || view.isOverwritten))
     recordAcknowledgedWrite(acknowledged, key, { request, dot: minted, at: answeredAt });
   return view;
 }
@@ -104,12 +106,12 @@ function withoutOutdated(
 }
 
 /** Marks writes that lost under last-write-wins, even if they were acknowledged long ago. */
-function markLastWriteWinsLosers({ recent }: RequestsState, { key, winner, losers }: EventOf<'WriteOverruled'>): void {
+function markLastWriteWinsLosers({ recent }: RequestsState, { key, winner, losers }: EventOf<'WriteOverruled'>, isOverwritten: boolean): void {
   for (const view of recent.values()) {
     const { minted } = view;
     if (view.key !== key || minted === undefined || view.overruledBy !== undefined) continue;
     const lost = losers.some(({ dot }) => dot.actor === minted.actor && dot.counter === minted.counter);
-    if (lost) recent.set(view.request, { ...view, overruledBy: winner });
+    if (lost) recent.set(view.request, { ...view, overruledBy: winner, ...(isOverwritten && { isOverwritten }) });
   }
 }
 

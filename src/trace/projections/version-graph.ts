@@ -1,5 +1,6 @@
 // The version graph of one key: ancestry queries and eviction.
 import { type NodeId, nodeId } from '../../base/ids';
+import { descendsFrom } from '../facts/overwrite';
 import { counterOf, covers, versionId } from '../events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../events/event';
 import type { HolderView, VersionNode } from '../views/views';
@@ -17,8 +18,8 @@ export function parentsOf(id: string, context: Clock, versions: Iterable<Version
   let maximal: VersionNode[] = [];
   for (const version of versions) {
     if (version.id === id || !covers(context, version.dot)) continue;
-    if (maximal.some((one) => covers(one.context, version.dot))) continue;
-    maximal = maximal.filter((one) => !covers(version.context, one.dot));
+    if (maximal.some((one) => descendsFrom(one, version))) continue;
+    maximal = maximal.filter((one) => !descendsFrom(version, one));
     maximal.push(version);
   }
   return maximal.map((version) => version.id);
@@ -60,7 +61,7 @@ function ancestorsOf(ids: readonly string[], versions: ReadonlyMap<string, Versi
 export function relinkParents(versions: ReadonlyMap<string, VersionNode>): Map<string, VersionNode> {
   const all = [...versions.values()];
   return new Map(
-    all.map((version) => [version.id, { ...version, parents: parentsOf(version.id, version.context, all) }]),
+    all.map((version) => [version.id, { ...version, parents: version.overwrote ?? parentsOf(version.id, version.context, all) }]),
   );
 }
 

@@ -1,6 +1,7 @@
 // Projects each key's version history and the versions on each node, from creation and storage events. Ancestry follows
 // dotted version vectors (Preguiça et al. 2010).
 import type { NodeId } from '../../base/ids';
+import { isOverwrite, overwrittenDots } from '../facts/overwrite';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
@@ -58,6 +59,7 @@ export const versionsProjection: Projection<VersionsState> = {
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
       case 'WriteOverruled': {
+        if (isOverwrite(state, event)) return;
         const losers = event.losers.map(({ dot }) => versionId(dot));
         amend(state, event.key, losers, ({ overruled = event }) => ({ overruled }));
         addNote(state, event.key, keyNoteFromEvent(event));
@@ -73,6 +75,8 @@ export const versionsProjection: Projection<VersionsState> = {
         else markHintRemoved(state, event, event.hintFor, whole);
         return;
       case 'HintDeleted':
+        markHintDelivered(state, event, whole);
+        return;
       case 'HintExpired':
       case 'HintLost':
         markHintRemoved(state, event, event.owner, whole);
@@ -148,6 +152,15 @@ function markHintRemoved(
   markRemoved(state, event.key, hints.held.get(hintKey(event.node as NodeId, owner, event.key))?.holds ?? [], event);
 }
 
+function markHintDelivered(state: VersionsState, event: EventOf<'HintDeleted'>, { hints }: ClusterView): void {
+  const node = event.node as NodeId;
+  const delivered = hints.held.get(hintKey(node, event.owner, event.key))?.holds ?? [];
+  amend(state, event.key, delivered, ({ deliveredBy = [] }) => ({
+    removal: event,
+    deliveredBy: [...new Set([...deliveredBy, node])],
+  }));
+}
+
 function markAcknowledged(state: VersionsState, event: EventOf<'RequestAnswered'>, { requests }: ClusterView): void {
   const request = requests.recent.get(event.request);
   if (event.outcome !== 'ok' || request?.minted === undefined || request.via !== event.node) return;
@@ -220,6 +233,8 @@ function applyVersionCreated(
   const id = versionId(dot);
   const seen = view.seen + 1;
   const skew = nodes.get(event.node as NodeId)?.clock;
+  const isOtherWrite = (other: string): boolean => view.versions.get(other)?.request !== request;
+  const overwrote = overwrittenDots(event).map(versionId).filter(isOtherWrite);
   const version: VersionNode = {
     id,
     label: `D${seen}`,
@@ -228,6 +243,7 @@ function applyVersionCreated(
     clock,
     value,
     parents: parentsOf(id, context, view.versions.values()),
+    ...(overwrote.length > 0 && { overwrote, parents: overwrote }),
     mintedAt: at,
     writtenMs,
     coordinator: event.node as NodeId,

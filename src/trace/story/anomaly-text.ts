@@ -64,6 +64,8 @@ function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: 
       return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(cause.fate.kind === 'lost' ? cause.fate.loss : undefined)}`;
     case 'forgotten':
       return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but no longer had it`;
+    case 'hints-delivered':
+      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, only as a hint, and had already handed it over`;
     case 'silent':
       return `${notReceived}, and ${cause.nodes.join(' and ')} could not be reached`;
     case 'ring-changed':

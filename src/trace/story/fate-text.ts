@@ -41,6 +41,7 @@ function predicateOf(fate: WriteFate, name: Namer): string {
       if (fate.by.request === fate.version.request && !fate.hadSeen)
         return 'was replaced by a retry of the same request';
       if (!fate.hadSeen) return `was replaced by ${name(fate.by)}, which cp ordered after it`;
+      if (fate.by.overwrote !== undefined) return `was replaced by ${name(fate.by)}, which came later`;
       return fate.by.value === undefined
         ? 'was removed by a delete that had seen it'
         : `was replaced by ${name(fate.by)}, whose writer had seen it`;

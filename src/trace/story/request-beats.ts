@@ -1,5 +1,6 @@
 // Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
 import type { NodeId, RequestId } from '../../base/ids';
+import { overwrittenDots } from '../facts/overwrite';
 import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
@@ -91,6 +92,7 @@ export class RequestBeats {
       replacements: new Set(),
       responders: [],
       returned: new Map(),
+      readFromHint: new Set(),
       statuses: new Map(),
       counted: 0,
       write: undefined,
@@ -177,6 +179,7 @@ export class RequestBeats {
         if (write === undefined) return;
         const discards =
           this.facts.settings?.conflicts === 'last-write-wins' &&
+          overwrittenDots(event).length === 0 &&
           event.replaced.some((dot) => !covers(event.context, dot));
         if (discards || write.keeps !== undefined) markUnusual(request);
         const text =
@@ -248,12 +251,17 @@ export class RequestBeats {
     this.list.extend(earlier, draftOf(request, { kind, text, nodes }));
   }
 
-  private recordRead({ returned, statuses, targets, received }: StoryRequest, node: NodeId): void {
-    const isFallback = targets.some((target) => target.node === node && target.standsInFor !== undefined);
-    const stored = isFallback ? undefined : this.facts.stored(node, received.key); // a fallback also reads its hints
-    if (stored === undefined || returned.has(node)) return;
-    returned.set(node, this.facts.versionsText(received.key, stored));
-    statuses.set(node, responseStatus(this.facts.view, received.key, node).status);
+  private recordRead({ returned, readFromHint, statuses, received: { key } }: StoryRequest, node: NodeId): void {
+    const { view, isFullyTraced } = this.facts;
+    if (!isFullyTraced || returned.has(node)) return;
+
+    const { holds, status } = responseStatus(view, key, node);
+    const versions = holds.flatMap((id) => view.versions.get(key)?.versions.get(id) ?? []);
+    if (versions.length === 0) return;
+
+    returned.set(node, this.facts.versionsText(key, versions));
+    statuses.set(node, status);
+    if (this.facts.stored(node, key) === undefined) readFromHint.add(node);
   }
 
   private countResponse(request: StoryRequest, event: NodeEvent<'ReplicaAnswered'>): void {
@@ -272,7 +280,8 @@ export class RequestBeats {
       return;
     }
     if (replica === node) this.recordRead(request, node);
-    const held = found ? (request.returned.get(replica) ?? 'a version') : 'no value';
+    const source = request.readFromHint.has(replica) ? ', held as a hint' : '';
+    const held = found ? `${request.returned.get(replica) ?? 'a version'}${source}` : 'no value';
     const count = all ? 'this read waits for every node' : `response ${answered} of the ${needed} needed`;
     const verb = replica === node ? 'itself has' : 'responds with';
     const text = [`${who} ${verb} ${held}`, `${replica} responds`].map(
@@ -305,7 +314,8 @@ export class RequestBeats {
       if (consistency !== 'ap') return `${waited}, and ${consistency} mode never uses fallbacks.`;
       if (!hintedHandoff) return `${waited}, and no fallback is used without hinted handoff.`;
       if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
-      const tries = `${waited}, so ${node} tries ${nodesText(fallbacks)} instead.`;
+      const named = fallbacks.map((each) => (each === node ? 'itself' : each));
+      const tries = `${waited}, so ${node} tries ${nodesText(named)} instead.`;
       if (request.received.op === 'get') return tries;
       if (isOver) return [`${waited} to the earlier write, so ${node} sends it to ${nodesText(fallbacks)}.`, tries];
       return [`${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`, tries];

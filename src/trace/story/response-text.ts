@@ -4,7 +4,7 @@ import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
-import { diagnoseRead, type ReadDiagnosis, revealsUnknownWrite } from '../facts/read-diagnosis';
+import { diagnoseRead, findBackwardRead, type ReadDiagnosis, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
 import type { VersionNode } from '../views/views';
 import type { Draft } from './beat-list';
@@ -26,7 +26,8 @@ export function describeResponse(
   facts: ClusterFacts,
 ): readonly [Sentence, ...Sentence[]] {
   if (response.outcome !== 'ok') return [describeFailure(request, response), ...explainFailure(request, response)];
-  return response.op === 'get' ? describeRead(request, response, facts) : describeWrite(request, response, facts);
+  if (response.op !== 'get') return describeWrite(request, response, facts);
+  return [...describeRead(request, response, facts), ...explainBackwardRead(response, facts)];
 }
 
 export function describeRoutineRequest(request: StoryRequest, response: Response, facts: ClusterFacts): Sentence {
@@ -135,6 +136,21 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
   return [{ kind: 'read-returned', tone: 'success', nodes, text }];
 }
 
+// A read that missed an acknowledged write is explained as stale instead.
+function explainBackwardRead({ request, key }: Response, facts: ClusterFacts): Sentence[] {
+  const read = facts.view.requests.recent.get(request);
+  const fate = read === undefined || read.missed !== undefined ? undefined : findBackwardRead(facts.view, read);
+  if (fate === undefined) return [];
+
+  const { version, holders } = fate;
+  const seen = version.value === undefined ? 'saw a delete' : `returned ${facts.quoted(key, version.value)}`;
+  const text = [
+    `This read went back in time: an earlier one ${seen}, but only ${nodesText(holders)} ${agree(holders, 'has', 'have')} it.`,
+    'This read went back in time: an earlier one saw a write that these replicas do not have.',
+  ];
+  return [{ kind: 'read-went-back', tone: 'waiting', nodes: holders, text }];
+}
+
 function explainStaleRead(
   { responders }: StoryRequest,
   { needed }: Response,
@@ -148,6 +164,11 @@ function explainStaleRead(
   switch (cause.kind) {
     case 'forgotten':
       return say(`${nodesText(cause.nodes)} had acknowledged that write, but did not return it.`);
+    case 'hints-delivered': {
+      const handedOver = `${nodesText(cause.nodes)} had already handed ${agree(cause.nodes, 'its hint', 'their hints')} over`;
+      if (cause.hasOnlyFallbacks) return say(`Only fallbacks responded, and ${handedOver}.`);
+      return say(`${handedOver}, and no other node that responded had that write.`);
+    }
     case 'silent':
       return say(`The read asked every node, but ${nodesText(cause.nodes)} did not respond.`);
     case 'ring-changed':

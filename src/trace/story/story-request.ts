@@ -23,6 +23,8 @@ export interface StoryRequest {
   responders: NodeId[];
   /** What each replica held when it responded to a read. */
   readonly returned: Map<NodeId, string>;
+  /** The nodes that held those versions only as hints. */
+  readonly readFromHint: Set<NodeId>;
   /** How those versions compared with the key's current ones at that moment. */
   readonly statuses: Map<NodeId, ReplicaStatus['status']>;
   /** How many of the responses have counted towards the quorum. */

@@ -34,7 +34,7 @@ export interface VersionNode {
   readonly clock: Clock;
   /** Undefined for a tombstone. */
   readonly value: ValueSummary | undefined;
-  /** Ids of the versions that this one directly supersedes: the newest ones that its context covers. */
+  /** Ids of the versions that this one directly supersedes: the newest that its context covers, or `overwrote`. */
   readonly parents: readonly string[];
   /** When the version was created or, if it predates the trace, first seen. */
   readonly mintedAt: LabTime;
@@ -56,7 +56,11 @@ export interface VersionNode {
   };
   /** The event that last removed this version from a disk. Undefined if a merge has replaced it somewhere since. */
   readonly removal?: Removal | undefined;
-  /** The first time that last-write-wins discarded this version. */
+  /** Last-write-wins: the ids of the versions that this write replaced without a context (facts/overwrite.ts). */
+  readonly overwrote?: readonly string[];
+  /** The fallbacks that have delivered their hint with this version, and deleted it. */
+  readonly deliveredBy?: readonly NodeId[];
+  /** The first time that last-write-wins discarded this version, other than by an overwrite. */
   readonly overruled?: EventOf<'WriteOverruled'>;
   /** The first purge of this tombstone. */
   readonly purge?: EventOf<'TombstoneReaped'>;

@@ -190,6 +190,8 @@ export interface RequestView {
   readonly minted: Dot | undefined;
   /** Under last-write-wins, the concurrent version that caused this write to be discarded. */
   readonly overruledBy: TimedDot | undefined;
+  /** Set if `overruledBy` simply replaced this write, so that it is not lost (facts/overwrite.ts). */
+  readonly isOverwritten?: true;
   /** For a stale get, the newest previously acknowledged write that it missed. */
   readonly missed: AcknowledgedWrite | undefined;
 }

@@ -13,6 +13,10 @@ interface Budget {
 }
 
 export interface SearchLimits extends Budget {
+  /** How many of the writes may come before the first purge. */
+  readonly earlyWrites: number;
+  /** Whether a purge may reach only one replica. */
+  readonly interruptsPurges: boolean;
   /** The clock offsets that each write may have. */
   readonly skewsMs: readonly number[];
 }
@@ -42,7 +46,8 @@ const PEER = { a: 'b', b: 'a' } as const;
 const WRITE_INTERVAL_MS = 1000;
 
 /** Returns the number of distinct states, and a shortest history for each way in which code and model disagree. */
-export function searchPurges({ skewsMs, ...budget }: SearchLimits): { states: number; mismatches: string[] } {
+export function searchPurges(limits: SearchLimits): { states: number; mismatches: string[] } {
+const { skewsMs, earlyWrites, interruptsPurges, ...budget } = limits;
   const replicas = new Replicas();
   const start = { ...budget, a: replicas.empty('a'), b: replicas.empty('b'), late: replicas.empty('c'), nowMs: 0 };
   const queue = [{ state: start, history: '' }];
@@ -50,9 +55,12 @@ export function searchPurges({ skewsMs, ...budget }: SearchLimits): { states: nu
   const mismatches = new Map<string, string>();
 
   for (const { state, history } of queue) {
+    const hasPurged = state.purges < budget.purges;
+const mayWrite = hasPurged || budget.writes - state.writes < earlyWrites;
     const steps = [
-      ...writeSteps(replicas, state, skewsMs),
-      ...purgeSteps(replicas, state),
+      ...(mayWrite ? writeSteps(replicas, state, skewsMs) : []),
+      ...purgeSteps(replicas, state, interruptsPurges),
+...(hasPurged ? restoreSteps(replicas, state) : []),
       ...SIDES.flatMap((side) => repairSteps(replicas, state, side)),
     ];
     for (const [description, change] of steps) {
@@ -95,7 +103,7 @@ function* writeSteps(replicas: Replicas, state: State, skewsMs: readonly number[
   }
 }
 
-function purgeSteps(replicas: Replicas, state: State): readonly Step[] {
+function purgeSteps(replicas: Replicas, state: State, mayInterrupt: boolean): readonly Step[] {
   const { version } = state.a.expected;
   if (state.purges === 0 || !version?.isDelete) return [];
   const [set, other] = SIDES.map((side) => real.storedSet(state[side].disk));
@@ -106,8 +114,10 @@ function purgeSteps(replicas: Replicas, state: State): readonly Step[] {
   const a = purge(state.a);
   const b = purge(state.b);
   const spent = { purges: state.purges - 1, nowMs: state.nowMs + model.GRACE_MS };
+const complete: Step = ['purge', { ...spent, a, b }];
+if (!mayInterrupt) return [complete];
   return [
-    ['purge', { ...spent, a, b }],
+complete,
     ['purge on a only', { ...spent, a }],
     ['purge on b only', { ...spent, b }],
   ];
@@ -124,11 +134,15 @@ function repairSteps(replicas: Replicas, state: State, side: Side): readonly Ste
     for (const [replica, path] of replicas.deliver(state[source], state[side]))
       steps.push([`${path} from ${source} to ${side}`, { [side]: replica }]);
 
-  if (state.restores > 0) {
-    const restored = replicas.renamed(state.late, `${side}~${state.restores}`);
-    steps.push([`restore ${side} from late`, { [side]: restored, restores: state.restores - 1 }]);
-  }
   return steps;
+}
+
+function restoreSteps(replicas: Replicas, { late, restores }: State): readonly Step[] {
+  if (restores === 0) return [];
+  return SIDES.map((side) => [
+    `restore ${side} from late`,
+    { [side]: replicas.renamed(late, `${side}~${restores}`), restores: restores - 1 },
+  ]);
 }
 
 function versionName(version: Pick<model.ModelWrite, 'isDelete' | 'timestampMs'> | undefined): string {
@@ -157,7 +171,7 @@ class Replicas {
   }
 
   empty(actor: string): Replica {
-    return this.of(actor, real.withActor(new Map(), actor), model.EMPTY_REPLICA);
+    return getOrInsert(this.#renamed, actor, () => this.of(actor, real.withActor(new Map(), actor), model.EMPTY_REPLICA));
   }
 
   renamed({ id, disk, expected }: Replica, actor: string): Replica {
