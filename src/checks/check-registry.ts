@@ -1,6 +1,7 @@
 // The guarantee checks used by the randomised fault tests, the CLI and the UI. To add one, write it in guarantees/ and
 // list it in CHECKS. A check that the settings do not guarantee still runs, but its result is informational.
 import { assert } from '../base/assert';
+import { checkHighestTimestamp } from './guarantees/highest-timestamp';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
 import {
@@ -11,6 +12,7 @@ import {
   lostWrite,
   noFullRepair,
   noRepair,
+  noTimestamps,
   notLinearizable,
   plainClocks,
   registers,
@@ -59,8 +61,8 @@ interface CheckDefinition {
   readonly onceHealed?: true;
   /** Set if the check ignores request events, and so also works when generated load is left out of the trace. */
   readonly withoutRequests?: true;
-  /** Set if the check runs only in clusters with datacenters. */
-  readonly needsDatacenters?: true;
+  /** Set if the check runs only in some clusters. */
+  readonly onlyIf?: (run: Run) => boolean;
   /** Settings under which the guarantee does not apply at all. */
   readonly unless?: readonly SettingsExemption[];
   /** Faults that exempt single items, by key, node and time. */
@@ -123,7 +125,7 @@ const CHECKS: readonly CheckDefinition[] = [
     rules: [41, 42, 43, 44],
     check: checkDatacenterTopology,
     unit: 'request',
-    needsDatacenters: true,
+    onlyIf: ({ datacenters }) => datacenters.size > 0,
   },
   {
     name: 'durable-before-answer',
@@ -145,6 +147,15 @@ const CHECKS: readonly CheckDefinition[] = [
     check: checkHandedOffEverywhere,
     unit: 'handoff',
     except: [truncatedSiblingClock],
+  },
+  {
+    name: 'highest-timestamp',
+    rules: [11, 28],
+    check: checkHighestTimestamp,
+    unit: 'acknowledged write',
+    onlyIf: ({ settings }) => settings.conflicts === 'last-write-wins',
+    unless: [noTimestamps],
+    except: [lostWrite],
   },
   { name: 'hint-accounting', rules: [26], check: checkHintAccounting, unit: 'hint event', except: [damagedDisk] },
   { name: 'linearizability', rules: [18], check: checkLinearizability, unit: 'read', unless: [notLinearizable] },
@@ -201,8 +212,8 @@ const CHECKS: readonly CheckDefinition[] = [
 
 export const CHECK_NAMES: readonly string[] = CHECKS.map(({ name }) => name);
 
-const applicableChecks = ({ datacenters }: Run): readonly CheckDefinition[] =>
-  CHECKS.filter(({ needsDatacenters }) => !needsDatacenters || datacenters.size > 0);
+const applicableChecks = (run: Run): readonly CheckDefinition[] =>
+  CHECKS.filter(({ onlyIf }) => onlyIf?.(run) ?? true);
 
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
 export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => allVerdicts(runFromTrace(events));

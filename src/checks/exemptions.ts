@@ -31,6 +31,9 @@ export const plainClocks: SettingsExemption = ({ versioning, consistency }) =>
 export const lastWriteWins: SettingsExemption = ({ conflicts }) =>
   conflicts === 'last-write-wins' ? 'last-write-wins orders writes only by node timestamps' : undefined;
 
+export const noTimestamps: SettingsExemption = ({ conflicts }) =>
+  conflicts === 'last-write-wins' ? undefined : 'only last-write-wins orders writes by timestamp';
+
 export const registers: SettingsExemption = ({ consistency }) =>
   consistency === 'cp' ? 'a cp register keeps only its newest version' : undefined;
 

@@ -51,6 +51,14 @@ const DURABILITY: GuaranteeDefinition = {
 const GUARANTEES: readonly GuaranteeDefinition[] = [
   DURABILITY,
   {
+    name: 'highest timestamp survives',
+    meaning: 'Every acknowledged write is on a disk, or has given way to a write with a higher timestamp.',
+    always: ['highest-timestamp'],
+    settled: [],
+    reportsLoss: true,
+    proof: DURABILITY.proof,
+  },
+  {
     name: 'contexts honoured',
     meaning: 'A put replaces exactly the versions that its client has seen.',
     always: ['put-replaces-covered', 'contexts-shown', 'causal-maxima'],

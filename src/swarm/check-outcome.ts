@@ -32,6 +32,7 @@ const LOSS_CHECKS = [
   'acknowledged-writes-kept',
   'acknowledged-writes-present',
   'client-durability',
+  'highest-timestamp',
   'linearizability',
   'monotonic-reads',
   'read-your-writes',

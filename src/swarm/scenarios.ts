@@ -177,7 +177,18 @@ const longAbsence: Scenario = {
         ]),
         stepAt(removed, { kind: 'Heal', links }),
       ];
-      return { steps: [...steps, ...unseen], isQuiet: random.chance(0.5) };
+      const isQuiet = random.chance(0.5);
+
+      // Fast clocks give the deletes higher timestamps than the writes that follow their purge.
+      const offsetMs = random.chance(0.5) ? 3_600_000 : 0;
+      const skews = others.flatMap((node) => [
+        stepAt(deleted, { kind: 'SetClock', node, offsetMs, driftPpm: 0 }),
+        stepAt(deleted + 2 * requestUs, { kind: 'SetClock', node, offsetMs: 0, driftPpm: 0 }),
+      ]);
+      const rewrites = keys
+        .slice(keys.length / 2)
+        .map((key, i) => requestStep(returned + i * requestUs, `again${i}`, key, { put: `again ${i}` }));
+      return { steps: [...steps, ...unseen, ...skews, ...rewrites], isQuiet };
     }
     const small = { unownedKeys: random.integer(1, 4), scanRecords: random.integer(1, 4) };
     const limits = mayExpire ? { ...small, purgedKeys: random.integer(1, 3) } : small;

@@ -15,7 +15,8 @@ const hasSiblings = ({ outcome, siblings = [] }: RequestView): boolean =>
 const DETECTORS: Readonly<Record<Exclude<Anomaly, 'broken-promise'>, (request: RequestView) => boolean>> = {
   'stale-read': ({ missed }) => missed !== undefined,
   siblings: hasSiblings,
-  'lost-write': ({ outcome, overruledBy, isOverwritten }) => outcome === 'ok' && overruledBy !== undefined && !isOverwritten,
+  'lost-write': ({ outcome, overruledBy, isOverwritten }) =>
+    outcome === 'ok' && overruledBy !== undefined && !isOverwritten,
   refusal: hasFailed,
 };
 

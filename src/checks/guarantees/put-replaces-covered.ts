@@ -86,7 +86,9 @@ function checkSiblingsAfterPut(
       ? []
       : [`was based on [${clockText(created)}], but its client sent [${clockText(context)}]`]),
     ...difference(expected, have).map((id) => `lost ${id}, which its context does not cover`),
-    ...difference(have, expected).map((id) => overwrites ? `did not replace ${id}` : `kept ${id} as a sibling, although its context covers that version`),
+    ...difference(have, expected).map((id) =>
+      overwrites ? `did not replace ${id}` : `kept ${id} as a sibling, although its context covers that version`,
+    ),
     ...difference(new Set(gone), shouldGo).map(
       (id) => `claims to replace ${id}, which was not stored or not covered by its context`,
     ),

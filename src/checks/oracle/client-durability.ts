@@ -3,12 +3,12 @@
 // `ca`, or a get with `all` that every node answered in a cluster free of faults. For `cp`, see linearizability.ts.
 // Under last-write-wins, a reported purge makes the check stricter: its delete no longer excuses a later write's loss.
 import { getOrInsert, groupBy } from '../../base/collections';
-import { deletesPurgedBefore } from '../trace-model/earlier-purges';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import type { TracedRequest } from '../../trace/events/traced-requests';
 import { shortValueText } from '../../trace/text/short-value';
+import { deletesPurgedBefore } from '../trace-model/earlier-purges';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 import { clockOffsetRange } from './clock-skew';
@@ -50,7 +50,9 @@ export function checkClientDurability(run: Run): CheckResult {
     const values = (read.siblings ?? []).filter(({ value }) => value !== undefined);
     const evidence = { requests, writes, read, values, sourcesOf: versionSources(run.settings, requests, writes) };
     const problemOf =
-      run.settings.conflicts === 'last-write-wins' ? timestampTest(run, evidence, purgedBefore) : siblingTest(run.settings, evidence);
+      run.settings.conflicts === 'last-write-wins'
+        ? timestampTest(run, evidence, purgedBefore)
+        : siblingTest(run.settings, evidence);
     for (const write of writes.filter(({ acknowledgedAt }) => acknowledgedAt < call.at)) {
       const { op, request } = write;
       examined.push({ at: read.at, key, request });
@@ -169,7 +171,11 @@ function accountedWrites(
 
 // Under last-write-wins, a write may lose only to one that could have a later timestamp. A timestamp is the
 // coordinator's clock between the write's call and its acknowledgement.
-function timestampTest(run: Run, evidence: KeyEvidence, purgedBefore: ReturnType<typeof deletesPurgedBefore>): WriteTest {
+function timestampTest(
+  run: Run,
+  evidence: KeyEvidence,
+  purgedBefore: ReturnType<typeof deletesPurgedBefore>,
+): WriteTest {
   const { settings, olderThanTrace, events } = run;
   const { writes, values, read, sourcesOf } = evidence;
   const offsetsDuring = clockOffsetRange(events);

@@ -2,10 +2,10 @@
 // projections it evicts nothing, so it grows with the trace.
 
 import { getOrInsert, groupBy } from '../../base/collections';
-import { overwrittenDots } from '../../trace/facts/overwrite';
 import { type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
+import { overwrittenDots } from '../../trace/facts/overwrite';
 import { Ancestry, type CreatedVersion, coversDot, isLater, type SeenCounters } from './ancestry';
 import { ReplicaTracker, type TrackedReplica } from './replica-tracker';
 import { type AdoptedRing, newerRing, placementAfter } from './ring-history';
@@ -111,7 +111,11 @@ function getOrCreateHistory(histories: Map<string, KeyHistory>, replicas: Replic
 }
 
 // A last-write-wins overwrite supersedes the version that it replaced, as if its client had read that version.
-function recordVersion({ ancestry, byRequest }: KeyHistory, event: EventOf<'VersionMinted'>, { conflicts }: Settings): void {
+function recordVersion(
+  { ancestry, byRequest }: KeyHistory,
+  event: EventOf<'VersionMinted'>,
+  { conflicts }: Settings,
+): void {
   const { dot, request } = event;
   const overwritten = conflicts === 'last-write-wins' ? overwrittenDots(event) : [];
   const context = [...event.context, ...overwritten.map((one) => ({ ...one, timeMs: 0 }))];

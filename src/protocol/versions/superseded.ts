@@ -16,7 +16,7 @@ import {
 
 const MAX_SUPERSEDED = 16;
 /** Larger values are not retained as ancestors. This keeps a key's ancestors within 64 KiB. */
-const MAX_ANCESTOR_BYTES = 4096;
+export const MAX_ANCESTOR_BYTES = 4096;
 
 export function createVersionWithAncestors(stored: VersionSet, write: Write): VersionCreation {
   const created = createVersion(stored, write);

@@ -13,7 +13,11 @@ export const descendsFrom = (one: VersionNode, other: VersionNode): boolean =>
   covers(one.context, other.dot) || one.overwrote?.includes(other.id) === true;
 
 /** Whether a chain of overwrites leads from `one` back to `other`. */
-export function hasOverwritten(versions: ReadonlyMap<string, VersionNode>, one: VersionNode, other: VersionNode): boolean {
+export function hasOverwritten(
+  versions: ReadonlyMap<string, VersionNode>,
+  one: VersionNode,
+  other: VersionNode,
+): boolean {
   const chain = new Set(one.overwrote);
   for (const id of chain) for (const earlier of versions.get(id)?.overwrote ?? []) chain.add(earlier);
   return chain.has(other.id);

@@ -2,11 +2,11 @@
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { descendsFrom } from './overwrite';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
 import { isGone, isResponsive } from './faults';
+import { descendsFrom } from './overwrite';
 import { type KeyState, keyStateOf, outranks } from './replicas';
 
 /** Identifies a trace event. */

@@ -1,9 +1,9 @@
 // Projects the lifecycle of each client request. An acknowledgement counts when the coordinator receives it
 // (ReplicaAnswered), not when it is sent.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
-import { isOverwrite } from '../facts/overwrite';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
+import { isOverwrite } from '../facts/overwrite';
 import {
   type Acknowledged,
   type AcknowledgedWrite,
@@ -106,7 +106,11 @@ function withoutOutdated(
 }
 
 /** Marks writes that lost under last-write-wins, even if they were acknowledged long ago. */
-function markLastWriteWinsLosers({ recent }: RequestsState, { key, winner, losers }: EventOf<'WriteOverruled'>, isOverwritten: boolean): void {
+function markLastWriteWinsLosers(
+  { recent }: RequestsState,
+  { key, winner, losers }: EventOf<'WriteOverruled'>,
+  isOverwritten: boolean,
+): void {
   for (const view of recent.values()) {
     const { minted } = view;
     if (view.key !== key || minted === undefined || view.overruledBy !== undefined) continue;

@@ -1,8 +1,8 @@
 // The version graph of one key: ancestry queries and eviction.
 import { type NodeId, nodeId } from '../../base/ids';
-import { descendsFrom } from '../facts/overwrite';
 import { counterOf, covers, versionId } from '../events/causality';
 import type { Clock, Dot, LabEvent, SiblingSummary } from '../events/event';
+import { descendsFrom } from '../facts/overwrite';
 import type { HolderView, VersionNode } from '../views/views';
 
 export const MAX_VERSIONS = 200;
@@ -61,7 +61,10 @@ function ancestorsOf(ids: readonly string[], versions: ReadonlyMap<string, Versi
 export function relinkParents(versions: ReadonlyMap<string, VersionNode>): Map<string, VersionNode> {
   const all = [...versions.values()];
   return new Map(
-    all.map((version) => [version.id, { ...version, parents: version.overwrote ?? parentsOf(version.id, version.context, all) }]),
+    all.map((version) => [
+      version.id,
+      { ...version, parents: version.overwrote ?? parentsOf(version.id, version.context, all) },
+    ]),
   );
 }
 

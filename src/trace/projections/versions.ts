@@ -1,10 +1,10 @@
 // Projects each key's version history and the versions on each node, from creation and storage events. Ancestry follows
 // dotted version vectors (Preguiça et al. 2010).
 import type { NodeId } from '../../base/ids';
-import { isOverwrite, overwrittenDots } from '../facts/overwrite';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
+import { isOverwrite, overwrittenDots } from '../facts/overwrite';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
 import { hintKey } from './hints';

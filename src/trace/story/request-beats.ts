@@ -1,10 +1,10 @@
 // Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
 import type { NodeId, RequestId } from '../../base/ids';
-import { overwrittenDots } from '../facts/overwrite';
 import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
 import { isCut, obstacleBetween } from '../facts/faults';
+import { overwrittenDots } from '../facts/overwrite';
 import { outranks, responseStatus } from '../facts/replicas';
 import { clockText } from '../text/shared-text';
 import { countText, timeSpanText } from '../text/units';

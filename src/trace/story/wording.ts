@@ -36,7 +36,7 @@ export function versionsText(siblings: readonly SiblingSummary[], others: OtherV
   return values.length === 0 ? 'nothing' : joinWithAnd(values.map((value) => quoted(value, [...others, ...values])));
 }
 
-export const nodesText = (nodes: readonly NodeId[]): string =>
+export const nodesText = (nodes: readonly (NodeId | 'itself')[]): string =>
   nodes.length > MAX_NAMED_NODES ? `${nodes.length} nodes` : joinWithAnd(nodes);
 
 /** Chooses the form of a verb or noun that agrees with a list. */

@@ -27,7 +27,12 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
     return winner === undefined ? [] : [{ loser, winner }];
   });
   const wrong = lost.find(({ loser, winner }) => winner.answeredAt <= loser.startedAt);
-  if (wrong === undefined) return whyNoWriteLost(attempt, puts, lost.find(({ loser }) => !loser.isOverwritten));
+  if (wrong === undefined)
+    return whyNoWriteLost(
+      attempt,
+      puts,
+      lost.find(({ loser }) => !loser.isOverwritten),
+    );
   const { loser, winner } = wrong;
   return goalReached(
     `${quotedValue(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quotedValue(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,
@@ -88,7 +93,9 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
   }
   if (!skewedNodes.every((node) => killed.includes(node)))
     return goalMissed(`${joinWithAnd(killed)} had a skewed clock. Find the other node.`, { node: last });
-  const lost = [...view.requests.recent.values()].filter(({ overruledBy, isOverwritten }) => overruledBy !== undefined && !isOverwritten);
+  const lost = [...view.requests.recent.values()].filter(
+    ({ overruledBy, isOverwritten }) => overruledBy !== undefined && !isOverwritten,
+  );
   return goalReached(
     `The clocks of ${joinWithAnd(skewedNodes)} were slow. Last-write-wins discarded ${joinWithAnd(lost.map(({ value }) => quotedValue(value)))} in favour of earlier writes.`,
     { at: lost[0]?.answeredAt, request: lost[0]?.request },

@@ -1,6 +1,7 @@
 // Compares the real replica with the reference model in every reachable state of one key on two replicas. Only writes,
 // purges and restores are limited: the search follows reads and deliveries until they lead to no new state.
 import { hexOf } from '../../../base/bytes';
+import type { Message } from '../../messages';
 import { getOrInsert } from '../../../base/collections';
 import { type Sibling, sameSets } from '../../versions/version-set';
 import * as model from './purge-model';
@@ -47,7 +48,7 @@ const WRITE_INTERVAL_MS = 1000;
 
 /** Returns the number of distinct states, and a shortest history for each way in which code and model disagree. */
 export function searchPurges(limits: SearchLimits): { states: number; mismatches: string[] } {
-const { skewsMs, earlyWrites, interruptsPurges, ...budget } = limits;
+  const { skewsMs, earlyWrites, interruptsPurges, ...budget } = limits;
   const replicas = new Replicas();
   const start = { ...budget, a: replicas.empty('a'), b: replicas.empty('b'), late: replicas.empty('c'), nowMs: 0 };
   const queue = [{ state: start, history: '' }];
@@ -56,11 +57,11 @@ const { skewsMs, earlyWrites, interruptsPurges, ...budget } = limits;
 
   for (const { state, history } of queue) {
     const hasPurged = state.purges < budget.purges;
-const mayWrite = hasPurged || budget.writes - state.writes < earlyWrites;
+    const mayWrite = hasPurged || budget.writes - state.writes < earlyWrites;
     const steps = [
       ...(mayWrite ? writeSteps(replicas, state, skewsMs) : []),
       ...purgeSteps(replicas, state, interruptsPurges),
-...(hasPurged ? restoreSteps(replicas, state) : []),
+      ...(hasPurged ? restoreSteps(replicas, state) : []),
       ...SIDES.flatMap((side) => repairSteps(replicas, state, side)),
     ];
     for (const [description, change] of steps) {
@@ -114,13 +115,9 @@ function purgeSteps(replicas: Replicas, state: State, mayInterrupt: boolean): re
   const a = purge(state.a);
   const b = purge(state.b);
   const spent = { purges: state.purges - 1, nowMs: state.nowMs + model.GRACE_MS };
-const complete: Step = ['purge', { ...spent, a, b }];
-if (!mayInterrupt) return [complete];
-  return [
-complete,
-    ['purge on a only', { ...spent, a }],
-    ['purge on b only', { ...spent, b }],
-  ];
+  const complete: Step = ['purge', { ...spent, a, b }];
+  if (!mayInterrupt) return [complete];
+  return [complete, ['purge on a only', { ...spent, a }], ['purge on b only', { ...spent, b }]];
 }
 
 function repairSteps(replicas: Replicas, state: State, side: Side): readonly Step[] {
@@ -161,17 +158,22 @@ class Replicas {
   readonly #all = new Map<string, Replica>();
   readonly #renamed = new Map<string, Replica>();
   readonly #requests = new Map<string, readonly [own: Replica, peer: Replica]>();
+  readonly #messages = new Map<Replica, readonly Message[]>();
   readonly #deliveries = new Map<string, ReadonlyMap<Replica, string>>();
 
   of(actor: string, disk: real.Disk, expected: model.ModelReplica, wrongResponse?: string): Replica {
     const mismatch = wrongResponse ?? compare('stores', real.storedSet(disk)?.siblings ?? [], expected);
     const records = [...disk].map(([name, bytes]) => name + hexOf(bytes)).sort();
-    const contents = JSON.stringify([records, expected, mismatch]);
+    const seen = expected.seen.map(({ writer, timestampMs }) => `${writer}@${timestampMs}`);
+    const purges = expected.purges.map(({ timestampMs, untilMs }) => `${timestampMs}<${untilMs}`);
+    const contents = `${records} ${seen} ${purges} ${mismatch}`;
     return getOrInsert(this.#all, contents, () => ({ id: this.#all.size, actor, disk, expected, mismatch }));
   }
 
   empty(actor: string): Replica {
-    return getOrInsert(this.#renamed, actor, () => this.of(actor, real.withActor(new Map(), actor), model.EMPTY_REPLICA));
+    return getOrInsert(this.#renamed, actor, () =>
+      this.of(actor, real.withActor(new Map(), actor), model.EMPTY_REPLICA),
+    );
   }
 
   renamed({ id, disk, expected }: Replica, actor: string): Replica {
@@ -208,9 +210,10 @@ class Replicas {
   deliver(from: Replica, to: Replica): ReadonlyMap<Replica, string> {
     const source = this.renamed(from, 'c');
     return getOrInsert(this.#deliveries, `${source.id} ${to.id}`, () => {
-      const results = real.messagesFrom(source.disk).map((message) => {
-        const purges = message.kind === 'DeliverHint' ? [] : source.expected.purges;
-        const expected = model.receive(to.expected, { ...source.expected, purges });
+      const withRecord = model.receive(to.expected, source.expected);
+      const withoutRecord = model.receive(to.expected, { ...source.expected, purges: [] });
+      const results = getOrInsert(this.#messages, source, () => real.messagesFrom(source.disk)).map((message) => {
+        const expected = message.kind === 'DeliverHint' ? withoutRecord : withRecord;
         return [this.of(to.actor, real.receive(to.disk, [message]), expected), message.kind] as const;
       });
       return new Map(results);

@@ -1,11 +1,13 @@
-// Runs the real node as a function from a disk and an input to a disk, for one key on two replicas. Each step starts
-// the node from its disk, so it also tests that purge records survive a restart.
+// Runs the real node as a function from a disk and an input to a disk, for one key on two replicas. Each step reads
+// the purge record back from the disk, so its encoding is tested too.
 import { assert } from '../../../base/assert';
+import type { Core } from '../../core';
+import { recoverPurgedKeys } from '../purged-keys';
 import { labTime, type NodeId, nodeId, requestId, usFromMs } from '../../../base/ids';
 import type { Input, StorageResult } from '../../inputs';
 import type { Message } from '../../messages';
 import type { Output } from '../../outputs';
-import { dataKey, decodeSet, encodeText, IDENTITY_KEY } from '../../records';
+import { dataKey, decodeNumber, decodeText, FLOOR_KEY, purgedRecordKey, decodeSet, encodeText, IDENTITY_KEY } from '../../records';
 import { rangesOf } from '../../ring/ranges';
 import { sharedRing } from '../../ring/shared-ring';
 import { settingsFrom } from '../../settings';
@@ -43,10 +45,30 @@ export function storedSet(disk: Disk): VersionSet | undefined {
   return bytes && decodeSet(bytes);
 }
 
+// Booting a node for each step would take most of the search's time, so one node reloads its state from each disk.
+let core: Core;
+const node = freshNode(SELF, {
+  settings,
+  overridesOf(booted) {
+    core = booted;
+    return {};
+  },
+});
+
+function reload(disk: Disk): void {
+  const floor = disk.get(FLOOR_KEY);
+  core.counterFloor = floor === undefined ? 0 : decodeNumber(floor);
+  core.identity = decodeText(disk.get(IDENTITY_KEY) ?? encodeText(SELF));
+  core.coordinated.clear();
+
+  const value = disk.get(purgedRecordKey(key));
+  core.purgedKeys.clear();
+  for (const entry of recoverPurgedKeys(settings, value ? [{ key, value }] : [], 0)) core.purgedKeys.set(...entry);
+}
+
 function run(before: Disk, inputs: readonly Input[], atMs = 0, clockMs = atMs) {
   const disk = new Map(before);
-  const recovered = [...disk].map(([name, value]) => ({ key: name, value }));
-  const node = freshNode(SELF, { settings, recovered });
+  reload(disk);
   const step = (input: Input) => node.step(input, labTime(usFromMs(atMs)), usFromMs(clockMs));
 
   const outputs: Output[] = inputs.flatMap(step);

@@ -1,9 +1,9 @@
 // Compares two versions' clocks entry by entry, and explains what decides their order: the clocks, their dots, clock
 // truncation, timestamps (last-write-wins) or, in `cp` mode, version counters.
 import { joinWithAnd } from '../../../base/text/format-list';
+import { counterOf, covers } from '../../../trace/events/causality';
 import { hasOverwritten } from '../../../trace/facts/overwrite';
 import { outranks } from '../../../trace/facts/replicas';
-import { counterOf, covers } from '../../../trace/events/causality';
 import { findFalseSiblings } from '../../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
@@ -31,7 +31,12 @@ export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 
     const explanation = `${b.label} was written later and without a context, so last-write-wins replaces ${a.label} with it.`;
     return { kind: 'descends', rows, title: `${b.label} replaces ${a.label}`, explanation };
   }
-  if (a.purge !== undefined && settings.conflicts === 'last-write-wins' && a.purge.at < b.mintedAt && outranks(b, a, settings)) {
+  if (
+    a.purge !== undefined &&
+    settings.conflicts === 'last-write-wins' &&
+    a.purge.at < b.mintedAt &&
+    outranks(b, a, settings)
+  ) {
     const explanation = `${a.label} was purged before ${b.label} was written, so the two do not conflict.`;
     return { kind: 'descends', rows, title: `${b.label} follows ${a.label}`, explanation };
   }
