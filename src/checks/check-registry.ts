@@ -1,7 +1,6 @@
 // The guarantee checks used by the randomised fault tests, the CLI and the UI. To add one, write it in guarantees/ and
 // list it in CHECKS. A check that the settings do not guarantee still runs, but its result is informational.
 import { assert } from '../base/assert';
-import { checkHighestTimestamp } from './guarantees/highest-timestamp';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
 import {
@@ -30,6 +29,7 @@ import { checkDatacenterTopology } from './guarantees/datacenter-topology';
 import { checkDurableBeforeResponse } from './guarantees/durable-before-answer';
 import { checkGossipSanity } from './guarantees/gossip-sanity';
 import { checkHandedOffEverywhere } from './guarantees/handed-off-everywhere';
+import { checkHighestTimestamp } from './guarantees/highest-timestamp';
 import { checkHintAccounting } from './guarantees/hint-accounting';
 import { checkLinearizability } from './guarantees/linearizability';
 import { checkMerkleAgreement } from './guarantees/merkle-agreement';
@@ -212,8 +212,7 @@ const CHECKS: readonly CheckDefinition[] = [
 
 export const CHECK_NAMES: readonly string[] = CHECKS.map(({ name }) => name);
 
-const applicableChecks = (run: Run): readonly CheckDefinition[] =>
-  CHECKS.filter(({ onlyIf }) => onlyIf?.(run) ?? true);
+const applicableChecks = (run: Run): readonly CheckDefinition[] => CHECKS.filter(({ onlyIf }) => onlyIf?.(run) ?? true);
 
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
 export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => allVerdicts(runFromTrace(events));

@@ -41,7 +41,7 @@ const CASES: Cases = {
     ],
     never: /newest|n2 now has “old”/,
   },
-  'lww-overwrite': { says: ['n1 stores “three”', 'discards ann’s acknowledged “two”'], never: /clock was/ },
+  'lww-overwrite': { says: ['replaces “two”'], never: /discards|clock was/ },
   'paused-coordinator': {
     says: ['The retry has duplicated ann’s put', 'one write by ann'],
     never: /without a context/,
@@ -144,6 +144,16 @@ const FURTHER_CASES: Cases = {
     says: ['“{"qty":3,"c":"red"}” has the clock', '“{"qty":4,"c":"green"}” has the clock'],
     never: /^(.* has the clock .*)$[\s\S]*^\1$/m,
   },
+  'overwrite-told-as-loss': { says: ['“two” has the clock [n1:2] and replaces “one”'], never: /discards|lost/ },
+  'delivered-hint-blamed': {
+    says: ['Only fallbacks responded, and n4 and n5 had already handed their hints over.'],
+    never: /did not return it/,
+  },
+  'backward-read-untold': {
+    says: ['did take effect', 'returns “old”', 'went back in time: an earlier one returned “new”, but only n1 has it'],
+    never: /discards/,
+  },
+  'responds-with-a-version': { says: ['n4 itself has “v”, held as a hint'], never: /a version/ },
   'slow-link': {
     says: ['The link between n2 and n5', 'asks n5 to put cart = “c”', 'n1 now has “b” and “c”'],
     never: /→/,

@@ -75,10 +75,14 @@ function countByHand(events: readonly LabEvent[], config: SettingsInput, from = 
   };
 }
 
-/** Under last-write-wins, a write is lost unless it is the newest, or a later writer read it or blindly replaced it. */
+/**
+ * Under last-write-wins, a write is lost unless it is the newest, or a later writer read or blindly replaced it before
+ * any replica discarded it.
+ */
 function lostByHand(events: readonly LabEvent[]): string[] {
   const all = responsesIn(events);
   const versions = events.filter((event) => event.kind === 'VersionMinted');
+  const discards = events.filter((event) => event.kind === 'WriteOverruled');
 
   const dotsKnownTo = (version: Version) => {
     if (version.context.length === 0) return version.replaced;
@@ -87,7 +91,11 @@ function lostByHand(events: readonly LabEvent[]): string[] {
   };
   const survives = (version: Version) => {
     const later = versions.filter(({ key, writtenMs }) => key === version.key && writtenMs > version.writtenMs);
-    return later.length === 0 || later.some((other) => dotsKnownTo(other).some((dot) => isSameDot(dot, version.dot)));
+    const discard = discards.find(
+      ({ key, losers }) => key === version.key && losers.some(({ dot }) => isSameDot(dot, version.dot)),
+    );
+    const inTime = later.filter(({ at }) => discard === undefined || at <= discard.at);
+    return later.length === 0 || inTime.some((other) => dotsKnownTo(other).some((dot) => isSameDot(dot, version.dot)));
   };
   return all.flatMap(({ op, outcome, request, versions: own }) =>
     op === 'put' && outcome === 'ok' && !own.some(survives) ? request : [],

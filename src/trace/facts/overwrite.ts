@@ -1,8 +1,9 @@
 // Under last-write-wins, a write without a context replaces the version that its coordinator held. That is no loss,
 // although the coordinator reports it with WriteOverruled like any other decision by timestamp.
 import { covers, versionId } from '../events/causality';
-import type { Dot, EventOf } from '../events/event';
+import type { Dot, EventOf, Settings } from '../events/event';
 import type { VersionNode, VersionsView } from '../views/version-views';
+import { outranks } from './replicas';
 
 /** Returns the versions that a write replaced without a context. There are none in the other modes. */
 export const overwrittenDots = ({ context, replaced }: EventOf<'VersionMinted'>): readonly Dot[] =>
@@ -11,6 +12,25 @@ export const overwrittenDots = ({ context, replaced }: EventOf<'VersionMinted'>)
 /** Whether `one` was written to replace `other`: its context covers that version, or it overwrote it. */
 export const descendsFrom = (one: VersionNode, other: VersionNode): boolean =>
   covers(one.context, other.dot) || one.overwrote?.includes(other.id) === true;
+
+/**
+ * Returns the version that a new last-write-wins write replaces knowingly, if any. Of the versions that its context
+ * covers, its client has read only the one with the highest timestamp.
+ */
+export function findReplacedVersion(
+  versions: Iterable<VersionNode>,
+  write: VersionNode,
+  settings: Settings | undefined,
+): VersionNode | undefined {
+  if (settings?.conflicts !== 'last-write-wins') return undefined;
+
+  let known: VersionNode | undefined;
+  for (const version of versions) {
+    if (!descendsFrom(write, version)) continue;
+    if (known === undefined || outranks(version, known, settings) !== false) known = version;
+  }
+  return known !== undefined && outranks(write, known, settings) !== false ? known : undefined;
+}
 
 /** Whether a chain of overwrites leads from `one` back to `other`. */
 export function hasOverwritten(

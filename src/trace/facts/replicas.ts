@@ -46,9 +46,7 @@ export function keyStateOf(
   const winner = winningVersion(held, concurrent, settings);
   if (winner === undefined) return { key, siblings: concurrent, losing: [], nodes, hints };
 
-  const isOverwritten = ({ id }: VersionNode) =>
-    [...key.versions.values()].some(({ overwrote }) => overwrote?.includes(id));
-  const losing = concurrent.filter((one) => one !== winner && !isOverwritten(one));
+  const losing = concurrent.filter((one) => one !== winner && one.replacedBy === undefined);
   return { key, siblings: [winner], losing, nodes, hints };
 }
 

@@ -216,17 +216,30 @@ export class KeyFates {
   private asSuperseded(version: VersionNode, isHeld: boolean): Finding | undefined {
     const { purge, overruled } = version;
     if (purge !== undefined && !isHeld) return { kind: 'purged', proof: [purge] };
-    // A context also covers the writes that its versions had discarded, although its client never saw those. And a
-    // successor that was lost before it was acknowledged does not account for the version.
-    const by = this.versions.find(
+
+    const by = this.successorOf(version);
+    if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
+    if (overruled === undefined) return undefined;
+    return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);
+  }
+
+  /** Returns the first write that replaced the version knowingly or, if the view has evicted that, a later one. */
+  private successorOf(version: VersionNode): VersionNode | undefined {
+    const { replacedBy, overruled, mintedAt } = version;
+    if (replacedBy !== undefined && !this.key?.versions.has(replacedBy))
+      return this.versions.find((other) => other.mintedAt > mintedAt && this.outranks(other, version) !== false);
+
+    // Under last-write-wins, a context also covers discarded writes, which its client never saw. And a successor that
+    // was lost before it was acknowledged does not account for the version.
+    const isLww = this.view.cluster.settings?.conflicts === 'last-write-wins';
+    const wasUnseen = isLww && version.request !== undefined && replacedBy === undefined;
+    return this.versions.find(
       (other) =>
+        !(wasUnseen && other.request !== undefined) &&
         this.succeeds(other, version) &&
         (overruled === undefined || other.mintedAt <= overruled.at) &&
         (other.acknowledged !== undefined || this.of(other)?.kind !== 'lost'),
     );
-    if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
-    if (overruled === undefined) return undefined;
-    return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);
   }
 
   private asOutranked(version: VersionNode, by: VersionNode | undefined, events: readonly Proof[] = []): Finding {

@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
-import { isOverwrite, overwrittenDots } from '../facts/overwrite';
+import { findReplacedVersion, isOverwrite, overwrittenDots } from '../facts/overwrite';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
 import { hintKey } from './hints';
@@ -224,7 +224,7 @@ function internClock(clock: Clock, known: Clock = []): Clock {
 function applyVersionCreated(
   view: KeyView,
   event: EventOf<'VersionMinted'>,
-  { requests, nodes }: ClusterView,
+  { requests, nodes, cluster }: ClusterView,
   limit: number,
 ): KeyView {
   const { dot, value, request, at, writtenMs } = event;
@@ -252,6 +252,10 @@ function applyVersionCreated(
     ...(skew && { skewMs: skew.offsetMs + (skew.driftPpm * (at - skew.setAt)) / 1e9 }),
   };
   const versions = new Map(view.versions);
+  const replaced = findReplacedVersion(versions.values(), version, cluster.settings);
+  if (replaced !== undefined && replaced.overruled === undefined)
+    versions.set(replaced.id, { replacedBy: id, ...replaced });
+
   // Raise the limit if necessary, so that no version that a node still stores is evicted.
   const needed = heldVersionIds(view.holders).size + MAX_WRITES_IN_FLIGHT;
   evictVersionsOverLimit(versions, view.holders, Math.max(limit, needed) - 1);

@@ -58,6 +58,8 @@ export interface VersionNode {
   readonly removal?: Removal | undefined;
   /** Last-write-wins: the ids of the versions that this write replaced without a context (facts/overwrite.ts). */
   readonly overwrote?: readonly string[];
+  /** Last-write-wins: the id of the first write that overwrote this version, or read and then beat it. */
+  readonly replacedBy?: string;
   /** The fallbacks that have delivered their hint with this version, and deleted it. */
   readonly deliveredBy?: readonly NodeId[];
   /** The first time that last-write-wins discarded this version, other than by an overwrite. */

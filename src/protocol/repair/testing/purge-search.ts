@@ -1,8 +1,8 @@
 // Compares the real replica with the reference model in every reachable state of one key on two replicas. Only writes,
 // purges and restores are limited: the search follows reads and deliveries until they lead to no new state.
 import { hexOf } from '../../../base/bytes';
-import type { Message } from '../../messages';
 import { getOrInsert } from '../../../base/collections';
+import type { Message } from '../../messages';
 import { type Sibling, sameSets } from '../../versions/version-set';
 import * as model from './purge-model';
 import * as real from './real-replica';

@@ -1,19 +1,28 @@
 // Runs the real node as a function from a disk and an input to a disk, for one key on two replicas. Each step reads
 // the purge record back from the disk, so its encoding is tested too.
 import { assert } from '../../../base/assert';
-import type { Core } from '../../core';
-import { recoverPurgedKeys } from '../purged-keys';
 import { labTime, type NodeId, nodeId, requestId, usFromMs } from '../../../base/ids';
+import type { Core } from '../../core';
 import type { Input, StorageResult } from '../../inputs';
 import type { Message } from '../../messages';
 import type { Output } from '../../outputs';
-import { dataKey, decodeNumber, decodeText, FLOOR_KEY, purgedRecordKey, decodeSet, encodeText, IDENTITY_KEY } from '../../records';
+import {
+  dataKey,
+  decodeNumber,
+  decodeSet,
+  decodeText,
+  encodeText,
+  FLOOR_KEY,
+  IDENTITY_KEY,
+  purgedRecordKey,
+} from '../../records';
 import { rangesOf } from '../../ring/ranges';
 import { sharedRing } from '../../ring/shared-ring';
 import { settingsFrom } from '../../settings';
 import { freshNode } from '../../testing/fresh-node';
 import { valueFrom } from '../../value';
 import type { VersionSet } from '../../versions/version-set';
+import { recoverPurgedKeys } from '../purged-keys';
 import { isTombstone } from '../tombstone';
 import { GRACE_MS, type ModelWrite } from './purge-model';
 
