@@ -79,10 +79,11 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
   'check-merge': {
     summary: 'checks a merge function (exit code 0: passed, 1: counterexample, 2: bad input, 3: inconclusive)',
-    synopsis: 'FILE [--module PATH [--export NAME]] [--signature TEXT] [--accept] [--json] [--save FILE] …',
+    synopsis: 'FILE [--module PATH] [--call CODE] [--accept] [--json] [--save FILE] …',
     options: {
-      FILE: 'JSON with base, siblings, mergeFunction and optionally model; see docs/merging.md',
+      FILE: 'JSON with base, siblings, mergeFunction and optionally call, expected and model; see docs/merging.md',
       '--module PATH': 'calls a function of this JavaScript or TypeScript file instead, outside the sandbox',
+      '--call CODE': 'how to call it, such as "mergeNotes(local, remote, { base }).merged"',
       '--export NAME': 'the function, such as mergeCart or Resolver.resolve; default: the only plausible one',
       '--signature TEXT': 'such as "(local, remote, base) => { merged }", rxdb, watermelondb or pouchdb',
       '--accept': 'applies the suggestion of an inconclusive verdict and checks again',
@@ -90,7 +91,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--timeout SECONDS': "time limit for one call of a module's function, default 10",
       '--json': 'prints the report as JSON',
       '--save FILE': 'saves the counterexample as a run file',
-      '--page URL': "the address for the counterexample's link, default http://localhost:4173/",
+      '--page URL': "the address for the report's links, default http://localhost:4173/",
       '--encoding NAME': 'the encoding of a file that is neither UTF-8 nor UTF-16',
     },
     errorExitCode: 2,
