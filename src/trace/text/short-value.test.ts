@@ -52,6 +52,29 @@ describe('a value shortened against the other versions of its key', () => {
     expect(shorten(values, characters).map(marked)).toEqual(expected);
   });
 
+  it.each([['pen'], [CART], [{}], [{ note: 'gift' }]])('shows what differs in both siblings after %j', (older) => {
+    expect(
+      shorten([older, alice(2), alice(3)], 18)
+        .slice(1)
+        .map(marked),
+    ).toEqual(['«qty: 2»', '«qty: 3»']);
+  });
+
+  it('shows what differs in both siblings if they are longer than the preview', () => {
+    const siblings = [2, 3].map((qty) => alice(qty, 'x'.repeat(300)));
+    expect(
+      shorten(['pen', ...siblings], 18)
+        .map(marked)
+        .join(),
+    ).toMatch(/qty":«2».*qty":«3»/);
+  });
+
+  it('shows a field that only one of two values has in both', () => {
+    const without = { name: 'Alice', city: 'Oslo' };
+    expect(shorten([without, alice(3)], 18).map(marked)).toEqual(['«no qty»', '«qty: 3»']);
+    expect(shorten([alice(3), without], 18).map(marked)).toEqual(['«qty: 3»', '«− qty: 3»']);
+  });
+
   it('ends in its digest if the difference lies beyond the preview', () => {
     const [first, second] = shorten([`${'a'.repeat(300)}1`, `${'a'.repeat(300)}2`], 16).map(marked);
     expect(first).toMatch(/^a{9}… «#[0-9a-f]{4}»$/);

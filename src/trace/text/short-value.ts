@@ -161,19 +161,21 @@ function makeDistinct(all: readonly Subject[], width: number, first: (one: Subje
 /** Shortens a value so that it keeps what distinguishes it from its most similar neighbour in `all`. */
 function contrast(one: Subject, all: readonly Subject[], width: number): ShortText {
   const index = all.indexOf(one);
-  const isFirst = index === 0;
-  const neighbours = isFirst
-    ? all.slice(1, 1 + MAX_NEIGHBOURS)
-    : all.slice(Math.max(0, index - MAX_NEIGHBOURS), index).reverse();
-  const [change] = neighbours.flatMap((other) => changeFrom(other, one) ?? []).sort((a, b) => a.size - b.size);
+  const earlier = all.slice(Math.max(0, index - MAX_NEIGHBOURS), index).reverse();
+  const later = all.slice(index + 1, index + 1 + MAX_NEIGHBOURS);
+  const isFirst = index === 0 || (one.line.length > width && startsSeries(one, earlier, later, width));
+  const neighbours = isFirst ? later : earlier;
+  const change = smallestChange(one, neighbours);
+
   const fits = one.line.length <= width;
   if (change === undefined || (fits && one.items === undefined)) {
     const rivals = neighbours.map(({ line }) => line);
     const found = excerpt(one.line, rivals, width);
     return found.parts.some(({ isMarked }) => isMarked) ? found : unmarked(shortenAlone(one, width));
   }
-  // The oldest value is the baseline: it has neither gained nor lost items, unless a later one has others instead.
-  const isBaseline = isFirst && (change.own.length === 0 || change.isSuperset);
+
+  // The first value is the baseline: it has neither gained nor lost items, unless a later one has others instead.
+  const isBaseline = isFirst && !change.isInFields && (change.own.length === 0 || change.isSuperset);
   const own = isBaseline ? [] : change.own;
   if (fits && one.items !== undefined) {
     const isOwn = (item: string) =>
@@ -190,21 +192,44 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
       neighbours.map(({ line }) => line),
       width,
     );
-  const texts = own.length > 0 ? own.map(({ text, isItem }) => (isItem ? `+ ${text}` : text)) : change.removed;
-  return joined([[listWithin(texts.map(oneLine), width), true]]);
+
+  const texts = own.map(({ text, isItem }) => (isItem ? `+ ${text}` : text));
+  const lacking = change.removed.map(([name, { text }]) => (isFirst ? `no ${name}` : `− ${text}`));
+  return joined([[listWithin((own.length > 0 ? texts : lacking).map(oneLine), width), true]]);
 }
+
+/** True if the value is closer to a later one than to any earlier one, from which it differs too much to show. */
+function startsSeries(one: Subject, earlier: readonly Subject[], later: readonly Subject[], width: number): boolean {
+  const back = smallestChange(one, earlier);
+  const forward = smallestChange(one, later);
+  if (back !== undefined) {
+    const isTooLong = back.own.map(({ text }) => text).join(', ').length > width;
+    return isTooLong && forward !== undefined && forward.size < back.size;
+  }
+  if (forward !== undefined) return true;
+
+  const distanceTo = (others: readonly Subject[]): number =>
+    Math.min(
+      ...others.map(({ line }) => sharedEnds(one.line, line)).map(({ head, tail }) => one.line.length - head - tail),
+    );
+  return distanceTo(earlier) > Math.max(width, distanceTo(later));
+}
+
+const smallestChange = (one: Subject, others: readonly Subject[]) =>
+  others.flatMap((other) => changeFrom(other, one) ?? []).sort((a, b) => a.size - b.size)[0];
 
 /** Compares two JSON arrays or two JSON objects. Returns undefined for other values. */
 function changeFrom(base: Subject, one: Subject) {
   const [before, after] = [base.parts, one.parts];
   if (before === undefined || after === undefined || base.value.preview[0] !== one.value.preview[0]) return undefined;
   const own = [...after].filter(([name, { text }]) => before.get(name)?.text !== text);
-  const removed = [...before].filter(([name]) => !after.has(name)).map(([, { text }]) => `− ${text}`);
+  const removed = [...before].filter(([name]) => !after.has(name));
   return {
     own: own.map(([, part]) => part),
     removed,
     // A removal weighs slightly more, so that a sibling is compared with its parent and not with the other sibling.
     size: own.length + 1.1 * removed.length,
+    isInFields: own.length + removed.length > 0 && [...own, ...removed].every(([, { isItem }]) => !isItem),
     isSuperset: removed.length === 0 && own.every(([name]) => !before.has(name)),
   };
 }
