@@ -1,6 +1,16 @@
 // The ring as the main picture: the nodes' cards, labelled messages, timers and the client's slots.
 import type { Page } from '@playwright/test';
-import { clickOnRing, inPage, nodeRow, openQuiet, putByHand, ringLink, ringNode, showTab } from './support/lab-page';
+import {
+  clickOnRing,
+  inPage,
+  nodeRow,
+  openQuiet,
+  putByHand,
+  ringLink,
+  ringNode,
+  runCommand,
+  showTab,
+} from './support/lab-page';
 import { watchCanvases } from './support/readable';
 import { ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
@@ -99,4 +109,23 @@ test('the small ring beside another view has no cards, and cuts, heals, kills an
     await page.getByRole('menuitem', { name: `${verb} n2` }).click();
     await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', state);
   }
+});
+
+test('with a service rate from the form, nodes and cards show how busy they are', async ({ page }) => {
+  await openQuiet(page);
+  await runCommand(page, 'New cluster');
+  await page.getByPlaceholder('unlimited').fill('20');
+  await page.getByRole('button', { name: 'Create cluster' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+
+  await inPage(page, async (lab) => {
+    await lab.pause();
+    void lab.load({ perSecond: 60, reads: 1, keys: 1, durationMs: 2500, trace: 'counts' });
+    await lab.runFor(2500);
+  });
+  await expect(page.locator('[data-ring] [data-load=overloaded]')).toHaveCount(3);
+  await expect(page.locator('[data-card]', { hasText: 'overloaded' })).toHaveCount(3);
+
+  await inPage(page, (lab) => lab.runFor(3000));
+  await expect(page.locator('[data-ring] [data-load]')).toHaveCount(0);
 });

@@ -1,10 +1,11 @@
 // Nodes with a limited service rate: throughput, load shedding, and growth as the cure.
+
 import { describe, expect, it } from 'vitest';
 import { isOverload } from '../../base/reasons';
-import type { LoadOptions } from '../../lab/api/load-options';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
+import { beatsOf } from '../../trace/story/story';
 import { eventsOf, extendedPreferenceList, membersOf, violationsOf } from '../testing/queries';
 
 const RATE = 20;
@@ -45,19 +46,26 @@ describe('throughput (rule 47)', { tags: 'long' }, () => {
     expect((await throughput({ nodes }, 6 * RATE)) / RATE).toBeCloseTo(3, 0);
   });
 
-  /** Adds six nodes to three overloaded ones. Returns the share of requests that fail in the next ten seconds. */
+  /** Adds six nodes to three overloaded ones, under traffic. Returns the share of requests that still fail. */
   async function failuresAfterGrowth(keys: number): Promise<number> {
     const lab = await create({ nodes: 3, serviceRate: RATE }, { seed: 1 });
-    const traffic: LoadOptions = { perSecond: 24, reads: 0.7, keys, durationMs: 10_000, trace: 'counts' };
-    const during = lab.load(traffic);
+    const failuresSince = (from: number): number => {
+      const responses = eventsOf(lab, 'RequestAnswered', from);
+      return responses.filter(({ outcome }) => outcome !== 'ok').length / responses.length;
+    };
+
+    const load = lab.load({ perSecond: 24, reads: 0.7, keys, durationMs: 18_000, failover: true, trace: 'all' });
     await lab.runFor(5000);
+    expect(failuresSince(0)).toBeGreaterThan(0.15);
+
     for (let i = 0; i < 6; i++) await lab.addNode();
-    expect((await during).refused).toBeGreaterThan(20);
+    await lab.runFor(3000);
     expect(membersOf(lab)).toHaveLength(9);
 
-    const { ok, requests } = await lab.load(traffic);
+    await load;
+    const failures = failuresSince(8_000_000);
     await lab.close();
-    return 1 - ok / requests;
+    return failures;
   }
 
   it('recovers when nodes join, unless one key is hot', async () => {
@@ -117,6 +125,18 @@ describe('an overloaded node (rule 47)', () => {
     await lab.close();
   });
 
+  it('is named in the story of a request that waits and of one that it rejects', async () => {
+    const lab = await create({ nodes: 3, serviceRate: 5 }, { seed: 1 });
+
+    await lab.client('a').get('k', { via: 'n1' });
+    await Promise.all([...'bc'].map((client) => lab.client(client).get('k', { via: 'n1' })));
+
+    const story = beatsOf(lab.events()).map(({ text }) => text);
+    expect(story).toContainEqual(expect.stringMatching(/^n1 is busy, so the request waits 1[\d.]+ ms in its queue/));
+    expect(story).toContain('n1 is overloaded, so c’s get fails.');
+    await lab.close();
+  });
+
   it('sends a joining node its ranges ahead of the queue', async () => {
     const lab = await create({ nodes: 3, serviceRate: 10 }, { seed: 1 });
     const load = lab.load({ perSecond: 60, durationMs: 2000, trace: 'counts' });
@@ -159,6 +179,7 @@ describe('the serviceRate setting', () => {
     const replayed = await replay(parseRun(serialiseRun(await captureRun(limited))));
 
     expect(serialiseRun(await captureRun(unlimited))).not.toContain('serviceRate');
+    expect(JSON.parse(serialiseRun(await captureRun(limited))).version).toBe(10);
     expect(await limited.traceHash()).not.toBe(await unlimited.traceHash());
     expect(await replayed.traceHash()).toBe(await limited.traceHash());
     for (const lab of [unlimited, limited, replayed]) await lab.close();

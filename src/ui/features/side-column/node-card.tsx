@@ -1,4 +1,5 @@
 // Card for the selected node: status, stored keys and hints, and cut links.
+
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView, HintView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
@@ -18,6 +19,7 @@ import {
 } from '../../selectors/node-conditions';
 import { useUiStore } from '../../state/ui-store';
 import { nodeStatus } from '../../views/ring/scene/node-status';
+import { utilisationOf } from '../../views/ring/scene/utilisation';
 import { DetailCard, WrappedText } from './detail-card';
 
 const MAX_HINTS = 8;
@@ -44,6 +46,7 @@ export function NodeCard() {
         because: state.reason && <WrappedText text={state.reason} />,
         disk: state.full !== undefined && <WrappedText text={diskFullText(state.full)} />,
         data: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
+        load: utilisationOf(view, node)?.description,
         ...nonDefaultNodeFields(view, node),
         state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
         holds:

@@ -15,7 +15,14 @@ import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } fr
 type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
 
 /** Events that start no beat, so playback need not stop for them. Gossip starts beats only in its own view. */
-const QUIET_KINDS = ['MessageSent', 'MessageDelivered', 'LogAppended', 'ReadServed', 'AntiEntropyStarted'] as const;
+const QUIET_KINDS = [
+  'MessageSent',
+  'MessageDelivered',
+  'LogAppended',
+  'ReadServed',
+  'AntiEntropyStarted',
+  'UtilisationReported',
+] as const;
 const GOSSIP_KINDS = ['HeartbeatRaised', 'MembershipMerged'] as const;
 /** In a larger cluster, stopping after single events would slow playback too much. */
 const MAX_NODES_WITH_STOPS = 12;

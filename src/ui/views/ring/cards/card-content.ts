@@ -1,4 +1,5 @@
 // What a node's card says: its role, state and hints, and its values of the selected key.
+
 import type { NodeId } from '../../../../base/ids';
 import type { Settings } from '../../../../trace/events/event';
 import { type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
@@ -9,6 +10,7 @@ import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-condit
 import type { HintAnnotation } from '../scene/annotations';
 import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+import { utilisationOf } from '../scene/utilisation';
 
 export interface CardNote {
   readonly text: string;
@@ -88,6 +90,8 @@ export function cardValues(
   ];
 }
 
+const LOAD_TONES = { normal: 'plain', high: 'warn', overloaded: 'bad' } as const;
+
 /** Returns the notes in order of importance. `hidden` lists the parts that a lesson step hides. */
 export function cardNotes(
   view: ClusterView,
@@ -108,8 +112,10 @@ export function cardNotes(
   const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const remainder = ring.slotOf === undefined ? -1 : ring.tokens.findIndex((slot) => slot.node === node);
+  const utilisation = utilisationOf(view, node);
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && { text: isBrief ? label : text, tone: shown.state === 'live' ? 'warn' : 'bad' },
+    utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
     role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
     hint && hintNote(hint),
     remainder >= 0 &&

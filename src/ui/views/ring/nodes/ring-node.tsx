@@ -7,6 +7,7 @@ import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import type { NodeSize } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
 import type { NodeStatus } from '../scene/node-status';
+import { LOAD_COLOURS } from '../scene/utilisation';
 
 interface RingNodeProps extends Omit<NodeStatus, 'label' | 'text'> {
   readonly node: NodeId;
@@ -81,6 +82,7 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
         strokeWidth={live ? rim : 1.5}
         strokeDasharray={live ? ROLE_DASHES[props.role] : '4 3'}
       />
+      {props.utilisation > 0 && <FillLevel {...props} radius={radius - rim / 2} />}
       {live && pattern !== 'solid' && (
         <circle r={radius} fill="none" stroke={`url(#${props.patterns}${pattern})`} strokeWidth={rim} />
       )}
@@ -104,6 +106,22 @@ const ROLE_DASHES: Readonly<Record<NodeStatus['role'], string | undefined>> = {
   leaving: '2 5',
   'handing off': '2 5',
 };
+
+/** Fills the node from the bottom, as high as it is busy. */
+function FillLevel({ radius, utilisation, loadLevel }: Pick<RingNodeProps, 'radius' | 'utilisation' | 'loadLevel'>) {
+  const level = radius * (1 - 2 * utilisation);
+  const halfWidth = Math.sqrt(Math.max(0, radius ** 2 - level ** 2));
+  const arc = `A${radius} ${radius} 0 0 0`;
+
+  return (
+    <path
+      data-load={loadLevel}
+      d={`M${-halfWidth} ${level}${arc} 0 ${radius}${arc} ${halfWidth} ${level}Z`}
+      fill={LOAD_COLOURS[loadLevel]}
+      fillOpacity={loadLevel === 'overloaded' ? 0.55 : 0.25}
+    />
+  );
+}
 
 function PauseMark({ radius }: { readonly radius: number }) {
   const size = Math.max(5, radius * 0.24);

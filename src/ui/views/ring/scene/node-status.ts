@@ -1,4 +1,5 @@
 // A node's status, for its marks on the ring, its card and the lists: its actual state and what its peers believe.
+
 import type { NodeId } from '../../../../base/ids';
 import { isCut } from '../../../../trace/facts/faults';
 import type { ClusterView, NodeView } from '../../../../trace/views/views';
@@ -15,6 +16,7 @@ import {
   ringRole,
 } from '../../../selectors/node-conditions';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
+import { type LoadLevel, utilisationOf } from './utilisation';
 
 export interface NodeStatus {
   readonly state: NodeView['state'];
@@ -25,6 +27,9 @@ export interface NodeStatus {
   readonly needed: number;
   readonly paused: boolean;
   readonly role: RingRole;
+  /** The share of the last lab second that the node was busy; 0 without `serviceRate`. */
+  readonly utilisation: number;
+  readonly loadLevel: LoadLevel;
   /** The most important condition in a word or two. Undefined if the node runs normally. */
   readonly label: string | undefined;
   /** All conditions on one line, or else the key count. */
@@ -61,6 +66,7 @@ export function nodeStatus(
   ].flatMap((condition): Condition[] => (condition ? [condition] : []));
   const settings = shown === undefined ? [] : clockAndDiskLabels(shown);
   const pending = isLive ? 0 : hintsWaitingFor(view.hints, node).reduce((sum, { count }) => sum + count, 0);
+  const utilisation = utilisationOf(view, node);
   const texts = [
     ...conditions.map(([label, text = label]) => text),
     isLive && conditions.length === 0 && keyCountText(shown),
@@ -71,6 +77,7 @@ export function nodeStatus(
     isLive && `live, ${keyCountText(shown)}`,
     ...conditions.map(([label, text = label, description = text]) => description),
     ...settings,
+    utilisation?.description,
     ...peers.descriptions,
     shown?.hintsHeld && `holds ${countText(shown.hintsHeld, 'hint')}`,
     describePendingHints(view.hints, node),
@@ -80,6 +87,8 @@ export function nodeStatus(
     state: shown?.state ?? 'dead',
     paused: shown?.paused === true,
     role,
+    utilisation: utilisation?.share ?? 0,
+    loadLevel: utilisation?.level ?? 'normal',
     label: conditions[0]?.[0],
     text: texts.filter(Boolean).join(' · '),
     description: `${node}: ${descriptions.filter(Boolean).join('; ')}`,
