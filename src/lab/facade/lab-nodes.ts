@@ -92,9 +92,16 @@ export class LabNodes {
       const message = `This cluster has ${this.#present.size} nodes, and at most ${MAX_WORKER_NODES} can be Web Workers: remove one first, or use the in-process executor.`;
       throw new LabError('too-many-nodes', message);
     }
-    const others = [...this.#present.values()].filter((node) => node.id !== old);
+
+    // A removed node is still present until it has handed off its data, but it has no tokens any more.
+    const others = [...this.#present.values()].filter(({ id }) => id !== old && !view.ring.removed.has(id));
     const member = withTokens(this.#settings, others, nodeSettingsOf(parsed.data));
-    const error = tokenError(this.#settings, others, member);
+    // A replacement that has not joined yet shares its tokens with its predecessor, and can pass them on.
+    const error = tokenError(
+      this.#settings,
+      inherited !== undefined && rest.tokens === undefined ? [] : others,
+      member,
+    );
     if (error !== undefined) throw badNodeError(describeReason(error));
     return { member, seed: this.#chooseSeedNode(seed, old, view), replaces: old };
   }

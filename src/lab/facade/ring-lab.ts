@@ -55,6 +55,7 @@ import type { CallResult, ConductorPort, Feed } from '../conductor-client/conduc
 import { warnInConsole } from '../warnings/console';
 import {
   RingChangeWarnings,
+  ringWaitNote,
   Warnings,
   warnOnMergeProblems,
   warnOnUnknownEvent,
@@ -121,7 +122,7 @@ export class RingLab implements ObservableLab {
       warnInConsole(message);
       this.listeners.emit('warning', message);
     });
-    this.ringWarnings = new RingChangeWarnings(this.warnings);
+    this.ringWarnings = new RingChangeWarnings(this.warnings, () => this.trace.latest());
     this.loads = new Loads({
       settings,
       session: port.opening.value.session,
@@ -310,7 +311,7 @@ export class RingLab implements ObservableLab {
     if (left === false || left.length === 0) return;
     const more = left.length > MAX_LISTED ? `; and ${left.length - MAX_LISTED} more` : '';
     this.warnings.emit(
-      `whenIdle gave up after two minutes of lab time: ${left.slice(0, MAX_LISTED).join('; ')}${more}.`,
+      `whenIdle gave up after two minutes of lab time: ${left.slice(0, MAX_LISTED).join('; ')}${more}.${ringWaitNote(this.trace.latest())}`,
     );
   }
 

@@ -4,7 +4,9 @@ import { LabError } from '../../base/lab-error';
 import { didYouMean, suggestWord } from '../../base/text/did-you-mean';
 import { signatureWarning } from '../../base/text/merge-signature';
 import type { LabEvent, RingChange } from '../../trace/events/event';
-import { describeRingEvent } from '../../trace/text/ring-text';
+import { ringWaitCause } from '../../trace/facts/ring-wait';
+import { describeRingEvent, ringWaitCauseText } from '../../trace/text/ring-text';
+import type { ClusterView } from '../../trace/views/views';
 import type { LabListeners } from '../api/lab-api';
 import { warnInConsole } from './console';
 
@@ -53,11 +55,20 @@ export function warnOnMergeProblems(warnings: Warnings, source: string, events: 
 const changeKey = (change: RingChange): string =>
   `${change.kind === 'add' ? '' : change.node} ${change.kind === 'remove' ? '' : change.member.id}`;
 
+/** Returns a sentence to append to a warning, if a fault blocks a ring change. */
+export function ringWaitNote(view: ClusterView): string {
+  const cause = ringWaitCause(view);
+  return cause === undefined ? '' : ` The ring change is blocked because ${ringWaitCauseText(cause)}.`;
+}
+
 /** Warns when adding or removing a node is blocked. The API call has already returned, so it cannot report this. */
 export class RingChangeWarnings {
   readonly #begun = new Set<string>();
 
-  constructor(private readonly warnings: Warnings) {}
+  constructor(
+    private readonly warnings: Warnings,
+    private readonly latestView: () => ClusterView,
+  ) {}
 
   applyEvents(events: readonly LabEvent[]): void {
     for (const event of events) {
@@ -67,7 +78,7 @@ export class RingChangeWarnings {
       if (this.#begun.has(name)) continue; // the change has begun, so waiting for its data transfer is normal
       this.warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
-        `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.`,
+        `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.${ringWaitNote(this.latestView())}`,
       );
     }
   }

@@ -31,6 +31,7 @@ export const ringProjection: Projection<RingState> = {
     joining: [],
     leaving: [],
     waits: undefined,
+    wait: undefined,
     waitsSince: undefined,
     moves: undefined,
     followed: new Map(),
@@ -67,6 +68,7 @@ export const ringProjection: Projection<RingState> = {
         return;
       case 'RingChangeWaits':
         state.waits = event.reason;
+        state.wait = ringWaitOf(event);
         state.waitsSince ??= event.at;
         return;
       case 'RingChangeBegun': {
@@ -88,6 +90,9 @@ export const ringProjection: Projection<RingState> = {
     }
   },
 };
+
+export const ringWaitOf = ({ node, reasonData }: EventOf<'RingChangeWaits'>): RingState['wait'] =>
+  reasonData && { node: node as NodeId, reason: reasonData };
 
 const addedHostFromEvent = ({
   subject,
@@ -125,6 +130,7 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>, isCp:
     queue,
     members,
     waits: undefined,
+    wait: undefined,
     waitsSince: undefined,
   });
   state.joining = joiningNodes(state);

@@ -16,7 +16,7 @@ export class MembershipBeats {
   /** What has been narrated about each node since it was last seen up. */
   private readonly verdicts = new Map<NodeId, 'suspected' | 'down'>();
   private suspicion: { readonly by: NodeId; readonly of: NodeId; readonly at: number } | undefined;
-  private recoveredAt = Number.NEGATIVE_INFINITY;
+  private recovery = { at: Number.NEGATIVE_INFINITY, wasDown: false };
   private gossip: { readonly from: NodeId; readonly heartbeat: number; readonly at: number; to?: NodeId } | undefined;
 
   constructor(
@@ -78,8 +78,7 @@ export class MembershipBeats {
           );
           return;
         }
-        if (!this.verdicts.delete(event.of) || at - this.recoveredAt < EPISODE_US) return;
-        this.recoveredAt = at;
+        if (!this.recordRecovery(event.of, at)) return;
         say(
           'seen-up',
           'success',
@@ -90,6 +89,16 @@ export class MembershipBeats {
       default:
         this.sampleGossip(event);
     }
+  }
+
+  /** Returns whether to narrate the recovery. The end of a mere suspicion does not hide that of a `down` verdict. */
+  private recordRecovery(node: NodeId, at: number): boolean {
+    const wasDown = this.verdicts.get(node) === 'down';
+    if (!this.verdicts.delete(node)) return false;
+
+    const isRepeat = at - this.recovery.at < EPISODE_US && (this.recovery.wasDown || !wasDown);
+    if (!isRepeat) this.recovery = { at, wasDown };
+    return !isRepeat;
   }
 
   private sampleGossip(event: NodeEvent): void {

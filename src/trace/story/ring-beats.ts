@@ -1,9 +1,12 @@
 // Beats for ring changes: the request, the keys on their way, and one total at the end.
-import { type NodeId, usFromMs } from '../../base/ids';
 
+import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
+import { ringWaitCause } from '../facts/ring-wait';
+import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
+import { ringWaitCauseText } from '../text/ring-text';
 import { countText, percentText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
@@ -12,6 +15,8 @@ import { agree, nodesText, shortReason } from './wording';
 
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
 const MAX_COUNTED_KEYS = 200_000;
+
+type Wait = NodeEvent<'RingChangeWaits'> & { readonly index: number };
 
 interface Progress {
   readonly change: RingChange;
@@ -34,11 +39,11 @@ export class RingBeats {
   /** The nodes that leave without handing off all their data. */
   private readonly leftBehind = new Set<NodeId>();
 
-  /** The reasons for waiting that have been narrated for the current change. */
+  /** The reasons for waiting, and their causes, that have been narrated for the current change. */
   private readonly waits = new Set<string>();
 
   /** A healthy change may also wait, so a wait is narrated only if it outlasts a gossip interval. */
-  private newWait: (NodeEvent<'RingChangeWaits'> & { readonly index: number }) | undefined;
+  private newWait: Wait | undefined;
 
   constructor(
     private readonly list: BeatList,
@@ -168,15 +173,36 @@ export class RingBeats {
     const isOver = kind === 'RingChangeRefused' || (kind === 'RingAdopted' && node === wait.node);
     if (!isOver && at - wait.at <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
     this.newWait = undefined;
+    if (isOver || !this.isChanging) return;
+
+    this.sayReason(wait);
+    this.sayCause(wait);
+  }
+
+  private sayReason(wait: Wait): void {
     const reason = wait.reasonData?.code ?? wait.reason;
-    if (isOver || !this.isChanging || this.waits.has(reason)) return;
+    if (this.waits.has(reason)) return;
     this.waits.add(reason);
+
     const why = shortReason(wait.reason);
     const reasons = [why, why.replace(/, (and|which) .*/, '')].map((each) => `The ring change waits: ${each}.`);
     const text = [...reasons, `The ring change waits at ${wait.node}.`];
     this.list.add({ kind: 'ring-change-waits', topic: 'ring', text, tone: 'waiting', nodes: [wait.node] }, [
       wait.index,
     ]);
+  }
+
+  private sayCause(wait: Wait): void {
+    const cause = ringWaitCause(this.facts.view, ringWaitOf(wait));
+    if (cause === undefined) return;
+
+    const faults = ringWaitCauseText(cause);
+    if (this.waits.has(faults)) return;
+    this.waits.add(faults);
+
+    const text = [`The ring change is blocked because ${faults}.`, `Blocked: ${faults}.`];
+    const nodes = [...new Set([...cause.down, ...cause.paused, ...cause.cut.flat()])];
+    this.list.add({ kind: 'ring-change-blocked', topic: 'ring', text, tone: 'waiting', nodes }, [wait.index]);
   }
 
   private begin({ node, change, gains, ownedShare }: NodeEvent<'RingChangeBegun'>): void {

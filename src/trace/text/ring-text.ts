@@ -1,7 +1,10 @@
 // Describes ring change and range transfer events.
+
 import { assertUnreachable } from '../../base/assert';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { RingEvent } from '../../protocol/membership/ring-events';
 import type { LabEvent, RingChange } from '../events/event';
+import type { RingWaitCause } from '../facts/ring-wait';
 import { sourceText } from './shared-text';
 import { countText, percentText } from './units';
 
@@ -66,3 +69,19 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
 
 const keysAndBytesText = ({ keys, bytes }: { readonly keys: number; readonly bytes: number }): string =>
   `${countText(keys, 'key')}, ${countText(bytes, 'byte')}`;
+
+const MAX_NAMED = 4;
+
+/** Describes the faults behind a waiting ring change: `n4 is down and the link n1–n6 is cut`. */
+export function ringWaitCauseText({ down, paused, cut }: RingWaitCause): string {
+  const clause = (names: readonly string[], state: string): string[] => {
+    if (names.length === 0) return [];
+
+    const listed = names.length > MAX_NAMED ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
+    return [`${joinWithAnd(listed)} ${names.length === 1 ? 'is' : 'are'} ${state}`];
+  };
+
+  const links = cut.map((link) => link.join('–'));
+  const cuts = clause(links, 'cut').map((text) => `the ${cut.length === 1 ? 'link' : 'links'} ${text}`);
+  return joinWithAnd([...clause(down, 'down'), ...clause(paused, 'paused'), ...cuts]);
+}

@@ -1,5 +1,7 @@
 // View types for the ring, ring changes and range transfers.
+
 import type { LabTime, NodeId } from '../../base/ids';
+import type { Reason } from '../../base/reasons';
 import type { RingChange } from '../../protocol/ring/configuration';
 import type { NodeSettings } from '../../protocol/settings';
 
@@ -29,6 +31,8 @@ export interface RingView {
   readonly leaving: readonly NodeId[];
   /** Why the current or next ring change is blocked. */
   readonly waits: string | undefined;
+  /** The same reason as data, with the node that reported it. */
+  readonly wait: { readonly node: NodeId; readonly reason: Reason } | undefined;
   /** When this ring version first had to wait. A healthy change may also wait, but for less than one gossip interval. */
   readonly waitsSince: LabTime | undefined;
   /** Data movement caused by the most recently started ring change (rule 5). */

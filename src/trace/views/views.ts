@@ -54,7 +54,10 @@ export interface ClusterView {
 }
 
 /** The views from which src/trace/facts derives everything. A ClusterView is one. */
-export type FactView = Pick<ClusterView, 'cluster' | 'nodes' | 'links' | 'requests' | 'versions' | 'hints' | 'ring'>;
+export type FactView = Pick<
+  ClusterView,
+  'cluster' | 'nodes' | 'links' | 'requests' | 'versions' | 'hints' | 'ring' | 'transfers'
+>;
 
 export type ViewName = keyof ClusterView;
 

@@ -93,7 +93,7 @@ export class LoadBalancer {
     const own = pickAt(preferred, uniformFraction(random)) as NodeId;
     const secondChoice = uniformFraction(random);
 
-    const isRunning = (node: NodeId) => roster.isLive(node) && !roster.isPaused(node);
+    const isRunning = (node: NodeId) => roster.isLive(node) && !roster.isPaused(node) && ring.acceptsRequests(node);
     const pickRunning = (nodes: readonly NodeId[]) => pickAt(nodes.filter(isRunning), secondChoice);
     const node = isRunning(own) ? own : (pickRunning(preferred) ?? pickRunning(members));
 

@@ -190,7 +190,10 @@ export class RequestRouter {
     const { ring } = this.#ring;
     const preference = ring.preference(ring.tokenOf(key), this.#settings.n);
     const isLiveAndUnpaused = (node: NodeId): boolean => this.#roster.isLive(node) && !this.#roster.isPaused(node);
-    return preference.find(isLiveAndUnpaused) ?? ring.nodes.find(isLiveAndUnpaused);
+    const isAvailable = (node: NodeId): boolean => isLiveAndUnpaused(node) && this.#ring.acceptsRequests(node);
+
+    // If only abandoned nodes run, one of them gives the client the reason.
+    return preference.find(isAvailable) ?? ring.nodes.find(isAvailable) ?? ring.nodes.find(isLiveAndUnpaused);
   }
 
   #traceReceived(request: ClientRequest, at: LabTime): void {

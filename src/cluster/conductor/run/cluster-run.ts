@@ -84,7 +84,7 @@ export class ClusterRun {
     return hasPendingWork(this.#state);
   }
 
-  /** Whether no work is pending and no stored hint can be delivered. */
+  /** Whether no work is pending, no stored hint can be delivered and no removed node can hand off its data. */
   get idle(): boolean {
     return isIdle(this.#state);
   }

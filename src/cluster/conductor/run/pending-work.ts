@@ -1,5 +1,7 @@
 // Determines whether a run is idle. Gossip is not work, because it never ends. Undeliverable hints are not work either.
+
 import type { NodeId } from '../../../base/ids';
+import { leavingNodeOf } from '../../../protocol/ring/configuration';
 import type { HintCount } from '../state/held-hints';
 import type { ClusterState } from './cluster-state';
 
@@ -8,7 +10,9 @@ export const hasPendingWork = ({ router, inFlight, roster, restarts, loads }: Cl
   !loads.isEmpty || router.openCount > 0 || inFlight.work > 0 || roster.busy || restarts.length > 0;
 
 export const isIdle = (state: ClusterState): boolean =>
-  !hasPendingWork(state) && !state.hints.counts().some((hint) => isDeliverable(state, hint));
+  !hasPendingWork(state) &&
+  !state.hints.counts().some((hint) => isDeliverable(state, hint)) &&
+  nodesHandingOff(state).length === 0;
 
 // True if the only remaining work is Merkle root comparison. On slow links, the periodic anti-entropy rounds of
 // different nodes can overlap forever although they repair nothing, so this is not reported as pending work.
@@ -18,6 +22,7 @@ function isOnlyComparingRoots(state: ClusterState): boolean {
     loads.isEmpty &&
     router.openCount + restarts.length === 0 &&
     inFlight.hasOnlyMerkleWork &&
+    nodesHandingOff(state).length === 0 &&
     roster.records.every((record) => !record.busy || (record.isOnlyComparingRoots && !record.paused)) &&
     !hints.counts().some((hint) => isDeliverable(state, hint))
   );
@@ -43,21 +48,26 @@ export function describePendingWork(state: ClusterState): readonly string[] {
     ...roster.records
       .filter(({ busy }) => busy)
       .map(({ node, paused }) => `${node} has pending work${paused ? ' and is paused' : ''}`),
+    ...nodesHandingOff(state).map((node) => `${node} is removed, but has not handed off its data`),
     ...restarts.map(({ record }) => `${record.node} is about to restart`),
     ...(inFlight.work > 0 ? [`${inFlight.work} messages are in flight`] : []),
   ];
 }
 
-/**
- * True if the hint's holder and owner are both running and connected in both directions. Gossip will then mark the
- * owner as up, and the hint will be delivered.
- */
-function isDeliverable({ roster, links }: ClusterState, { holder, owner }: HintCount): boolean {
+/** If the holder and the owner are connected, gossip will mark the owner as up, and the hint will be delivered. */
+const isDeliverable = (state: ClusterState, { holder, owner }: HintCount): boolean =>
+  areConnected(state, holder, owner);
+
+/** The removed nodes that can reach a member. Each has a handoff ahead, even if it has yet to learn of its removal. */
+function nodesHandingOff(state: ClusterState): readonly NodeId[] {
+  const { known, ring } = state.ring;
+  return (known?.changes ?? [])
+    .flatMap((change) => leavingNodeOf(change) ?? [])
+    .filter((node) => ring.nodes.some((member) => areConnected(state, node, member)));
+}
+
+/** True if both nodes are running and connected in both directions. */
+function areConnected({ roster, links }: ClusterState, a: NodeId, b: NodeId): boolean {
   const isLiveAndUnpaused = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
-  return (
-    isLiveAndUnpaused(holder) &&
-    isLiveAndUnpaused(owner) &&
-    links.canDeliver(holder, owner) &&
-    links.canDeliver(owner, holder)
-  );
+  return isLiveAndUnpaused(a) && isLiveAndUnpaused(b) && links.canDeliver(a, b) && links.canDeliver(b, a);
 }

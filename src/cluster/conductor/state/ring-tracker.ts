@@ -172,6 +172,12 @@ export class RingTracker {
     return this.#ring;
   }
 
+  /** False for a node that rejects every request: one that is removed or, in `cp`, abandoned (rule 33). */
+  acceptsRequests(node: NodeId): boolean {
+    return !this.isRemovedFromRing(node) && !(this.#settings.consistency === 'cp' && this.isAbandoned(node));
+  }
+
+  /** True once the newest ring has completed the node's removal or replacement, whether or not the node knows. */
   isRemovedFromRing(node: NodeId): boolean {
     return this.#newest.changes.some((change) => leavingNodeOf(change) === node);
   }
