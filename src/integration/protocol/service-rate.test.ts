@@ -41,6 +41,18 @@ describe('throughput (rule 47)', { tags: 'long' }, () => {
     expect(overloaded).toBeLessThan(1.15 * ideal);
   });
 
+  it.each([1, 1000])('is shared between puts and gets on %i keys', async (keys) => {
+    const lab = await create({ nodes: 8, serviceRate: 10 }, { seed: 1 });
+    await lab.load({ perSecond: keys === 1 ? 20 : 45, reads: 0.5, keys, durationMs: 12_000, trace: 'all' });
+
+    for (const op of ['get', 'put']) {
+      const responses = eventsOf(lab, 'RequestAnswered').filter((response) => response.op === op);
+      const served = responses.filter(({ outcome }) => outcome === 'ok');
+      expect(served.length / responses.length, op).toBeGreaterThan(0.2);
+    }
+    await lab.close();
+  });
+
   it('grows with capacity', async () => {
     const nodes = ['a', 'b', 'c'].map((id) => ({ id, capacity: 3 }));
     expect((await throughput({ nodes }, 6 * RATE)) / RATE).toBeCloseTo(3, 0);
@@ -88,7 +100,7 @@ describe('an overloaded node (rule 47)', () => {
     expect(eventsOf(lab, 'RequestAnswered').filter(({ reasonData }) => isOverload(reasonData))).toHaveLength(
       failed.length,
     );
-    expect(eventsOf(lab, 'ReplicaAnswered')).toHaveLength(3 * 6); // waits of 0 to 500 ms
+    expect(eventsOf(lab, 'ReplicaAnswered')).toHaveLength(3 * 5); // waits of 0 to 400 ms
     expect(eventsOf(lab, 'ReplicaTimedOut')).toEqual([]);
     expect(eventsOf(lab, 'ReplicaRefused').flatMap(({ replacement }) => replacement ?? [])).toEqual([]);
     expect(violationsOf(lab)).toEqual([]);

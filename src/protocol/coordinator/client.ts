@@ -12,6 +12,7 @@ import { isStrict } from '../quorum-kind';
 import { quorumField, quorumSizeFor, type RequestQuorum, resolveQuorum } from '../quorum-levels';
 import { isAwaitingRebuild } from '../repair/amnesia';
 import type { RequestPlan } from '../ring/preference';
+import { shedLoad } from '../service/service-queue';
 import { summarise } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
 import type { ClientWrite } from './client-write';
@@ -42,7 +43,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
       ...(all ? { all } : {}),
       ...given,
     });
-  const overload = overloadReason(core);
+  const overload = overloadReason(core) ?? shedLoad(core, 'Client');
   if (overload !== undefined) {
     rejectRequest(core, rejected, 0, overload);
     return;

@@ -14,6 +14,7 @@ import { isHealthy } from '../membership/health';
 import type { ClientReply } from '../outputs';
 import { isSloppy } from '../quorum-kind';
 import { quorumSizeFor } from '../quorum-levels';
+import { shedLoad } from '../service/service-queue';
 import { emptyReply, responseEvent } from './client-response';
 import type { ClientWrite } from './client-write';
 import { homeReplicaOfTarget } from './coordinated-request';
@@ -89,7 +90,7 @@ export function onCoordinateWrite(
     origin: from,
     stampBy,
   };
-  const overload = overloadReason(core);
+  const overload = overloadReason(core) ?? shedLoad(core, 'CoordinateWrite');
   if (overload !== undefined) rejectRequest(core, clientWrite, 0, overload);
   else coordinateWrite(core, clientWrite, planRequest(core, key));
 }

@@ -10,7 +10,7 @@ import { purgeRecordOf } from '../repair/purged-keys';
 import { repairReplicas } from '../repair/read-repair';
 import { readReplicaAndHints } from '../replica/replica';
 import { countReachable, newOwnerTargets, type RequestPlan } from '../ring/preference';
-import { serveInTurn, shedNewRequest } from '../service/service-queue';
+import { serveInTurn } from '../service/service-queue';
 import { type CoordinatedRequest, isWaiting } from './coordinated-request';
 import { unreachableQuorumReason } from './plan';
 import {
@@ -24,7 +24,7 @@ import {
   sendToReplica,
 } from './quorum';
 import { beginLearnPhase, writeBack } from './register';
-import { type RejectedRequest, rejectRequest, rejectUnavailable } from './rejection';
+import { type RejectedRequest, rejectUnavailable } from './rejection';
 
 export function coordinateRead(
   core: Core,
@@ -38,12 +38,6 @@ export function coordinateRead(
   const unreachable = unreachableQuorumReason(core, plan, quorum);
   if (unreachable !== undefined || countReachable(plan) < needed) {
     rejectUnavailable(core, rejected, needed, plan, unreachable);
-    return;
-  }
-
-  const overload = shedNewRequest(core);
-  if (overload !== undefined) {
-    rejectRequest(core, rejected, needed, overload);
     return;
   }
 

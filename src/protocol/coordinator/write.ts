@@ -15,7 +15,7 @@ import { createAfterPurge } from '../repair/purge-record';
 import { purgeRecordOf } from '../repair/purged-keys';
 import { versionText } from '../ring/configuration';
 import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '../ring/preference';
-import { serveInTurn, shedNewRequest } from '../service/service-queue';
+import { serveInTurn } from '../service/service-queue';
 import { summarise } from '../value';
 import { mergeClocks } from '../versions/clock';
 import type { VersionCreation, VersionSet } from '../versions/version-set';
@@ -76,12 +76,6 @@ export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: Requ
   const unreachable = unreachableQuorumReason(core, chosen, quorum);
   if (unreachable !== undefined || countReachable(chosen) < needed) {
     rejectUnavailable(core, clientWrite, needed, plan, unreachable);
-    return;
-  }
-
-  const overload = shedNewRequest(core);
-  if (overload !== undefined) {
-    rejectRequest(core, clientWrite, needed, overload);
     return;
   }
 

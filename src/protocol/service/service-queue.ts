@@ -9,8 +9,11 @@ import { maxRoundTripMs } from '../settings';
 import { maxQueueWaitUs, type ServiceTally } from './service-state';
 
 const SECOND_US = 1_000_000;
-/** New requests may fill this share of the queue. The rest is for requests that other nodes have already worked on. */
-const ADMISSION_SHARE = 0.6;
+/**
+ * The share of the queue that each kind of work may fill. The further a request has come, the more a rejection wastes.
+ * A forwarded write ranks with a replica read, so that neither puts nor gets starve.
+ */
+const QUEUE_SHARES = { Client: 0.6, CoordinateWrite: 0.85, ReadReplica: 0.85, ReplicatePut: 1 };
 /** The share of a busy node's time that transfer batches may take ahead of the queue. */
 const TRANSFER_SHARE = 0.25;
 
@@ -18,10 +21,10 @@ const isUnlimited = ({ settings }: Core): boolean => settings.serviceRate === nu
 
 const queueWaitUs = ({ service, now }: Core): number => Math.max(0, Math.ceil(service.freeAt - now));
 
-/** Decides whether this node is too busy to coordinate a new request. If so, counts the rejection and returns why. */
-export function shedNewRequest(core: Core): Reason | undefined {
+/** Decides whether this node is too busy for this kind of work. If so, counts the rejection and returns why. */
+export function shedLoad(core: Core, kind: keyof typeof QUEUE_SHARES): Reason | undefined {
   const waitUs = queueWaitUs(core);
-  if (waitUs <= ADMISSION_SHARE * maxQueueWaitUs(core.settings)) return undefined;
+  if (waitUs <= QUEUE_SHARES[kind] * maxQueueWaitUs(core.settings)) return undefined;
 
   currentTally(core).rejected++;
   return reasonFor('coordinator-overloaded', core.self, Math.ceil(waitUs / 1000));
@@ -49,8 +52,7 @@ export function serveReplicaRequest(
 ): void {
   const { settings } = core;
   const waitUs = queueWaitUs(core);
-  if (waitUs > maxQueueWaitUs(settings)) {
-    currentTally(core).rejected++;
+  if (shedLoad(core, kind) !== undefined) {
     send(core, from, { kind: 'RejectOverloaded', request, isRead: kind === 'ReadReplica' });
     return;
   }

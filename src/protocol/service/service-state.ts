@@ -34,7 +34,7 @@ export const newServiceQueue = (): ServiceQueue => ({
 });
 
 /** The longest wait as a share of the request timeout. A write queues twice in a row, and three times in `cp`. */
-const MAX_WAIT_SHARE = { ap: 0.55, ca: 0.55, cp: 0.35 };
+const MAX_WAIT_SHARE = { ap: 0.52, ca: 0.52, cp: 0.35 };
 
 /** The longest that a replica lets an operation wait. */
 export const maxQueueWaitUs = ({ serviceRate, consistency, requestTimeoutMs }: Settings): number =>
@@ -46,7 +46,7 @@ export interface ServiceReport {
   readonly utilisation: number;
   /** Replica reads, replica writes and transfer batches. */
   readonly accepted: number;
-  /** Replica reads, replica writes and requests that the node did not coordinate. */
+  /** Client requests, forwarded writes, replica reads and replica writes. */
   readonly rejected: number;
   /** How long an operation would wait at the end of the interval. */
   readonly waitUs: number;
