@@ -69,12 +69,24 @@ export class RequestModel {
     const contacted: NodeId[] = [];
     let next = this.firstCoordinator(via, walk);
     while (next !== undefined && contacted.length * replicaTimeoutMs <= requestTimeoutMs) {
-      if (this.areConnected(via, next)) return this.predictWrite(next, walk);
+      if (this.areConnected(via, next)) return this.predictForwardedWrite(via, next, walk, contacted.length);
       if (!mayForward) return noCoordinator;
       contacted.push(next);
       next = candidates.find((node) => !contacted.includes(node) && this.isSeenAsUp(via, node));
     }
-    return noCoordinator;
+
+    const takesOver = next !== undefined && this.sloppy && contacted.length > this.n;
+    return takesOver ? this.predictWrite(via, walk, 0) : noCoordinator;
+  }
+
+  /** If time runs out on a fallback coordinator, the entry node takes over with a new request timeout (rule 7). */
+  private predictForwardedWrite(via: NodeId, coordinator: NodeId, walk: readonly NodeId[], retries: number) {
+    const spentMs = coordinator === via ? 0 : retries * this.settings.replicaTimeoutMs;
+    const outcome = this.predictWrite(coordinator, walk, spentMs);
+    if (outcome.ok || retries < this.n) return outcome;
+
+    const lacksOnlyTime = this.predictWrite(coordinator, walk, 0).ok;
+    return lacksOnlyTime ? this.predictWrite(via, walk, 0) : outcome;
   }
 
   private firstCoordinator(via: NodeId, walk: readonly NodeId[]): NodeId | undefined {
@@ -88,7 +100,7 @@ export class RequestModel {
     )?.node;
   }
 
-  private predictWrite(coordinator: NodeId, walk: readonly NodeId[]): PredictedOutcome {
+  private predictWrite(coordinator: NodeId, walk: readonly NodeId[], spentMs: number): PredictedOutcome {
     const { w } = this.settings;
     const plan = this.planTargetsAt(coordinator, walk);
     const own = plan.targets.find(({ node }) => node === coordinator) ?? {
@@ -98,7 +110,7 @@ export class RequestModel {
     if (isStrict(this.settings) && own.standsInFor !== undefined)
       return { ok: false, coordinator, needed: w, copies: [] };
     const targets = [own, ...plan.targets.filter(({ node }) => node !== coordinator)];
-    return this.contactReplicas(coordinator, walk, targets, countReachable({ ...plan, targets }), w);
+    return this.contactReplicas(coordinator, walk, targets, countReachable({ ...plan, targets }), w, spentMs);
   }
 
   /** Contacts the targets and, after each timeout, the next fallbacks. */
@@ -108,6 +120,7 @@ export class RequestModel {
     targets: readonly Target[],
     reached: number,
     needed: number,
+    spentMs = 0,
   ): PredictedOutcome {
     if (reached < needed)
       return { ok: false, coordinator, needed, copies: onePerHomeReplica(targets, walk.slice(0, this.n)) };
@@ -119,8 +132,10 @@ export class RequestModel {
     for (let round = 1; waiting.length > 0; round++) {
       const silent = waiting.filter(({ node }) => !this.areConnected(coordinator, node));
       answered.push(...waiting.filter((target) => !silent.includes(target)));
-      if (round * replicaTimeoutMs >= requestTimeoutMs) break;
+      if (spentMs + round * replicaTimeoutMs >= requestTimeoutMs) break;
       waiting = silent.flatMap(({ node, standsInFor = node }) => {
+        if (answered.some((one) => (one.standsInFor ?? one.node) === standsInFor)) return [];
+
         const instead = fallbacks.find((each) => !contacted.has(each) && this.inSameDc(each, standsInFor));
         if (instead === undefined) return [];
         contacted.add(instead);

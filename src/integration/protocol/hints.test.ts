@@ -67,16 +67,16 @@ describe('when a fallback has reached the hint limit (rule 26)', () => {
     await lab.close();
   });
 
-  it('it rejects a write that it would have to coordinate, and stores nothing', async () => {
+  it('a write that every possible coordinator rejects stores nothing', async () => {
     const lab = await create({ ...CONFIG, w: 1, r: 1 }, { seed: 1 });
-    const [first, second, third, fourth] = extendedPreferenceList(lab, 'key 0');
+    const [first, second, third, fourth, fifth] = extendedPreferenceList(lab, 'key 0');
     const [one = '', two = ''] = keysWithSameReplicas(lab, 2);
     await lab.partition([[first, second, third]]);
     await lab.runFor(12_000);
     expect((await lab.put(one, 'v', { via: fourth })).outcome).toBe('ok');
     const put = await lab.put(two, 'v', { via: fourth });
     expect(put.outcome).toBe('failed');
-    expect(put.reason).toContain(`${fourth} would have to keep a hint for`);
+    expect(put.reason).toContain(`${fifth} would have to keep a hint for`);
     expect(lab.events({ kind: 'VersionMinted' })).toHaveLength(1);
     await lab.close();
   });

@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { checkRun, failedVerdicts } from '../../checks/check-registry';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { ringOf } from '../../lab/settings/ring-queries';
+import type { SettingsInput } from '../../protocol/settings';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 
 /** Returns a message for each violation of the guarantees that the settings provide. */
@@ -27,3 +28,10 @@ export const eventsOf = <Kind extends LabEvent['kind']>(lab: ObservableLab, kind
   lab.events({ kind }).filter((event): event is EventOf<Kind> => event.kind === kind && event.at >= from);
 
 export const membersOf = (lab: ObservableLab): NodeId[] => lab.view('ring').members.map(({ id }) => id);
+
+/** Settings in which the extended preference list of the key `k` is n1, n2, n3 and so on. */
+export const orderedRing = (size: number): SettingsInput => ({
+  nodes: Array.from({ length: size }, (_, i) => ({ id: `n${i + 1}`, tokens: [10 * (i + 1)] })),
+  tokenRange: [0, 999],
+  keyTokens: { k: 5 },
+});

@@ -16,6 +16,8 @@ export interface ClientWrite {
   readonly mayBeAt: readonly NodeId[];
   /** The node that forwarded the write; undefined if the client contacted this node. */
   readonly origin: NodeId | undefined;
+  /** Set on the entry node. Forwards a write whose hint it cannot store; returns false if no coordinator is left. */
+  readonly forwardInstead?: () => boolean;
   /** See `CoordinateWrite.stampBy`. */
   readonly stampBy?: number | undefined;
 }

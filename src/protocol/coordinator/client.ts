@@ -16,12 +16,11 @@ import { shedLoad } from '../service/service-queue';
 import { summarise } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
 import type { ClientWrite } from './client-write';
-import { forwardWrite } from './forward';
+import { routeWrite } from './forward';
 import { mayCoordinate, planReadAll, planRequest, unreachableQuorumReason } from './plan';
 import { coordinateRead } from './read';
 import { rejectRequest, rejectUnavailable } from './rejection';
 import { overloadReason } from './request-limit';
-import { coordinateWrite } from './write';
 
 export function onClientRequest(core: Core, request: ClientRequest): void {
   const { key, op } = request;
@@ -77,8 +76,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
       plan,
       noCoordinatorReason(core, plan, quorum),
     );
-  else if (coordinator === core.self) coordinateWrite(core, clientWrite, plan);
-  else forwardWrite(core, clientWrite, coordinator);
+  else routeWrite(core, clientWrite, coordinator, plan);
 }
 
 /**

@@ -14,6 +14,8 @@ import { isHealthy } from '../membership/health';
 import type { ClientReply } from '../outputs';
 import { isSloppy } from '../quorum-kind';
 import { quorumSizeFor } from '../quorum-levels';
+import { isAwaitingRebuild } from '../repair/amnesia';
+import type { RequestPlan } from '../ring/preference';
 import { shedLoad } from '../service/service-queue';
 import { emptyReply, responseEvent } from './client-response';
 import type { ClientWrite } from './client-write';
@@ -35,15 +37,43 @@ const mayReforwardIfSilent = ({ settings }: Core): boolean =>
 
 const isLastWriteWins = ({ settings }: Core): boolean => settings.conflicts === 'last-write-wins';
 
-export function forwardWrite(core: Core, clientWrite: ClientWrite, to: NodeId): void {
-  const write: ForwardedWrite = {
-    clientWrite,
-    forwardedTo: [],
-    rejectedBy: [],
-    forwardedAt: core.now,
-    accepted: false,
-    response: undefined,
+const newForwardedWrite = (core: Core, clientWrite: ClientWrite): ForwardedWrite => ({
+  clientWrite,
+  forwardedTo: [],
+  rejectedBy: [],
+  fullDisks: [],
+  forwardedAt: core.now,
+  accepted: false,
+  response: undefined,
+});
+
+/** Starts a client's write on the chosen coordinator, which may be this node. */
+export function routeWrite(core: Core, clientWrite: ClientWrite, coordinator: NodeId, plan: RequestPlan): void {
+  if (coordinator === core.self && plan.preference.includes(core.self) && !isDiskFull(core)) {
+    coordinateWrite(core, clientWrite, plan);
+    return;
+  }
+
+  // A node with a full disk is chosen if the plan offers no other coordinator, but a further fallback may be one.
+  const write = newForwardedWrite(core, clientWrite);
+  const needsAnother = coordinator === core.self && isDiskFull(core) && mayReforwardIfSilent(core);
+  const to = needsAnother ? nextCoordinator(core, write) : coordinator;
+
+  if (to === undefined || to === core.self) coordinateHere(core, write, plan);
+  else beginForwarding(core, write, to);
+}
+
+function coordinateHere(core: Core, write: ForwardedWrite, plan: RequestPlan): void {
+  const forwardInstead = (): boolean => {
+    write.forwardedTo.push(core.self);
+    return tryNextCoordinator(core, write, core.self, 'coordinator-hint-limit');
   };
+
+  coordinateWrite(core, { ...write.clientWrite, mayBeAt: nodesThatMayHaveStored(write), forwardInstead }, plan);
+}
+
+function beginForwarding(core: Core, write: ForwardedWrite, to: NodeId): void {
+  const { clientWrite } = write;
   core.forwarded.set(clientWrite.request, write);
   setTimer(core, usFromMs(core.settings.requestTimeoutMs + core.settings.replicaTimeoutMs), {
     kind: 'RequestTimeout',
@@ -56,6 +86,7 @@ function forwardTo(core: Core, write: ForwardedWrite, to: NodeId): void {
   const { request, key, value, context, quorum } = write.clientWrite;
   write.forwardedTo.push(to);
   write.forwardedAt = core.now;
+  write.accepted = false;
   trace(core, { kind: 'RequestForwarded', request, key, to });
   const timeoutUs = usFromMs(core.settings.replicaTimeoutMs);
   const stampBy = isLastWriteWins(core) && mayReforwardIfSilent(core) ? core.now + timeoutUs : undefined;
@@ -123,12 +154,10 @@ function nextCoordinator(
   core: Core,
   { clientWrite: { key, quorum }, forwardedTo }: ForwardedWrite,
 ): NodeId | undefined {
-  const isSelfWithFullDisk = (node: NodeId): boolean => node === core.self && isDiskFull(core);
+  const isSelfAndUnable = (node: NodeId): boolean =>
+    node === core.self && (isDiskFull(core) || isAwaitingRebuild(core));
   const isCandidate = (node: NodeId): boolean =>
-    !forwardedTo.includes(node) &&
-    isHealthy(core, node) &&
-    !isSelfWithFullDisk(node) &&
-    mayCoordinate(core, node, quorum);
+    !forwardedTo.includes(node) && isHealthy(core, node) && !isSelfAndUnable(node) && mayCoordinate(core, node, quorum);
   const walk = core.ring.walk(core.ring.tokenOf(key));
   const homeReplicas = walk.slice(0, core.settings.n);
   const local = homeReplicas.find((node) => isInLocalDatacenter(core, node) && isCandidate(node));
@@ -140,7 +169,7 @@ function reforward(core: Core, write: ForwardedWrite, to: NodeId): void {
     const { request, key } = write.clientWrite;
     probe('coordinated-after-forward-failed');
     core.forwarded.delete(request);
-    coordinateWrite(core, { ...write.clientWrite, mayBeAt: nodesThatMayHaveStored(write) }, planRequest(core, key));
+    coordinateHere(core, write, planRequest(core, key));
     return;
   }
   probe('forward-retried');
@@ -157,6 +186,7 @@ const nodesThatMayHaveStored = ({ forwardedTo, rejectedBy }: ForwardedWrite): re
 export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeId): void {
   if (write.response !== undefined || write.forwardedTo.at(-1) !== from || write.rejectedBy.includes(from)) return;
   write.rejectedBy.push(from);
+  write.fullDisks.push(from);
   const { request } = write.clientWrite;
   const { consistency, replication } = core.settings;
   const mayBeAt = nodesThatMayHaveStored(write);
@@ -170,12 +200,33 @@ export function onForwardRejected(core: Core, write: ForwardedWrite, from: NodeI
     return;
   }
   probe('all-disks-full');
-  const because = reasonFor('coordinators-disk-full', [...write.rejectedBy]);
+  const because = reasonFor('coordinators-disk-full', [...write.fullDisks]);
   respondToClient(
     core,
     write,
     emptyReply(request, from, markUnknownIfMaybeStored({ outcome: 'failed', reason: because }, mayBeAt)),
   );
+}
+
+/**
+ * Tries another coordinator if the current one rejected the write for a reason that concerns only itself. It stored
+ * nothing, so this is safe in `cp` too. Returns false if the rejection is final.
+ */
+function tryNextCoordinator(core: Core, write: ForwardedWrite, replica: NodeId, code: string | undefined): boolean {
+  if (code !== 'coordinator-hint-limit' && code !== 'coordinator-rebuilding') return false;
+  if (write.response !== undefined || core.settings.replication !== 'peer-to-peer') return false;
+
+  const replacement = nextCoordinator(core, write);
+  if (replacement === undefined) return false;
+
+  const { request } = write.clientWrite;
+  if (code === 'coordinator-rebuilding') trace(core, { kind: 'ReadRefused', request, replica });
+  else trace(core, { kind: 'ReplicaRefused', request, replica, because: 'no-hint', replacement });
+
+  write.rejectedBy.push(replica);
+  core.forwarded.set(request, write); // if this node was the coordinator, its request timer is still running
+  reforward(core, write, replacement);
+  return true;
 }
 
 /**
@@ -194,6 +245,8 @@ export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): vo
     probe(report.outcome === 'ok' ? 'completed-after-timeout' : 'rejected-after-timeout');
     if (report.outcome !== 'ok' || isLastWriteWins(core)) return;
   }
+  if (report.outcome === 'failed' && tryNextCoordinator(core, write, from, report.reason?.code)) return;
+
   const { request, replicas, siblings, merged, context, closed } = report;
   const { outcome, reason } = markUnknownIfMaybeStored(
     report,
@@ -207,12 +260,30 @@ export function onReportWrite(core: Core, from: NodeId, report: ReportWrite): vo
   );
 }
 
-/** Closes a forwarded write that timed out. If no report has arrived, the outcome is `unknown`. */
+// True if the search for a coordinator went past the home replicas and used up the time before this node's turn came.
+function mayTakeOver(core: Core, { response, forwardedTo }: ForwardedWrite): boolean {
+  if (response !== undefined || !isSloppy(core.settings) || forwardedTo.length <= core.settings.n) return false;
+
+  return !forwardedTo.includes(core.self) && !isDiskFull(core) && core.ring.nodes.includes(core.self);
+}
+
+/** Takes over or closes a forwarded write that timed out. Without a report, it closes as `unknown`. */
 export function onForwardTimeout(core: Core, write: ForwardedWrite): void {
+  const asked = write.forwardedTo.at(-1) ?? core.self;
+  if (mayTakeOver(core, write)) {
+    const { request } = write.clientWrite;
+    trace(core, { kind: 'CoordinatorSilent', request, asked, afterUs: core.now - write.forwardedAt, next: core.self });
+    reforward(core, write, core.self);
+    return;
+  }
+
   probe(write.response === undefined ? 'never-reported' : 'never-closed');
-  const unknown = emptyReply(write.clientWrite.request, write.forwardedTo.at(-1) ?? core.self, {
+  const unknown = emptyReply(write.clientWrite.request, asked, {
     outcome: 'unknown',
-    reason: reasonFor('coordinator-timeout', [...write.forwardedTo]),
+    reason: reasonFor(
+      'coordinator-timeout',
+      write.forwardedTo.filter((node) => node !== core.self),
+    ),
   });
   respondToClient(core, write, { ...(write.response ?? unknown), closed: true });
 }

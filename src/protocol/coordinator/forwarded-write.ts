@@ -7,8 +7,10 @@ export interface ForwardedWrite {
   readonly clientWrite: ClientWrite;
   /** The coordinators tried so far; the current one is last. */
   readonly forwardedTo: NodeId[];
-  /** Coordinators that rejected the write because their disk is full. They stored nothing. */
+  /** Coordinators that rejected the write. They stored nothing. */
   readonly rejectedBy: NodeId[];
+  /** Those of them whose disk is full. */
+  readonly fullDisks: NodeId[];
   forwardedAt: LabTime;
   accepted: boolean;
   response: ClientReply | undefined;

@@ -280,16 +280,26 @@ function sendToReplacement(
   replacement: NodeId | undefined,
 ): void {
   if (replacement === undefined) return;
+
+  request.slots = request.slots.filter(({ node }) => node !== replacement); // a new owner has a slot already
   sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: homeReplicaOfTarget(slot) }));
 }
 
 // The coordinator of a read takes its turn like any other fallback. That of a write already has a slot.
 function nextFallback(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
   if (!isSloppy(core.settings) || isPastTimeout(core, request)) return undefined;
-  const used = new Set(request.slots.map((slot) => slot.node));
-  return request.extendedPreference
-    .slice(core.settings.n)
-    .find((node) => !used.has(node) && isHealthy(core, node) && datacenterOf(core, node) === dc);
+
+  const fallbacks = request.extendedPreference.slice(core.settings.n);
+  const firstNotIn = (slots: readonly ReplicaSlot[]): NodeId | undefined => {
+    const used = new Set(slots.map((slot) => slot.node));
+    return fallbacks.find((node) => !used.has(node) && isHealthy(core, node) && datacenterOf(core, node) === dc);
+  };
+
+  const unused = firstNotIn(request.slots);
+  if (unused !== undefined || request.answered) return unused;
+
+  // A new owner's replica does not count towards a sloppy quorum, so the last resort is to give it a hint as well.
+  return firstNotIn(request.slots.filter((slot) => !(isNewOwner(request, slot) && mayCountTowardsQuorum(slot))));
 }
 
 /** Returns the outcome once the quorum is reached or has become unreachable, else undefined. */

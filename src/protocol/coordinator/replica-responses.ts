@@ -36,6 +36,7 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
     probe(request === undefined ? 'late-response' : 'response-of-earlier-phase');
     return;
   }
+  if (kind === 'AcknowledgePut' && isForReplacedSlot(request, from, response)) return;
   if (kind === 'ReturnReplica' && isOwnerWithoutData(core, from)) {
     onRefuseRead(core, from, id); // the ring lists this replica as lacking its data, though it may not know
     return;
@@ -44,6 +45,13 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
   recordResponse(core, request, from, kind === 'ReturnReplica' ? { found: response.set, purged: response.purged } : {});
   advanceRequest(core, request);
 }
+
+const isForReplacedSlot = (
+  { newOwners, slots }: CoordinatedRequest,
+  from: NodeId,
+  { hintFor }: AcknowledgePut,
+): boolean =>
+  newOwners.includes(from) && slots.some(({ node, standsInFor }) => node === from && standsInFor !== hintFor);
 
 /** Tries the next node at once after a rejection for a hint limit or a full disk. */
 export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: RefuseHint | RefuseWrite): void {

@@ -82,6 +82,8 @@ export interface AcknowledgePut {
   readonly kind: 'AcknowledgePut';
   readonly request: RequestId;
   readonly key: string;
+  /** Repeats `ReplicatePut.hintFor`, because a new owner can receive one write both as a replica and as a hint. */
+  readonly hintFor?: NodeId | undefined;
 }
 
 /** The fallback cannot store the hint (rule 26), so the coordinator tries the next fallback. */

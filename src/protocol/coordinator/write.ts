@@ -142,7 +142,7 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
   const rejection = replica.rejectionReason();
   if (rejection !== undefined) {
     probe('own-hint-refused');
-    reject(rejection);
+    lock.afterRelease(() => forwardOrReject(core, write, rejection));
     return;
   }
   storeNewVersion(core, clientWrite, replica, created);
@@ -175,6 +175,13 @@ function rejectConflict(core: Core, write: OpenWrite, newest: VersionSet, confli
     open.context = newest.clock;
     rejectWrite(core, write, conflict);
   } else writeBack(core, open, newest, [own, ...others], () => respondWithFailure(core, write, conflict));
+}
+
+function forwardOrReject(core: Core, write: OpenWrite, because: Reason): void {
+  const { request, forwardInstead } = write.clientWrite;
+
+  if (core.coordinated.has(request) && forwardInstead?.()) core.coordinated.delete(request);
+  else rejectWrite(core, write, because);
 }
 
 /** Rejects the write without storing it. */

@@ -24,7 +24,7 @@ import { purgeReplica, reindexReplica, writeReplica } from './replica-store';
 
 export function onReplicatePut(core: Core, from: NodeId, put: ReplicatePut): void {
   const { request, key, ring, set, hintFor } = put;
-  const acknowledge = (): void => send(core, from, { kind: 'AcknowledgePut', request, key });
+  const acknowledge = (): void => send(core, from, { kind: 'AcknowledgePut', request, key, hintFor });
   const shouldCancel = (): boolean => rejectIfOutdated(writeUsesOutdatedRing(core, ring), core, from, request);
   const rejectWrite = (): void => send(core, from, { kind: 'RefuseWrite', request });
   const onNotStored = (): void => {

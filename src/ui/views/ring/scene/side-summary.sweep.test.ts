@@ -125,3 +125,20 @@ it('a partition side with lossy links shows its write availability as â€œmaybeâ€
   expect(shown(lab).summaries.map(({ write }) => write)).toEqual(['no', 'maybe']);
   await lab.close();
 });
+
+it.each([5, 15])(
+  'a side of exactly R of %i nodes can read and write before gossip notices (rule 46)',
+  async (nodes) => {
+    const lab = await create({ nodes });
+    await lab.partition([['n1', 'n2']]);
+
+    const keys = Array.from({ length: 20 }, (_, i) => `key ${i}`);
+    for (const key of keys) expect(shown(lab, key).text).toContain(`n1, n2. ${key}: can read, can write`);
+
+    const results = await Promise.all(
+      keys.flatMap((key) => [lab.put(key, 1, { via: 'n2' }), lab.get(key, { via: 'n2' })]),
+    );
+    expect(results.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
+    await lab.close();
+  },
+);

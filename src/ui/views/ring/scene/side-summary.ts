@@ -34,9 +34,9 @@ export function summarizeSide(
   const models = [
     // Models the best case, in which every failure has been detected.
     new RequestModel(settings, walk, faults, ring.datacenters, (_, node) => !faults.down.has(node)),
-    // Models the current failure-detector state. Forwarding and replication each get half of the request timeout.
+    // Models the current failure-detector state. The last attempt needs one replica timeout to finish.
     new RequestModel(
-      { ...settings, requestTimeoutMs: settings.requestTimeoutMs / 2 },
+      { ...settings, requestTimeoutMs: settings.requestTimeoutMs - settings.replicaTimeoutMs },
       walk,
       faults,
       ring.datacenters,
