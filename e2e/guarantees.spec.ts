@@ -25,6 +25,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
     'nothing acknowledged is lost not checked',
     'contexts honoured not checked',
     'replicas agree not checked',
+    'available not checked',
   ]);
   await page.keyboard.press('Escape');
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
@@ -67,8 +68,20 @@ test('the guarantees depend on the settings, and the indicator stays in view on 
   await page.setViewportSize({ width: 390, height: 700 });
   await expect(page.getByRole('banner').locator('[data-indicator]')).toBeInViewport({ ratio: 1 });
   await guaranteeIndicator(page).click();
-  await expect(details(page).locator('summary')).toHaveCount(4);
-  await expect(details(page).locator('summary').last()).toHaveText('linearizable not checked');
+  await expect(details(page).locator('summary')).toHaveCount(5);
+  await expect(details(page).locator('summary').nth(3)).toHaveText('linearizable not checked');
+});
+
+test('a request that fails although a quorum was reachable shows the exception that applied', async ({ page }) => {
+  await openQuiet(page, { consistency: 'cp' });
+  await inPage(page, async (lab) => {
+    await lab.kill('n1');
+    await lab.put('cart:alice', 'pen', { via: 'n2' });
+  });
+
+  await expect(guaranteeIndicator(page)).toHaveText('A guarantee did not apply');
+  await guaranteeIndicator(page).click();
+  await expect(guarantee(page, 'available')).toContainText('forwarded to an unreachable coordinator');
 });
 
 test('“replicas agree” stays pending after a reload while a partition keeps replicas apart', async ({ page }) => {

@@ -16,6 +16,7 @@ describe('checkRun', () => {
     expect(mustHold(opened().events)).toEqual([
       'acknowledged-writes-kept',
       'acknowledged-writes-present',
+      'availability',
       'causal-maxima',
       'client-durability',
       'contexts-shown',

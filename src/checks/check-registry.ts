@@ -4,6 +4,7 @@ import { assert } from '../base/assert';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
 import {
+  customRouting,
   damagedDisk,
   type FaultExemption,
   lastWriteWins,
@@ -20,7 +21,12 @@ import {
   truncatedSiblingClock,
   writeLostToInjectedFaults,
 } from './exemptions';
-import { checkAcknowledgedWritesKept, checkAcknowledgedWritesPresent } from './guarantees/acknowledged-writes';
+import {
+  checkAcknowledgedWritesKept,
+  checkAcknowledgedWritesPresent,
+  writesLostBeyondGuarantee,
+} from './guarantees/acknowledged-writes';
+import { checkAvailability } from './guarantees/availability';
 import { checkCausalMaxima } from './guarantees/causal-maxima';
 import { checkContextsShown } from './guarantees/contexts-shown';
 import { checkConvergence } from './guarantees/convergence';
@@ -87,6 +93,7 @@ const CHECKS: readonly CheckDefinition[] = [
     unless: [lastWriteWins, noRepair],
     except: [lostWrite],
   },
+  { name: 'availability', rules: [46], check: checkAvailability, unit: 'request', unless: [customRouting] },
   {
     name: 'causal-maxima',
     rules: [9, 13],
@@ -220,12 +227,12 @@ export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => all
 export const allVerdicts = (run: Run): readonly Verdict[] =>
   applicableChecks(run).map((definition) => verdictOf(definition, run));
 
-/** Returns the verdicts of kind `must` for the named checks, without running a check that does not apply. */
+/** Runs those of the named checks that apply, and leaves their exempt items out of the verdicts. */
 export const requiredVerdicts = (run: Run, names = CHECK_NAMES): readonly Verdict[] =>
   applicableChecks(run)
     .filter((definition) => names.includes(definition.name) && runExemption(definition, run) === undefined)
-    .map((definition) => verdictOf(definition, run))
-    .filter(({ kind }) => kind === 'must');
+    .filter(({ withoutRequests }) => withoutRequests || run.untracedReason === undefined)
+    .map((definition) => guaranteedVerdict(definition, run, definition.check(run)));
 
 /** Runs the named checks. REQUIRES: every name is registered. */
 export const verdictsOf = (names: readonly string[], run: Run): readonly Verdict[] =>
@@ -258,11 +265,35 @@ function verdictOf(definition: CheckDefinition, run: Run): Verdict {
   }
   const result = definition.check(run);
   const because = runExemption(definition, run);
-  if (because !== undefined) return newVerdict(definition, result, because);
+  if (because !== undefined) return newVerdict(definition, result, specificReasons(definition, run, result, because));
+
   const guaranteed = guaranteedVerdict(definition, run, result);
-  const exempt = result.violations[0] ?? (guaranteed.examined === 0 ? result.examined[0] : undefined);
-  if (!guaranteed.ok || exempt === undefined) return guaranteed;
-  return newVerdict(definition, result, faultExemption(definition, run, exempt));
+  const isAllExempt = guaranteed.examined === 0 && result.violations.length === 0;
+  const exempt = isAllExempt ? result.examined : result.violations;
+  if (!guaranteed.ok || exempt.length === 0) return guaranteed;
+
+  return newVerdict(
+    definition,
+    result,
+    listReasons(exempt.flatMap((one) => faultExemption(definition, run, one) ?? [])),
+  );
+}
+
+/** Gives the known cause of each violation, and the `general` exemption only for the others. */
+function specificReasons({ except }: CheckDefinition, run: Run, { violations }: CheckResult, general: string): string {
+  if (violations.length === 0) return general;
+
+  const lost = except?.includes(lostWrite) ? writesLostBeyondGuarantee(run) : [];
+  const causes = new Map(lost.map(({ request, exemption }) => [request, exemption]));
+  return listReasons(violations.map(({ request, exemption }) => exemption ?? causes.get(request) ?? general));
+}
+
+const MAX_REASONS = 4;
+
+function listReasons(reasons: readonly string[]): string {
+  const distinct = [...new Set(reasons)];
+  const rest = distinct.length > MAX_REASONS ? [`and ${distinct.length - MAX_REASONS} more`] : [];
+  return [...distinct.slice(0, MAX_REASONS), ...rest].join('; ');
 }
 
 function guaranteedVerdict(definition: CheckDefinition, run: Run, { examined, violations }: CheckResult): Verdict {

@@ -37,6 +37,11 @@ export const noTimestamps: SettingsExemption = ({ conflicts }) =>
 export const registers: SettingsExemption = ({ consistency }) =>
   consistency === 'cp' ? 'a cp register keeps only its newest version' : undefined;
 
+export const customRouting: SettingsExemption = ({ customFunction }) =>
+  customFunction?.name === 'preferenceList' || customFunction?.name === 'sloppyTargets'
+    ? `the custom function ${customFunction.name} chooses the replicas`
+    : undefined;
+
 export const lostWrite: FaultExemption = (run, subject) => lostWriteReason(run, run.losses, subject);
 
 export const writeLostToInjectedFaults: FaultExemption = (run, subject) =>

@@ -8,6 +8,7 @@ import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-
 import { lostWrite } from './exemptions';
 import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
+import { GRACE_ONLY_PURGE } from './trace-model/resurrected-values';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 
@@ -29,8 +30,11 @@ interface GuaranteeDefinition {
 export interface GuaranteeState {
   readonly name: string;
   readonly meaning: string;
-  /** `lost`: data is gone, but the faults went beyond the guarantee. `because` then gives the cause. */
-  readonly state: 'holds' | 'broken' | 'lost' | 'not-yet' | 'undecided' | 'not-checked';
+  /**
+   * `lost`: data is gone, but the faults went beyond the guarantee. `exempt`: a stated exception covers every violation.
+   * In both cases, `because` gives the cause.
+   */
+  readonly state: 'holds' | 'broken' | 'lost' | 'exempt' | 'not-yet' | 'undecided' | 'not-checked';
   /** Why the result is still pending, or why the run is exempt from the guarantee. */
   readonly because: string | undefined;
   /** How much the guarantee's main check examined, such as `3 keys`. */
@@ -82,6 +86,13 @@ const GUARANTEES: readonly GuaranteeDefinition[] = [
     reportsLoss: true,
     proof: (event) => event.kind === 'RequestAnswered' && event.outcome === 'ok',
   },
+  {
+    name: 'available',
+    meaning: 'A request succeeds if its entry node can reach enough working nodes for its quorum.',
+    always: ['availability'],
+    settled: [],
+    proof: (event) => event.kind === 'RequestAnswered' && event.outcome === 'ok',
+  },
 ];
 
 const MAX_SHOWN_VIOLATIONS = 20;
@@ -112,7 +123,10 @@ function evaluateGuarantee(
   const [main] = [...now, ...eventual];
   if (main === undefined) return undefined;
   const found = eventual.flatMap(({ violations }) => violations.slice(-MAX_SHOWN_VIOLATIONS));
-  const due = found.map((violation) => ({ violation, because: pendingReason(violation, run) }));
+  const due = found.map((violation) => ({
+    violation,
+    because: violation.exemption === undefined ? pendingReason(violation, run) : undefined,
+  }));
   const wrong = [
     ...now.flatMap(({ violations }) => violations),
     // Ignore a violation that repair may still fix. Keep an undecided one, because waiting will not decide it.
@@ -121,13 +135,16 @@ function evaluateGuarantee(
   const state = { name, meaning, examined: examinedText(main) };
   if (wrong.length > 0) {
     const causeOf = (violation: Violation) => violation.exemption ?? lostWrite(run, violation);
-    const lost = latestViolations(reportsLoss ? now.flatMap(({ violations }) => violations) : []);
+    const lost = latestViolations(
+      reportsLoss
+        ? now.flatMap(({ violations }) => violations.filter(({ exemption }) => exemption !== GRACE_ONLY_PURGE))
+        : [],
+    );
     if (lost[0] !== undefined && wrong.every(causeOf) && failedVerdicts([...now, ...eventual]).length === 0)
       return { ...state, state: 'lost', because: causeOf(lost[0]), moments: lost };
-    const isOpen = wrong.every(({ undecided }) => undecided);
     return {
       ...state,
-      state: isOpen ? 'undecided' : 'broken',
+      state: stateOfViolations(wrong),
       because: exemptionForFailures([...now, ...eventual], run),
       moments: latestViolations(wrong),
     };
@@ -138,6 +155,11 @@ function evaluateGuarantee(
   }
   if (main.examined === 0) return { ...state, state: 'not-checked', because: undefined, moments: [] };
   return { ...state, state: 'holds', because: undefined, moments: supportingEvents(run.events, proof) };
+}
+
+function stateOfViolations(violations: readonly Violation[]): GuaranteeState['state'] {
+  if (violations.every(({ undecided }) => undecided)) return 'undecided';
+  return violations.every(({ exemption }) => exemption !== undefined) ? 'exempt' : 'broken';
 }
 
 const guaranteedChecks = (checks: readonly string[], settings: Settings): readonly string[] =>

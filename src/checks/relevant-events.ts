@@ -4,4 +4,6 @@ import { classOf, severityOf } from '../trace/events/event-class';
 
 /** Excludes messages, heartbeats and storage engine activity, which make up about 90 % of events. */
 export const affectsGuarantees = (event: LabEvent): boolean =>
-  event.kind === 'AntiEntropyStarted' || (severityOf(event) !== 'noise' && classOf(event) !== 'network');
+  event.kind === 'AntiEntropyStarted' ||
+  (event.kind === 'MessageLost' && event.because === 'hand') ||
+  (severityOf(event) !== 'noise' && classOf(event) !== 'network');

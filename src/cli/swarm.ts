@@ -146,6 +146,7 @@ class SwarmReport {
   #undecided = 0;
   #staleReads = 0;
   readonly #answered = { ok: 0, failed: 0, unknown: 0 };
+  readonly #failureCauses = new Map<string, number>();
   /** For each check, the number of seeds in which it examined something. */
   readonly #checked = new Map(CHECK_NAMES.map((name) => [name, 0]));
   /** For each coverage probe, the number of seeds that reached it and its total hits. */
@@ -161,6 +162,8 @@ class SwarmReport {
     this.#undecided += report.undecided;
     this.#staleReads += report.staleReads;
     for (const how of ['ok', 'failed', 'unknown'] as const) this.#answered[how] += report.answered[how];
+    for (const [cause, count] of report.failureCauses)
+      this.#failureCauses.set(cause, (this.#failureCauses.get(cause) ?? 0) + count);
     for (const [name, hits] of report.probes) {
       const known = this.#probes.get(name) ?? { seeds: 0, hits: 0 };
       this.#probes.set(name, { seeds: known.seeds + 1, hits: known.hits + hits });
@@ -179,6 +182,10 @@ class SwarmReport {
     return [
       `${this.#seeds} seeds in ${seconds.toFixed(1)} s: ${this.#requests} requests (${rate}/s), ${this.#events} events, ${(this.#labUs / 1e6).toFixed(0)} s of lab time`,
       `responses: ${ok} ok, ${failed} failed, ${unknown} unknown; ${this.#staleReads} stale reads in ap; ${this.#undecided} keys undecided in cp`,
+      'requests that did not succeed, by cause (rule 46):',
+      ...[...this.#failureCauses]
+        .sort(([, a], [, b]) => b - a)
+        .map(([cause, count]) => `  ${String(count).padStart(6)}  ${cause}`),
       'seeds in which each check examined something:',
       ...[...this.#checked].map(
         ([name, seeds]) => `  ${String(seeds).padStart(6)}  ${name}${seeds === 0 ? ': not checked' : ''}`,

@@ -1,6 +1,9 @@
 // Checks a finished swarm run as the page and `--check` do, then applies the swarm's own assertions.
 
+import { groupBy } from '../base/collections';
 import type { RequestId } from '../base/ids';
+import { failedRequests } from '../checks/availability/failed-requests';
+import type { FailureCause } from '../checks/availability/failure-cause';
 import { requiredVerdicts } from '../checks/check-registry';
 import { KeyLosses } from '../checks/trace-model/disk-losses';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
@@ -47,6 +50,8 @@ export interface PlanCheckResult {
   readonly undecided: number;
   /** The number of `ap` reads that missed an acknowledged write, which rule 17 allows. */
   readonly staleReads: number;
+  /** The number of requests that did not succeed, by cause (rule 46). */
+  readonly failureCauses: readonly (readonly [FailureCause, number])[];
 }
 
 export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult {
@@ -75,6 +80,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
     ],
     undecided: verdicts.flatMap(({ violations }) => violations).length - failures.length,
     staleReads: settings.consistency === 'ap' ? countStaleReads(events) : 0,
+    failureCauses: [...groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [cause, all.length]),
   };
 }
 

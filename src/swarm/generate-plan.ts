@@ -14,6 +14,7 @@ import { generatePurges, generateShortGrace } from './generate-purges';
 import { withRandomQuorums } from './generate-quorums';
 import { generateRingChanges, hasRingChangeFeature, type MemberChanges } from './generate-ring-changes';
 import { withServiceRate } from './generate-service-rate';
+import { generateSteadyFaults } from './generate-steady-faults';
 import { generateChosenTokens } from './generate-tokens';
 import { generateWorkload } from './generate-workload';
 import type { Plan, PlanStep } from './plan';
@@ -40,9 +41,22 @@ export function generatePlan(seed: number, options: PlanOptions): Plan {
   if (options.overload) return withServiceRate(generatePlan(seed, { ...options, overload: false }));
 
   const { scenario } = options;
-  if (scenario === undefined) return randomPlan(seed, options);
+  if (scenario === undefined) return withSteadyFaults(randomPlan(seed, options), options);
   const name = scenario === 'all' ? (SCENARIO_NAMES[seed % SCENARIO_NAMES.length] as ScenarioName) : scenario;
   return scenarioPlan(seed, name, options);
+}
+
+function withSteadyFaults(plan: Plan, { quorums = false }: PlanOptions): Plan {
+  const random = randomStream(plan.seed, 'swarm steady faults');
+  const settings = settingsFrom(plan.config);
+  const steady = generateSteadyFaults(random, settings, plan);
+  const added = quorums ? withRandomQuorums(random, settings, plan.mayLose.length, steady) : steady;
+
+  return {
+    ...plan,
+    steps: inOrder([...plan.steps, ...added], 2 * FIRST_SCRIPTED_REQUEST),
+    healAt: Math.max(plan.healAt, ...added.map(({ at }) => at + 1000)),
+  };
 }
 
 function scenarioPlan(seed: number, name: ScenarioName, { operations, config: given }: PlanOptions): Plan {

@@ -16,6 +16,7 @@ export interface SeedReport {
   readonly labUs: number;
   readonly undecided: number;
   readonly staleReads: number;
+  readonly failureCauses: PlanCheckResult['failureCauses'];
   readonly probes: readonly (readonly [ProbeName, number])[];
 }
 
@@ -26,7 +27,7 @@ export const runSeed = (seed: number, options: SeedOptions): SeedReport => runAn
 export function runAndReport(plan: Plan): SeedReport {
   const probes: ProbeCounts = new Map();
   const outcome = countProbes(probes, () => runPlan(plan));
-  const { findings, checked, undecided, staleReads } = checkOutcome(plan, outcome);
+  const { findings, checked, undecided, staleReads, failureCauses } = checkOutcome(plan, outcome);
   const answered = { ok: 0, failed: 0, unknown: 0 };
   for (const { outcome: how } of outcome.replies.values()) answered[how]++;
   return {
@@ -39,6 +40,7 @@ export function runAndReport(plan: Plan): SeedReport {
     labUs: outcome.events.at(-1)?.at ?? 0,
     undecided,
     staleReads,
+    failureCauses,
     probes: [...probes],
   };
 }

@@ -67,7 +67,10 @@ describe('a swarm run is checked as `--check` does', () => {
   it.each([15, 37, 96])('seed %i', (seed) => {
     const plan = generatePlan(seed, { operations: 20 });
     const outcome = runPlan(plan);
-    const required = checkRun(outcome.events).filter(({ kind, examined }) => kind === 'must' && examined > 0);
+    // An exempt failure makes the verdict on availability informational, but the other requests are still checked.
+    const required = checkRun(outcome.events).filter(
+      ({ check, kind, examined }) => (kind === 'must' || check === 'availability') && examined > 0,
+    );
     const checked = checkOutcome(plan, outcome).checked.filter((name) => CHECK_NAMES.includes(name));
     expect(checked).toEqual(required.map(({ check }) => check));
   });
@@ -225,6 +228,10 @@ describe('regressions found by randomised testing', () => {
 
   it('a delete that a fallback recovers from a torn commit is not taken for a lost write (seed 7611148)', () => {
     expect(findingsOfSavedPlan(7611148)).toEqual([]);
+  });
+
+  it('a fallback coordinates a local_quorum write if the only local home replica has a full disk (seed 128; rule 46)', () => {
+    expect(findingsOfSavedPlan(128)).toEqual([]);
   });
 
   it('a leaving node does not purge a tombstone before handing it off (seed 4269; rule 28)', () => {

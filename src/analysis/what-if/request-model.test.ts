@@ -3,6 +3,8 @@
 import { expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';
 import { pick, type RandomStream, randomStream } from '../../base/random';
+import { requiredVerdicts } from '../../checks/check-registry';
+import { runFromTrace } from '../../checks/trace-model/run';
 import { create } from '../../lab/node-lab';
 import { ringOf } from '../../lab/settings/ring-queries';
 import type { SettingsInput } from '../../protocol/settings';
@@ -70,6 +72,8 @@ it('the request model predicts the outcome of real requests under random setting
           wrong.push(`seed ${seed}: ${op} via ${via}, expected ${expected.ok ? 'ok' : 'no'}, was ${outcome} ${reason}`);
       }
     }
+    const [availability] = requiredVerdicts(runFromTrace(lab.events()), ['availability']);
+    expect(availability?.violations).toEqual([]); // so no predicted failure is one that rule 46 forbids
     await lab.close();
   }
   expect(wrong).toEqual([]);

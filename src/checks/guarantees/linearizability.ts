@@ -10,6 +10,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
 import { type SearchResult, searchLinearization } from '../linearization/search';
 import { allowingResurrections, readsExposedToLoss } from '../oracle/register-exemptions';
+import { GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
 import { type Run, runFromTrace } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
@@ -32,14 +33,16 @@ export function checkLinearizability(run: Run): CheckResult {
   const stepLimit = run.settings.consistency === 'cp' ? STEP_LIMIT : INFORMATIONAL_STEP_LIMIT;
   const examined: Subject[] = [];
   const violations: Violation[] = [];
-  for (const [key, operations] of registerHistories(run)) {
+  for (const [key, observed] of registerHistories(run)) {
+    const operations = allowingResurrections(run.settings, observed);
     const exposed = readsExposedToLoss(run, key, operations);
     let { violation } = checkTracedKey(run, key, operations, stepLimit);
-    if (violation !== undefined && exposed.size > 0) {
+    if (violation !== undefined && exposed.size > 0 && run.settings.consistency === 'cp') {
       const guaranteed = operations.filter((one) => !exposed.has(one));
       const [exemption] = exposed.values();
       violation = checkTracedKey(run, key, guaranteed, stepLimit).violation ?? { ...violation, exemption };
     }
+    if (operations.some((one, i) => one !== observed[i])) violation ??= resurrectedRead(run, key, observed);
     if (violation !== undefined) violations.push(violation);
     if (violation?.undecided) continue;
     for (const read of operations.filter(({ input }) => input.kind === 'get'))
@@ -48,17 +51,25 @@ export function checkLinearizability(run: Run): CheckResult {
   return { examined, violations };
 }
 
+/** Finds the violation in a history that is linearizable only because deleted values may return (rule 28). */
+function resurrectedRead(run: Run, key: string, observed: readonly Operation[]): Violation | undefined {
+  const { violation } = checkTracedKey(run, key, observed, INFORMATIONAL_STEP_LIMIT);
+  const isMerelyStale = run.settings.consistency !== 'cp' && run.histories.get(key)?.reaped.length === 0;
+
+  return violation === undefined || isMerelyStale ? violation : { ...violation, exemption: GRACE_ONLY_PURGE };
+}
+
 /** Returns a verdict for every key in the history, in order of first access. */
 export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
   const run = runFromTrace(events);
-  return registerHistories(run).map(([key, operations]) => checkTracedKey(run, key, operations, stepLimit));
+  return registerHistories(run).map(([key, operations]) =>
+    checkTracedKey(run, key, allowingResurrections(run.settings, operations), stepLimit),
+  );
 }
 
-const registerHistories = ({ events, settings }: Run): (readonly [string, readonly Operation[]])[] =>
-  [...groupBy(historyOf(events), ({ key }) => key)].map(([key, operations]) => [
-    key,
-    allowingResurrections(settings, operations),
-  ]);
+const registerHistories = ({ events }: Run): (readonly [string, readonly Operation[]])[] => [
+  ...groupBy(historyOf(events), ({ key }) => key),
+];
 
 const checkTracedKey = (run: Run, key: string, operations: readonly Operation[], stepLimit: number): KeyVerdict =>
   run.olderThanTrace ? undecidedAfterReload(key, operations.length) : checkKeyHistory(key, operations, stepLimit);

@@ -55,7 +55,9 @@ describe('the checks on resurrected values (rule 28)', () => {
         .by('n2', { kind: 'TombstoneReaped', key: 'k', dots: purged, because: 'grace-only' })
         .by('n3', resurrected)
         .by('n3', stored('k', 'n1:1', [A]));
-    expect(violationMessages(withResurrection({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toEqual([]);
+    expect(violationsIn(withResurrection({ tombstoneReap: 'grace-only' }), checkNoResurrection)).toMatchObject([
+      { exemption: expect.stringContaining('grace-only') },
+    ]);
     expect(violationMessages(withResurrection({}), checkNoResurrection)).toHaveLength(1);
     const neverPurged = withResurrection({ tombstoneReap: 'grace-only' }, []);
     expect(violationMessages(neverPurged, checkNoResurrection)).toHaveLength(1);

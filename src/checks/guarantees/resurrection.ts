@@ -1,6 +1,6 @@
 // Checks that deleted values stay deleted (rule 28): once the cluster is healed and idle, no home replica holds a
-// version covered by an acknowledged delete. Resurrections that `grace-only` permits are exempt
-// (resurrected-values.ts).
+// version covered by an acknowledged delete. Resurrections that `grace-only` permits are reported as exempt,
+// even if the value has been overwritten since.
 
 import { getOrInsert } from '../../base/collections';
 import { labTime } from '../../base/ids';
@@ -8,9 +8,9 @@ import { covers, versionId } from '../../trace/events/causality';
 import type { SiblingSummary } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
 import { type KeyHistory, versionKey } from '../trace-model/key-history';
-import { findResurrections } from '../trace-model/resurrected-values';
+import { findResurrections, GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
-import type { CheckResult } from '../trace-model/verdict';
+import type { CheckResult, Violation } from '../trace-model/verdict';
 
 /** A tombstone. Its context covers the versions that were deleted. */
 type Deletion = CreatedVersion;
@@ -34,10 +34,11 @@ export function checkNoResurrection(run: Run): CheckResult {
       return (held?.siblings ?? []).flatMap((sibling) => {
         const deletion = sibling.value === undefined ? undefined : findCoveringDeletion(sibling, deletions);
         if (held === undefined || deletion === undefined) return [];
-        if (mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion)) return [];
         if (exempt.has(versionKey(history.key, sibling.dot))) return [];
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
-        return [{ at: held.since, node, key: history.key, request: deletion.request, sentence }];
+        const violation = { at: held.since, node, key: history.key, request: deletion.request, sentence };
+        const isPermitted = mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion);
+        return [isPermitted ? { ...violation, exemption: GRACE_ONLY_PURGE } : violation];
       });
     }),
   );
@@ -45,11 +46,22 @@ export function checkNoResurrection(run: Run): CheckResult {
   const examined = acknowledged.flatMap(([{ key }, deletions]) =>
     deletions.flatMap(({ request, context }) => (context.length === 0 ? [] : { at, key, request })),
   );
-  return { examined, violations };
+  return { examined, violations: [...exempt.values(), ...violations] };
 }
 
-const permittedResurrections = ({ events }: Run): ReadonlySet<string> =>
-  new Set(findResurrections(events).flatMap(({ key, dots }) => dots.map((dot) => versionKey(key, dot))));
+/** Returns the first resurrection of each version. */
+function permittedResurrections({ events }: Run): ReadonlyMap<string, Violation> {
+  const permitted = new Map<string, Violation>();
+
+  for (const { at, key, dots } of findResurrections(events)) {
+    for (const dot of dots) {
+      const sentence = `${versionId(dot)} of ${key} had been deleted, and came back`;
+      getOrInsert(permitted, versionKey(key, dot), () => ({ at, key, sentence, exemption: GRACE_ONLY_PURGE }));
+    }
+  }
+
+  return permitted;
+}
 
 const findCoveringDeletion = ({ dot }: SiblingSummary, deletions: readonly Deletion[]): Deletion | undefined =>
   deletions.find(({ context }) => covers(context, dot));

@@ -9,6 +9,7 @@ import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '..
 import type { TracedRequest } from '../../trace/events/traced-requests';
 import { shortValueText } from '../../trace/text/short-value';
 import { deletesPurgedBefore } from '../trace-model/earlier-purges';
+import { GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 import { clockOffsetRange } from './clock-skew';
@@ -53,13 +54,21 @@ export function checkClientDurability(run: Run): CheckResult {
       run.settings.conflicts === 'last-write-wins'
         ? timestampTest(run, evidence, purgedBefore)
         : siblingTest(run.settings, evidence);
+    // What only the stricter `confirmed` would forbid is a resurrection that `grace-only` permits.
+    const resurrectionOf =
+      run.settings.tombstoneReap === 'grace-only' && run.settings.conflicts !== 'last-write-wins'
+        ? siblingTest({ ...run.settings, tombstoneReap: 'confirmed' }, evidence)
+        : undefined;
+
     for (const write of writes.filter(({ acknowledgedAt }) => acknowledgedAt < call.at)) {
       const { op, request } = write;
       examined.push({ at: read.at, key, request });
       const problem = problemOf(write);
-      if (problem === undefined) continue;
-      const sentence = `${op} ${request} of ${key} was acknowledged, but get ${read.request} ${problem}`;
-      violations.push({ at: read.at, key, request, sentence });
+      const permitted = problem === undefined ? resurrectionOf?.(write) : undefined;
+      if (problem === undefined && permitted === undefined) continue;
+
+      const sentence = `${op} ${request} of ${key} was acknowledged, but get ${read.request} ${problem ?? permitted}`;
+      violations.push({ at: read.at, key, request, sentence, ...(permitted && { exemption: GRACE_ONLY_PURGE }) });
     }
   }
   return { examined, violations };

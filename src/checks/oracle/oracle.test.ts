@@ -5,7 +5,7 @@ import type { Settings } from '../../trace/events/event';
 import { dot, node, sibling } from '../../trace/testing/trace-builder';
 import { checkLinearizability } from '../guarantees/linearizability';
 import { ClientTrace } from '../testing/client-trace';
-import { violationMessages } from '../testing/run-check';
+import { violationsIn } from '../testing/run-check';
 import { runFromTrace } from '../trace-model/run';
 import { checkClientDurability } from './client-durability';
 
@@ -16,10 +16,22 @@ const withA = (settings: Partial<Settings> = {}) =>
   new ClientTrace(settings).request(1, 'put', { text: 'a', shows: [A] });
 const deleted = (settings: Partial<Settings>) =>
   withA(settings).request(10, 'delete', { sends: 'n1:1', shows: [TOMBSTONE] });
-const lost = ({ trace }: ClientTrace) => violationMessages(trace, checkClientDurability);
-const unordered = ({ trace }: ClientTrace) => violationMessages(trace, checkLinearizability);
+const lost = ({ trace }: ClientTrace) =>
+  violationsIn(trace, checkClientDurability).flatMap(({ sentence, exemption }) =>
+    exemption === undefined ? sentence : [],
+  );
+const unordered = ({ trace }: ClientTrace) =>
+  violationsIn(trace, checkLinearizability).filter(({ exemption }) => exemption === undefined);
 
 describe('client durability with siblings (rules 9, 10, 28)', () => {
+  it('reports a resurrection that `grace-only` permits as exempt', () => {
+    const { trace } = deleted({ ...GRACE_ONLY, consistency: 'ca' }).request(200, 'get', { shows: [A] });
+
+    expect(violationsIn(trace, checkClientDurability)).toMatchObject([
+      { exemption: expect.stringContaining('grace-only') },
+    ]);
+  });
+
   it('lets a value disappear only if a surviving write had seen it', () => {
     const overwritten = (sends: string) =>
       withA()
@@ -125,13 +137,12 @@ describe('linearizability as clients see it (rules 18, 28)', () => {
   });
 
   it('lets a deleted value return only with `grace-only`, after the grace period', () => {
-    expect(
-      unordered(
-        deleted(CP)
-          .request(200, 'get', { shows: [A] })
-          .request(201, 'get'),
-      ),
-    ).toEqual([]);
+    const resurrected = deleted(CP)
+      .request(200, 'get', { shows: [A] })
+      .request(201, 'get');
+    expect(violationsIn(resurrected.trace, checkLinearizability)).toMatchObject([
+      { exemption: expect.stringContaining('grace-only') },
+    ]);
     expect(unordered(deleted(CP).request(50, 'get', { shows: [A] }))).toHaveLength(1);
     expect(unordered(deleted({ ...CP, tombstoneReap: 'confirmed' }).request(200, 'get', { shows: [A] }))).toHaveLength(
       1,

@@ -52,8 +52,7 @@ interface KeyLoss extends Pick<DiskLoss, 'node' | 'how'> {
 /** A moment at which a key had lost at least a quorum of disks. */
 export interface QuorumLoss {
   readonly at: LabTime;
-  readonly disks: number;
-  /** The losses since the number of copies last rose. This can include earlier ones than the `disks` counted. */
+  /** The losses since the number of copies last rose. */
   readonly causes: readonly Pick<DiskLoss, 'node' | 'how'>[];
 }
 
@@ -106,7 +105,7 @@ export class KeyLosses {
       if (copies >= Math.max(quorum, causes.at(-1)?.copies ?? 0)) causes = [];
       lost.add(node);
       causes = [...causes.filter((earlier) => earlier.node !== node), loss];
-      return lost.size >= quorum ? { at, disks: lost.size, causes } : [];
+      return lost.size >= quorum ? { at, causes } : [];
     });
   }
 }

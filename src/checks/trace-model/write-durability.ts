@@ -24,13 +24,13 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
 }
 
 /** Names the nodes that were removed or abandoned, and counts the disks that were lost in other ways. */
-export function describeLoss({ disks, causes }: QuorumLoss): string {
+export function describeLoss({ causes }: QuorumLoss): string {
   const describeNodes = (how: DiskLoss['how'], what: string): readonly string[] => {
     const nodes = causes.flatMap((cause) => (cause.how === how ? cause.node : []));
     return nodes.length === 0 ? [] : [`${nodes.join(', ')} ${nodes.length === 1 ? 'was' : 'were'} ${what}`];
   };
   const gone = [...describeNodes('removed', 'removed without a handoff'), ...describeNodes('abandoned', 'abandoned')];
-  const damaged = gone.length === 0 ? disks : causes.filter(({ how }) => how === undefined).length;
+  const damaged = causes.filter(({ how }) => how === undefined).length;
   const rest = damaged === 0 ? [] : [`${damaged} ${damaged === 1 ? 'disk was' : 'disks were'} lost or damaged`];
   return [...gone, ...rest].join(' and ');
 }

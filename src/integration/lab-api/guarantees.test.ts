@@ -44,9 +44,9 @@ describe('the guarantees', () => {
       return names;
     };
     const [kept, contexts, agree] = ['nothing acknowledged is lost', 'contexts honoured', 'replicas agree'];
-    expect(await named({})).toEqual([kept, contexts, agree]);
-    expect(await named({ consistency: 'cp' })).toEqual([kept, contexts, agree, 'linearizable']);
-    expect(await named({ conflicts: 'last-write-wins' })).toEqual([agree]);
+    expect(await named({})).toEqual([kept, contexts, agree, 'available']);
+    expect(await named({ consistency: 'cp' })).toEqual([kept, contexts, agree, 'linearizable', 'available']);
+    expect(await named({ conflicts: 'last-write-wins' })).toEqual(['highest timestamp survives', agree, 'available']);
   });
 
   it('are not checked until a request has tested them', async () => {

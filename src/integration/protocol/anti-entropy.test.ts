@@ -10,7 +10,9 @@ import type { SettingsInput } from '../../protocol/settings';
 import { eventsOf, holdersOf } from '../testing/queries';
 
 const violationsOf = (lab: ObservableLab): string[] =>
-  checkRun(lab.events()).flatMap(({ violations }) => violations.map(({ sentence }) => sentence));
+  checkRun(lab.events())
+    .filter(({ check, kind }) => check !== 'availability' || kind === 'must') // lost messages may fail requests
+    .flatMap(({ violations }) => violations.map(({ sentence }) => sentence));
 
 /** Puts `count` keys, fifty at a time. */
 async function fill(lab: ObservableLab, count: number, value: (i: number) => string): Promise<void> {

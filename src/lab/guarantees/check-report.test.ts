@@ -1,5 +1,7 @@
 // Tests the report printed by `npm run lab -- script.json --check`.
 import { describe, expect, it } from 'vitest';
+import { evaluateGuarantees } from '../../checks/guarantee-status';
+import type { ObservableLab } from '../api/lab-api';
 import { create } from '../node-lab';
 import { checkLab, formatCheckReport } from './check-report';
 
@@ -31,9 +33,70 @@ describe('checkLab', () => {
     const without = lab.events().filter(({ kind, node }) => kind !== 'VersionStored' || node === 'n1');
     const report = checkLab({ events: () => without });
     expect(report.passed).toBe(false);
+    expect(report.summary).toContain('Violated: quorum-accounting.');
     expect(formatCheckReport(report).join('\n')).toContain(
       'quorum-accounting (rules 16, 17, 20, 38, 39, 40, 44, 45): BROKEN; examined 1 response\n',
     );
     await lab.close();
+  });
+});
+
+describe('the report gives the reason that applied', () => {
+  async function reportOf(lab: ObservableLab): Promise<string> {
+    await lab.whenIdle();
+    const report = checkLab(lab);
+    await lab.close();
+
+    expect(report.passed).toBe(true);
+    return formatCheckReport(report).join('\n');
+  }
+
+  it.each(['ap', 'cp'] as const)('for a resurrected value in %s, even once it is overwritten', async (consistency) => {
+    const lab = await create({ nodes: 3, consistency, tombstoneGraceMs: 2000, tombstoneReap: 'grace-only' });
+    const client = lab.client('phone');
+    await client.put('k', 'v');
+    await lab.whenIdle();
+    await lab.kill('n3');
+    await client.delete('k');
+    await lab.runFor(15_000);
+    await lab.start('n3');
+    await lab.runFor(15_000);
+    await client.get('k', { via: 'n3' });
+    await client.put('k', 'new');
+
+    const states = evaluateGuarantees(lab.events()).map(({ state }) => state);
+    expect(states).toContain('exempt');
+    expect(states).not.toContain('lost');
+
+    const text = await reportOf(lab);
+    expect(text).toContain("resurrection (rule 28): does not hold (not guaranteed: tombstoneReap 'grace-only'");
+    expect(text).toContain("linearizability (rule 18): does not hold (not guaranteed: tombstoneReap 'grace-only'");
+    expect(text).toContain('Resurrected: a deleted value of k came back');
+  });
+
+  it.each(['siblings', 'last-write-wins'] as const)('for three wiped disks with %s', async (conflicts) => {
+    const lab = await create({ nodes: 3, conflicts });
+    await lab.put('k', 'v', { w: 2 });
+    await lab.whenIdle();
+    for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
+
+    const text = await reportOf(lab);
+    expect(text).toContain('kept (rules 10, 34): does not hold (not guaranteed: 3 disks were lost or damaged');
+    expect(text).toContain('Lost: k: “v” is lost: its last copy was on n3, whose disk was wiped.');
+  });
+
+  it('for rejected requests and stale reads, in its last lines', async () => {
+    const lab = await create({ nodes: 3, r: 1 });
+    await lab.partition([['n3']]);
+    await lab.put('k', 'v', { via: 'n1' });
+    await lab.get('k', { via: 'n3' });
+    await lab.put('other', 'v', { via: 'n3' });
+    await lab.get('other', { via: 'n3', r: 2 });
+
+    expect((await reportOf(lab)).split('\n').slice(-3)).toEqual([
+      'Rejected: put r3 of other and 1 other request: the entry node could not reach enough working nodes. 1 write may still have taken effect.',
+      expect.stringContaining('Stale: get r2 of k. R + W ≤ N: n3 had not received “v”'),
+      'No guarantee that applies to these settings and faults was violated.',
+    ]);
   });
 });

@@ -6,6 +6,7 @@ import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-
 import { runFromTrace } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../api/lab-api';
+import { summariseChecks } from './check-summary';
 
 /** The maximum number of violations printed per check; the rest are only counted. */
 const MAX_PRINTED_VIOLATIONS = 5;
@@ -16,6 +17,8 @@ export interface CheckReport {
   readonly lost: readonly Violation[];
   /** True if no guarantee that applies under these settings was violated. */
   readonly passed: boolean;
+  /** What was lost, rejected or stale, and why, in plain sentences. */
+  readonly summary: readonly string[];
 }
 
 /**
@@ -25,15 +28,24 @@ export interface CheckReport {
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const run = runFromTrace(lab.events());
   const verdicts = allVerdicts(run);
-  return { verdicts, lost: writesLostBeyondGuarantee(run), passed: failedVerdicts(verdicts).length === 0 };
+  const lost = writesLostBeyondGuarantee(run);
+
+  return {
+    verdicts,
+    lost,
+    passed: failedVerdicts(verdicts).length === 0,
+    summary: summariseChecks(run, verdicts, lost),
+  };
 }
 
-export const formatCheckReport = ({ verdicts, lost }: CheckReport): readonly string[] => [
+export const formatCheckReport = ({ verdicts, lost, summary }: CheckReport): readonly string[] => [
   ...verdicts.flatMap(verdictLines),
   ...[...groupBy(lost, ({ exemption }) => exemption)].flatMap(([cause, writes]) => [
     `LOST ${countOf(writes.length, 'acknowledged write')}, beyond the guarantee: ${cause}`,
     ...violationLines(writes),
   ]),
+  '',
+  ...summary,
 ];
 
 function verdictLines(verdict: Verdict): readonly string[] {

@@ -169,6 +169,15 @@ export const FORMER_BUGS: readonly Mutation[] = [
     firstSeed: 9202250,
   },
   {
+    name: 'never lets the coordinator of a read stand in as a fallback (rule 46)',
+    file: 'protocol/coordinator/quorum.ts',
+    from: '!used.has(node)',
+    to: 'node !== core.self && !used.has(node)',
+    kind: 'expression',
+    config: { consistency: 'ap', hintedHandoff: true },
+    operations: 20,
+  },
+  {
     name: 'crashes on every retry when its disk is nearly full (rule 34)',
     file: 'cluster/node/node-host.ts',
     from: 'this.#spec.neededBytes',

@@ -28,6 +28,7 @@ export function guaranteeHeadline(
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
   if (hasTraffic && first('holds') !== undefined) return { state: 'not-checked', text: 'No violation found so far' };
   if (first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
+  if (first('exempt') !== undefined) return { state: 'exempt', text: 'A guarantee did not apply' };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   return {

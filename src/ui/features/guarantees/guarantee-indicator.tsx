@@ -1,6 +1,5 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
-
-import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, X } from 'lucide-react';
+import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, TriangleAlert, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { GuaranteeState } from '../../../checks/guarantee-status';
 import { lostWrites, type WriteFate } from '../../../trace/facts/write-fate';
@@ -31,6 +30,7 @@ const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
     word: 'pending',
     look: 'border-warn bg-warn-soft font-medium text-warn',
   },
+  exempt: { icon: TriangleAlert, ink: 'text-warn', word: 'exception applied', look: `${PLAIN} text-warn` },
   undecided: { icon: CircleHelp, ink: 'text-ink-2', word: 'inconclusive', look: `${PLAIN} text-ink-2` },
   holds: { icon: Check, ink: 'text-ok', word: 'holds', look: `${PLAIN} text-ok` },
   'not-checked': { icon: CircleDashed, ink: 'text-ink-2', word: 'not checked', look: `${PLAIN} text-ink-2` },

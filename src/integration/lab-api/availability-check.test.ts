@@ -1,0 +1,123 @@
+// The availability check on real runs: each cause of a failure, and the faults that must not excuse one.
+import { describe, expect, it } from 'vitest';
+import { nodeId } from '../../base/ids';
+import { failedRequests } from '../../checks/availability/failed-requests';
+import type { FailureCause } from '../../checks/availability/failure-cause';
+import { checkRun } from '../../checks/check-registry';
+import { evaluateGuarantees } from '../../checks/guarantee-status';
+import { affectsGuarantees } from '../../checks/relevant-events';
+import { runFromTrace } from '../../checks/trace-model/run';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { create } from '../../lab/node-lab';
+import type { SettingsInput } from '../../protocol/settings';
+import type { LabEvent } from '../../trace/events/event';
+import { orderedRing } from '../testing/queries';
+
+type Step = (lab: ObservableLab) => Promise<unknown>;
+
+function step<Name extends 'kill' | 'start' | 'cut' | 'partition' | 'runFor' | 'setLink' | 'setDisk' | 'put' | 'get'>(
+  name: Name,
+  ...args: Parameters<ObservableLab[Name]>
+): Step {
+  return (lab) => Reflect.apply(lab[name], lab, args);
+}
+
+const put = (via: string): Step => step('put', 'k', 'v', { via });
+const get = (via: string): Step => step('get', 'k', { via });
+const burst: Step = (lab) => Promise.all(Array.from({ length: 20 }, () => put('n1')(lab)));
+
+const STRICT = { hintedHandoff: false, r: 3, w: 3 };
+const RESTART = [step('kill', 'n2'), step('runFor', 8000), step('start', 'n2')];
+
+async function traceOf(config: SettingsInput, steps: readonly Step[]): Promise<readonly LabEvent[]> {
+  const lab = await create({ ...orderedRing(5), ...config }, { seed: 1 });
+  for (const run of steps) await run(lab);
+
+  const events = lab.events();
+  await lab.close();
+  return events;
+}
+
+const causesIn = (events: readonly LabEvent[]) => [
+  ...new Set(failedRequests(runFromTrace(events)).map(({ cause }) => cause)),
+];
+const verdictOn = (events: readonly LabEvent[]) => checkRun(events).find(({ check }) => check === 'availability');
+const stateOnPage = (events: readonly LabEvent[]) =>
+  evaluateGuarantees(events.filter(affectsGuarantees)).find(({ name }) => name === 'available')?.state;
+
+const withFailedResponses = (events: readonly LabEvent[]): readonly LabEvent[] =>
+  events.map((event) => (event.kind === 'RequestAnswered' ? { ...event, outcome: 'failed' } : event));
+
+describe('the availability check (rule 46)', () => {
+  it.each<[FailureCause, SettingsInput, Step[]]>([
+    ['entry-down', {}, [step('kill', 'n1'), get('n1')]],
+    ['no-quorum', {}, [step('partition', [['n1']]), get('n1')]],
+    ['no-quorum', { consistency: 'cp' }, [step('partition', [['n1', 'n4']]), get('n1')]],
+    ['no-quorum', { consistency: 'ca' }, [step('cut', 'n2', 'n1', { oneWay: true }), get('n1')]],
+    ['no-quorum', { replication: 'primary-secondary' }, [step('kill', 'n1'), put('n2')]],
+    ['no-quorum', {}, [step('kill', 'n2'), step('get', 'k', { pr: 3 })]],
+  ])('demands nothing of a request with %s in %j', async (cause, config, steps) => {
+    const events = await traceOf(config, steps);
+
+    expect(causesIn(events)).toEqual([cause]);
+    expect(verdictOn(events)).toMatchObject({ ok: true, examined: 0 });
+  });
+
+  it.each<[FailureCause, SettingsInput, Step[]]>([
+    ['coordinator-unreachable', { consistency: 'cp' }, [step('kill', 'n1'), put('n5')]],
+    ['partial-partition', STRICT, [step('cut', 'n1', 'n2'), put('n5')]],
+    ['slow-or-lossy', STRICT, [step('setLink', 'n1', 'n2', { loss: 1 }), get('n1')]],
+    ['slow-or-lossy', STRICT, [step('setDisk', 'n2', { latency: 200 }), get('n1')]],
+    ['recovery', STRICT, [...RESTART, get('n1')]],
+    ['overload', { serviceRate: 10 }, [burst]],
+    ['deadline', { requestTimeoutMs: 100 }, [step('partition', [['n4', 'n5']]), put('n5')]],
+  ])('shows the exception %s in %j', async (cause, config, steps) => {
+    const events = await traceOf(config, steps);
+
+    expect(causesIn(events)).toEqual([cause]);
+    expect(verdictOn(events)).toMatchObject({ kind: 'report', ok: false });
+    expect(stateOnPage(events)).toBe('exempt');
+  });
+
+  it.each<[string, SettingsInput, Step[]]>([
+    ['a cut that gossip has not noticed', {}, [step('partition', [['n4', 'n5']]), put('n5')]],
+    ['a dead minority in cp', { consistency: 'cp' }, [step('kill', 'n2'), put('n1')]],
+    ['a lossy link to a spare node', { r: 3 }, [step('setLink', 'n1', 'n2', { loss: 1 }), get('n1')]],
+    ['the recovery of a spare node', {}, [...RESTART, get('n1')]],
+    ['a queue that was short enough', { serviceRate: 100 }, [burst]],
+  ])('does not accept %s as an excuse', async (_, config, steps) => {
+    const events = await traceOf(config, steps);
+    expect(verdictOn(events)).toMatchObject({ kind: 'must', ok: true });
+
+    const failed = withFailedResponses(events);
+    expect(causesIn(failed)).toEqual(['unexplained']);
+    expect(verdictOn(failed)).toMatchObject({ kind: 'must', ok: false });
+    expect(stateOnPage(failed)).toBe('broken');
+  });
+
+  it.each([
+    [14_900, 'recovery'],
+    [15_100, 'unexplained'],
+  ])('counts a node that is still marked down %i ms after its restart as %s', async (ms, cause) => {
+    const events = await traceOf(STRICT, [...RESTART, step('runFor', ms), get('n1')]);
+
+    expect(causesIn(withFailedResponses(events.filter(({ kind }) => kind !== 'NodeSeenUp')))).toEqual([cause]);
+  });
+
+  it('does not excuse forwarding a cp write to a node that is already marked down', async () => {
+    const events = await traceOf({ consistency: 'cp' }, [step('kill', 'n1'), step('runFor', 8000), put('n5')]);
+    const misrouted = events.map((event) =>
+      event.kind === 'RequestForwarded' ? { ...event, to: nodeId('n1') } : event,
+    );
+
+    expect(causesIn(withFailedResponses(misrouted))).toEqual(['unexplained']);
+  });
+
+  it('reports a request that a running node never responds to', async () => {
+    const events = await traceOf({}, [get('n1'), step('runFor', 4000)]);
+    const unanswered = events.filter(({ kind }) => kind !== 'RequestAnswered');
+
+    expect(verdictOn(unanswered)?.violations[0]?.sentence).toContain('got no response');
+    expect(verdictOn(unanswered.filter(({ at }) => at < 1_000_000))?.ok).toBe(true);
+  });
+});
