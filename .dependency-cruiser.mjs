@@ -75,7 +75,7 @@ const ONLY_IN = {
   'classroom/server': ['socket[.]io', '@socket[.]io', '@redis', 'rate-limiter-flexible'],
   classroom: ['socket[.]io-client'],
   cli: ['mrmime', 'sirv'],
-  sandbox: ['quickjs-emscripten-core', '@jitl'],
+  sandbox: ['quickjs-emscripten-core', '@jitl', 'acorn'],
   '(cli|sandbox)': ['sucrase'],
   '(cli|interop)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
   '(storage/indexeddb|lab/runs|ui/browser)': ['idb'],

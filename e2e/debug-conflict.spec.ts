@@ -1,7 +1,10 @@
 // "Debug a conflict": from pasted, dropped or live siblings to a verdict, a confirmed fix and a replay.
+
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
+import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -11,6 +14,8 @@ const partsOf = (page: Page) => ({
   field: (name: string) => page.getByRole('textbox', { name, exact: true }),
   graph: page.getByRole('figure', { name: 'Version graph' }),
   verdict: page.getByRole('status', { name: 'Verdict' }),
+  others: page.getByRole('status', { name: 'Other situations' }),
+  button: (name: string) => page.getByRole('button', { name }),
   own: page.getByRole('region', { name: 'Your conflict' }),
   rows: page.getByRole('region', { name: 'Also tried' }).getByRole('listitem'),
 });
@@ -31,19 +36,22 @@ const FIXED_CART = `(base, [a, b]) => ({
 test('the debugger opens on a cart with a bug, confirms its fix, and keeps the work through errors and a reload', async ({
   page,
 }) => {
-  const { field, graph, verdict, own } = await openDebugger(page);
+  const { field, graph, verdict, own, others } = await openDebugger(page);
   await expect(graph).toContainText(/local.*items\["tea"\] removed ✗ brought back.*remote.*"oil" ✓ kept/);
-  await expect(verdict).toContainText('Counterexample');
+  await expect(verdict).toContainText('2 edits, 1 brought back');
+  await expect(others).toContainText('invented situations');
   await field('Merge function').fill(FIXED_CART);
-  await expect(own).toContainText('2 edits, none lost. Two devices end up the same.');
-  await expect(verdict).toContainText(/^Passed.*2 fixed, 0 new$/);
+  await expect(verdict).toHaveText('2 edits, none lost.');
+  await expect(own).toContainText('swapped: the same result');
+  await expect(others).toContainText(/none of.*2 fixed, 0 new$/);
   for (const [code, error] of [
     ['(base, [a, b]) => {', 'syntax error'],
     ['() => { for (;;); }', 'infinite loop'],
   ] as const) {
     await field('Merge function').fill(code);
-    await expect(page.getByRole('alert')).toContainText(new RegExp(`${error}.*The last result is shown`, 'i'));
-    await expect(verdict).toContainText('Passed');
+    await expect(page.getByRole('alert')).toContainText(error);
+    await expect(verdict).toHaveText('Out of date: 2 edits, none lost.');
+    await expect(others).toContainText('Out of date');
     await expect(graph).toContainText('removed ✓ kept');
   }
   await field('Local').fill('{"items":');
@@ -55,23 +63,23 @@ test('the debugger opens on a cart with a bug, confirms its fix, and keeps the w
 });
 
 test('the debugger asks one question, and replays a counterexample on a cluster', async ({ page }) => {
-  const { field, graph, verdict } = await openDebugger(page);
+  const { field, graph, others } = await openDebugger(page);
   await field('Base').fill('{"base":10,"siblings":[7,12]}');
   await expect(graph).toContainText(/combined.*combined.*result\s*the value 9/);
   await expect(page.getByRole('region', { name: 'Question' })).toContainText(/^Specify the type of the value/);
   await page.getByRole('button', { name: 'Accept the suggestion' }).click();
-  await expect(verdict).toContainText('Passed');
+  await expect(others).toContainText('Passed');
+  await page.getByText('Data model in use').click();
   await expect(page.getByRole('button', { name: 'Confirm the type of the value' })).toBeHidden();
   await field('Merge function').fill('(a: number, b: number) => { console.log(a, b); return Math.max(a, b); };');
-  await expect(page.getByRole('main')).toContainText('look like (a, b)');
-  await page.getByRole('combobox', { name: 'Signature' }).selectOption('(a, b)');
+  await expect(field('Call')).toHaveValue('merge(local, remote)');
   await expect(page.getByRole('log')).toHaveText('7 12');
-  await expect(verdict).toContainText('Counterexample');
+  await expect(others).toContainText('Counterexample');
   await expect(page.getByRole('region', { name: 'Counterexample' })).toContainText('is 12 but should be 9');
   await page.getByRole('button', { name: 'Draw the counterexample' }).click();
-  await expect(graph).toContainText(/^Counterexample.*the value 7 ✗ lost/);
-  await page.getByRole('button', { name: 'Replay on a cluster' }).click();
-  await expect(page.getByRole('button', { name: 'Back to my cluster' })).toBeVisible();
+  await expect(graph).toContainText(/^Counterexample.*the value 7 ✗ overruled/);
+  await page.getByRole('button', { name: 'Replay on a cluster' }).last().click();
+  await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('is 12 but should be 9');
   await expect
     .poll(() =>
       inPage(page, async (lab) =>
@@ -79,12 +87,12 @@ test('the debugger asks one question, and replays a counterexample on a cluster'
       ),
     )
     .toContain('12');
-  await page.goBack();
+  await page.getByRole('link', { name: 'Back to the debugger' }).click();
   await expect(field('Local')).toHaveValue('7');
 });
 
 test('selecting a situation draws it, and its loss can be marked as intended and unmarked', async ({ page }) => {
-  const { field, graph, verdict, rows } = await openDebugger(page);
+  const { field, graph, verdict, others, rows } = await openDebugger(page);
   await field('Base').fill(
     JSON.stringify({
       base: { tags: ['tea', 'jam'] },
@@ -101,9 +109,10 @@ test('selecting a situation draws it, and its loss can be marked as intended and
   await expect(graph).toBeInViewport({ ratio: 1 });
   await expect(field('Merge function')).toBeInViewport();
   await row.getByRole('button', { name: 'Mark as intended' }).click();
-  await expect(verdict).toContainText(/Passed.*excuses a loss in 1 of/);
+  await expect(others).toContainText(/Passed.*excuses a loss in 1 of/);
   await row.getByRole('button', { name: 'Unmark' }).click();
-  await expect(verdict).toContainText(/Counterexample.*loses data in 1 of.*0 fixed, 1 new/);
+  await expect(others).toContainText(/error in 1 of.*0 fixed, 1 new/);
+  await expect(verdict).toHaveText('2 edits, none lost.');
 });
 
 test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({ page }) => {
@@ -141,4 +150,115 @@ test('siblings on the cluster open in the debugger with one click', async ({ pag
   const { field, graph } = partsOf(page);
   await expect(field('Base')).toHaveValue('["pen","ink"]');
   await expect(graph).toContainText('result ["cup","ink"]');
+});
+
+test('pasted files run under a visible call, and the first wrong path is in view on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { field, graph, verdict } = await openDebugger(page);
+  for (const [name, call, headline] of [
+    ['class-method', 'new Bookings().merge(base, [local, remote])', '2 edits, none lost.'],
+    ['dates-ignored', 'withDates(merge(base, local, remote))', 'updatedAt is {}, and no longer a Date'],
+    ['export-list', 'join(base, [local, remote])', '2 edits, none lost.'],
+    ['derived-total', 'merge(base, [local, remote])', '4 edits, none lost.'],
+    ['function-chosen-silently', 'mergeBooking(base, [local, remote])', '2 edits, none lost.'],
+    ['swapped-only-loss', 'merge(base, local, remote)', '3 edits, none lost.'],
+    ['known-signature-not-used', 'merge(local, remote, base)', '2 edits, none lost.'],
+    ['two-arguments-misread', 'overlay(local, remote)', '1 lost: local set room'],
+    ['unused-import', 'merge(base, [local, remote])', '2 edits, none lost.'],
+    ['result-cut-off', 'merge(base, [local, remote])', '1 lost: remote set e'],
+  ] as const) {
+    await field('Base').fill(readCase(`${name}.json`, 'pasted-code'));
+    await expect(field('Call')).toHaveValue(call);
+    await expect(verdict).toContainText(headline);
+  }
+  await expect(graph.getByText('e "e"', { exact: true }).last()).toBeInViewport({ ratio: 1 });
+
+  const fields = Array.from({ length: 60 }, (_, i) => `f${i}: ${i},`).join('\n');
+  await field('Local').fill(`{ ${fields} last: 'wrong' }`);
+  await field('Expected').fill(`{ ${fields} last: 'right' }`);
+  await field('Merge function').fill(`${'//\n'.repeat(19)}(base, [local]) => local;`);
+  await expect(graph.getByText('expected "right"')).toBeInViewport({ ratio: 1 });
+  for (const line of [0, 19]) await expect(page.locator('.cm-line').nth(line)).toBeInViewport({ ratio: 1 });
+});
+
+test('an edited call, an import and an expected value go from red to green, into a test and into a link', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { field, button, verdict } = await openDebugger(page);
+  const copyWith = async (name: string, notice: string) => {
+    await button(name).click();
+    await expect(page.getByText(notice)).toBeVisible();
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+
+  await field('Base').fill(readCase('console-object.json', 'pasted-code'));
+  await field('Local').fill("{ room: Set(1) { 'B' }, host: 'Ann' }");
+  await field('Call').fill('sync(local, remote, { base }).doc');
+  await field('Merge function').fill('import pick from "./pick"; const sync = (a, b) => ({ doc: pick(a, b) });');
+  await expect(page.getByRole('alert')).toContainText('the import "./pick" is missing');
+  await expect(page.getByRole('code')).toContainText("--module YOUR_FILE --call 'sync(local, remote, { base }).doc'");
+  await button('Paste ./pick too').click();
+  await field('./pick').fill('export default (a, b) => a;');
+  await button('Fill from the result').click();
+  await expect(field('Expected')).toHaveValue('{"room":new Set(["B"]),"host":"Ann"}');
+  await field('Expected').fill('{"room":new Set(["B"]),"host":"Bo"}');
+  await expect(verdict).toHaveText('Not as expected: host is "Ann", but should be "Bo".');
+  await field('./pick').fill('export default (a, b) => ({ ...a, host: b.host });');
+  await expect(verdict).toHaveText('As expected.');
+
+  const source = (await copyWith('Copy as a test', 'Test copied')).replace(/^import .*/gm, '').trim();
+  const runTest = (text: string) =>
+    new Function('test', 'assert', 'checkMerge', `return ${text}`)(
+      (_: string, body: () => void) => body(),
+      assert,
+      checkMerge,
+    );
+  await runTest(source);
+  await expect(runTest(source.replace('b.host', 'a.host'))).rejects.toThrow('Not as expected');
+
+  const link = await copyWith('Share', 'Link copied');
+  await field('Remote').fill('"my own work"');
+  await expect(verdict).toContainText('Not as expected');
+  await page.goto(link);
+  await expect(verdict).toHaveText('As expected.');
+  await page.reload();
+  await button('Restore your previous work').click();
+  await expect(field('Remote')).toHaveValue('"my own work"');
+});
+
+test('a module’s link draws its result, and work that is too long for a link is shared as a file', async ({ page }) => {
+  const { field, button, verdict } = partsOf(page);
+  const { conflictLink = '' } = await checkMerge(
+    { base: 10, siblings: [7, 12], expected: 9, conflicts: 100 },
+    { module: (a: number, b: number) => Math.max(a, b), page: '/' },
+  );
+  // The recipient's work is in the format of earlier versions, which had a signature and no call.
+  const stored = {
+    base: '1',
+    siblings: ['2', '3'],
+    model: '',
+    note: '',
+    code: '(p, q) => p\n// @signature (remote, local)',
+  };
+  await page.addInitScript((text) => localStorage.setItem('ringside.conflict', text), JSON.stringify(stored));
+  await page.goto(conflictLink);
+  await expect(verdict).toHaveText('Not as expected: the value is 12, but should be 9.');
+
+  await button('Restore your previous work').click();
+  await expect(field('Call')).toHaveValue('merge(remote, local)');
+  await page.goto(conflictLink);
+  await expect(field('Base')).toHaveValue('10');
+
+  const noise = Array.from({ length: 2500 }, (_, i) => `// ${Math.sin(i)}\n`).join('');
+  const buffer = Buffer.from(`${noise}export const add = (base, a, b) => a + b - base;`);
+  await page.getByLabel('Open files').setInputFiles({ name: 'add.ts', mimeType: 'text/plain', buffer });
+  await expect(verdict).toHaveText('As expected.');
+
+  const [download] = await Promise.all([page.waitForEvent('download'), button('Share').click()]);
+  await field('Call').fill('base');
+  await expect(verdict).toContainText('Not as expected');
+  await page.getByLabel('Open files').setInputFiles(await download.path());
+  await expect(verdict).toHaveText('As expected.');
 });

@@ -51,7 +51,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   await page.setViewportSize({ width: 1200, height: 650 });
   for (const [name, hash, ready] of [
     ['problem', 'problem=preference-list&seed=1', 'Check'],
-    ['debug', 'debug-conflict', 'Counterexample'],
+    ['debug', 'debug-conflict', 'invented situations'],
   ] as const) {
     await page.goto(`${address}#${hash}`);
     await page.getByText(ready).first().waitFor();

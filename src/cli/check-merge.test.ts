@@ -60,7 +60,6 @@ describe('regression cases', { tags: 'long' }, () => {
   const ACCEPTED: Record<string, number> = {
     'pass-mixed-offsets.json': 1,
     'hidden-by-commutativity.json': 1,
-    'export-without-function.json': 2,
   };
 
   test.each(reported)(
@@ -172,6 +171,25 @@ describe('check-merge --module', { tags: 'long' }, () => {
   };
   const data = write('votes.json', '{ "base": { "votes": 3 }, "siblings": [{ "votes": 4 }, { "votes": 6 }] }');
   write('sum.ts', 'export const sum = (a: number, b: number) => a + b;');
+
+  test('makes the call of --call, marks a difference from the expected value, and links to the conflict', async () => {
+    const file = write(
+      'set.json',
+      '{ siblings: [{ ids: new Set([1]) }, { ids: Set(1) { 2 } }], expected: { ids: Set { 1, 2 } } }',
+    );
+    const module = write(
+      'ids.mjs',
+      'export class Ids { add({ ids }) { ids.forEach((id) => this.ids.add(id)); return this; } }',
+    );
+    const callWith = (side: string) =>
+      run('check-merge', file, '--module', module, '--call', `Object.assign(new Ids(), local).add(${side})`);
+
+    expect(await callWith('remote')).toEqual({ exit: 0, output: expect.stringMatching(/^As expected/) });
+    expect(await callWith('local')).toEqual({
+      exit: 1,
+      output: expect.stringMatching(/^Not as expected: ids\[2\] is missing.*#debug-conflict&conflict=/s),
+    });
+  });
 
   test.each([
     [

@@ -1,10 +1,12 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
+
 import { parseArgs } from 'node:util';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import { reportText } from '../analysis/merging/checker/report';
 import { isObject } from '../analysis/merging/model/field';
+import { readLiteral } from '../analysis/merging/values/read-literal';
 import { LabError } from '../base/lab-error';
-import { parseJsonInput, readText, writeOutputFile } from './files';
+import { readText, writeOutputFile } from './files';
 import { checkMergeModule } from './merge-module';
 import type { SubcommandMain } from './subcommand';
 
@@ -17,6 +19,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     options: {
       module: { type: 'string' },
       export: { type: 'string' },
+      call: { type: 'string' },
       signature: { type: 'string' },
       accept: { type: 'boolean' },
       all: { type: 'boolean' },
@@ -30,21 +33,26 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const rejectArguments = (message: string): never => {
     throw new LabError('bad-arguments', `${message}\n${usage}`);
   };
-  const { module, signature, save } = values;
+  const { module, call, signature, save, page } = values;
   const [path = rejectArguments('Name one file to check.'), ...extra] = positionals;
   if (extra.length > 0) rejectArguments('Name one file to check, and a module with --module.');
   if (module === undefined && values.export !== undefined) rejectArguments('--export needs --module.');
   if (module !== undefined && save !== undefined)
     rejectArguments('--save needs mergeFunction, because nodes cannot load a module.');
+  if (call !== undefined && (signature ?? values.export) !== undefined)
+    rejectArguments('--call names the function and its arguments, so omit --export and --signature.');
   const timeoutSeconds = Number(values.timeout);
   if (!(timeoutSeconds > 0)) rejectArguments('--timeout takes a positive number of seconds.');
 
-  const { value } = parseJsonInput(await readText(path, values.encoding), path);
+  const content = await readText(path, values.encoding);
+  const value = readLiteral(content, path);
   const checkWith = (changes: object) => {
-    const input = isObject(value) ? { ...value, ...(signature !== undefined && { signature }), ...changes } : value;
+    const input = isObject(value)
+      ? { ...value, ...(signature !== undefined && { signature, call: undefined }), ...changes }
+      : value;
     return module === undefined
-      ? runMergeCheck(input, { page: values.page })
-      : checkMergeModule({ input, path: module, exportName: values.export, timeoutSeconds });
+      ? runMergeCheck(input, { call, page })
+      : checkMergeModule({ input, path: module, exportName: values.export, call, page, timeoutSeconds });
   };
   const first = await checkWith({});
   const accepted = values.accept ? first.suggestion : undefined;
@@ -56,7 +64,8 @@ export const run: SubcommandMain = async (args, { usage }) => {
       ? JSON.stringify({ ...report, accepted }, undefined, 2)
       : (values.all ? reportText(report, true) : text) + acceptance,
   );
-  if (save !== undefined && report.counterexample !== undefined)
-    await writeOutputFile(save, report.counterexample.runFile);
+  const { runFile, replayObstacle } = report.counterexample ?? {};
+  if (save !== undefined && runFile) await writeOutputFile(save, runFile);
+  if (save !== undefined && replayObstacle) console.error(`${save} was not saved: ${replayObstacle}.`);
   process.exitCode = EXIT_CODES[report.verdict];
 };

@@ -19,6 +19,8 @@ export interface ModuleJob {
   readonly input: unknown;
   readonly path: string;
   readonly exportName: string | undefined;
+  readonly call: string | undefined;
+  readonly page: string | undefined;
   readonly timeoutSeconds: number;
 }
 
@@ -34,7 +36,7 @@ type Reply = { readonly report: MergeReport } | { readonly error: string };
 
 if (workerData?.role === ROLE) void runCheckInThread(workerData);
 
-async function runCheckInThread({ input, path, exportName, calls }: ThreadData): Promise<void> {
+async function runCheckInThread({ input, path, exportName, call, page, calls }: ThreadData): Promise<void> {
   const reply = (message: Reply) => parentPort?.postMessage(message);
   // Keep the thread alive, so that a promise that never settles is reported as a timeout instead of ending the thread.
   parentPort?.on('message', () => {});
@@ -45,7 +47,7 @@ async function runCheckInThread({ input, path, exportName, calls }: ThreadData):
       Atomics.add(calls, 0, 1);
       return () => void Atomics.add(calls, 0, 1);
     };
-    reply({ report: await runMergeCheck(input, { module, export: exportName }, onCall) });
+    reply({ report: await runMergeCheck(input, { module, export: exportName, call, page }, onCall) });
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     reply({ error: thrown.message });

@@ -89,7 +89,7 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
 }
 
 /** True if the return value means "no result": undefined, or null or false when no input is null or a boolean. */
-export const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
+const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boolean =>
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
 

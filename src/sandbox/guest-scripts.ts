@@ -132,18 +132,12 @@ export const SPREAD_ADAPTER = `(merge) => (text, [wrapper]) => {
   return result instanceof Promise ? result.then(box) : box(result);
 }`;
 
-/** An adapter that returns the name and source of the user's function instead of calling it. */
-export const DESCRIBE_ADAPTER = '(merge) => () => [merge.name, String(merge)]';
+/** An adapter that returns the name of the user's function instead of calling it. */
+export const NAME_ADAPTER = '(merge) => () => merge.name';
 
 /** Wraps a script so that it accepts an RxDB conflict handler (an object with a `resolve` method) as the function. */
 export const withRxdbHandlerSupport = (script: string): string =>
   `((call) => (own, given) => call(own?.resolve?.bind?.(own) ?? own, given))(${script})`;
-
-/** Calls the `isEqual` method of an RxDB conflict handler, if the user's code is one. */
-export const IS_EQUAL_SCRIPT = `(own, given) => {
-  const result = own?.isEqual?.(...JSON.parse(given));
-  return '{"value":' + (result?.then ? '"promise"' : Boolean(result)) + '}';
-}`;
 
 /** Like CALL_SCRIPT, but wraps the function in `adapter` first. */
 export const adaptedCallScript = (adapter: string): string =>

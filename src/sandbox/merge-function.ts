@@ -1,4 +1,5 @@
 // Compiles a user's merge function, `(base, siblings) => value`, into a sandboxed function that nodes can call.
+// Saved traces depend on its messages and step counts. The merge checker loads code with modules/load-modules.ts.
 
 import { isPromise, type MaybePromise } from '../base/maybe-promise';
 import { messageFields, reasonFor } from '../base/reasons';
@@ -7,15 +8,14 @@ import { declaredSignature, SIGNATURES, withoutSignature, withSignature } from '
 import type { CustomMerge, CustomMergeResult, MergeError } from '../protocol/versions/custom-merge';
 import type { OptionalJson } from '../protocol/versions/three-way';
 import { callError, MAX_MESSAGE_LENGTH } from './call-error';
-import { prepareCall, type Resolution } from './calling-conventions';
+import { prepareCall } from './calling-conventions';
 import {
   adaptedCallScript,
   CALL_SCRIPT,
   consoleAdapter,
-  DESCRIBE_ADAPTER,
   DETERMINISM_PRELUDE,
   GLOBALS_PRELUDE,
-  IS_EQUAL_SCRIPT,
+  NAME_ADAPTER,
   SIGNATURE_ADAPTERS,
   SPREAD_ADAPTER,
   TYPE_CHECK_SCRIPT,
@@ -99,13 +99,13 @@ const encodeArgumentList = (args: readonly unknown[]): string =>
   JSON.stringify(args, (_, part) => (part === undefined ? UNDEFINED_MARK : part));
 
 /** Calls a merge function's JavaScript source once. REQUIRES: the signature is valid. */
-export function callMergeFunction(
+function callMergeFunction(
   run: Sandbox,
   text: string,
   base: OptionalJson,
   siblings: readonly OptionalJson[],
-  signature = signatureOf(text),
-): CustomMergeResult & Partial<Resolution> {
+): CustomMergeResult {
+  const signature = signatureOf(text);
   if (Object.hasOwn(SIGNATURE_ADAPTERS, signature))
     return callUserFunction(run, text, base, siblings, SIGNATURE_ADAPTERS[signature]);
   const call = prepareCall(signature, base, siblings);
@@ -119,17 +119,10 @@ export function callMergeFunction(
     : { ok: true, ...resolution };
 }
 
-/** True if `text` evaluates to an RxDB conflict handler whose `isEqual` returns true for these arguments. */
-export function callIsEqual(run: Sandbox, text: string, args: readonly OptionalJson[]): boolean | 'promise' {
-  const called = callInSandbox(run, text, IS_EQUAL_SCRIPT, JSON.stringify(args));
-  return 'value' in called && (called.value === 'promise' ? 'promise' : called.value === true);
-}
-
-/** Returns the name (empty if anonymous) and source of the function that `text` evaluates to. */
-export function describeFunction(run: Sandbox, text: string): { readonly name: string; readonly source: string } {
-  const result = callUserFunction(run, text, undefined, [], DESCRIBE_ADAPTER);
-  const [name = '', source = ''] = result.ok && Array.isArray(result.value) ? result.value.map(String) : [];
-  return { name: name.replace(EXPORTED, 'the default export').replace('bound ', ''), source };
+/** Returns the name of the function that a node would call, or undefined if a node cannot load the source. */
+export async function functionNameOnNodes(text: string): Promise<string | undefined> {
+  const result = callUserFunction(await sandbox(), await toJavaScript(text), undefined, [], NAME_ADAPTER);
+  return result.ok ? String(result.value) : undefined;
 }
 
 /** Calls JavaScript source once. `adapter` is sandbox code that wraps the function to take `(base, siblings)`. */
@@ -181,7 +174,7 @@ function callInSandbox(run: Sandbox, text: string, after: string, given: string)
   const before = /console|structuredClone/.test(text) ? FULL_PRELUDE : DETERMINISM_PRELUDE;
   const ran = runExpressionOrModule(run, text, {
     before,
-    after: HANDLER.test(text) && after !== IS_EQUAL_SCRIPT ? withRxdbHandlerSupport(after) : after,
+    after: HANDLER.test(text) ? withRxdbHandlerSupport(after) : after,
     given,
   });
   if (!ran.ok) return callError(ran.thrown, text, 'merge');
@@ -258,6 +251,13 @@ function lineOfOnlyReturn(text: string): number | undefined {
 
 type Stripped = { readonly code: string } | { readonly message: string; readonly line: number };
 
+/**
+ * Sucrase reports an error in an arrow function's body on the line of the parameters. Parsing the code again with plain
+ * functions finds the real line.
+ */
+export const withoutArrows = (source: string): string =>
+  source.replace(/(^|= *)(\(.*\)(?::.*?)?) *=> *\{/gm, '$1function$2{');
+
 /** Strips TypeScript types from user code, keeping line numbers. The parser is large, so it loads on first use. */
 async function stripTypes(source: string): Promise<Stripped> {
   const { transform } = await import('sucrase');
@@ -266,9 +266,7 @@ async function stripTypes(source: string): Promise<Stripped> {
   try {
     return { code: transform(program, { transforms: ['typescript'], disableESTransforms: true }).code };
   } catch (thrown) {
-    // The parser reports an error in an arrow function's body on the line of the parameters. To find the real line,
-    // parse the code again as a plain function.
-    const plain = source.replace(/(^|= *)(\(.*\)(?::.*?)?) *=> *\{/gm, '$1function$2{');
+    const plain = withoutArrows(source);
     const retried = plain === source ? undefined : await stripTypes(plain);
     if (retried !== undefined && 'line' in retried) return retried;
     const { message, loc } = thrown as Error & { readonly loc?: { readonly line: number } };

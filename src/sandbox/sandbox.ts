@@ -190,7 +190,7 @@ class GuestException extends Error {
   }
 }
 
-function toSandboxError(dumped: unknown): SandboxError {
+export function toSandboxError(dumped: unknown): SandboxError {
   if (typeof dumped === 'bigint') return { name: undefined, message: `${dumped}n`, line: undefined };
   if (typeof dumped !== 'object' || dumped === null || !('message' in dumped))
     return { name: undefined, message: JSON.stringify(dumped) ?? String(dumped), line: undefined };

@@ -7,7 +7,7 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
 import { commonAncestors } from '../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../trace/views/views';
-import { type MergeOrder, mergeInOrder, mergeOrders, threeWayMerge } from './merge-order';
+import { type MergeOrder, mergeInOrder, mergeOrders, threeWayMerge } from './model/merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */

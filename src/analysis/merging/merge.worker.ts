@@ -1,6 +1,9 @@
 // Previews and checks merge functions off the main thread, so that a slow one cannot freeze the page.
+
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { compileCustomMerge, consoleOutput } from '../../sandbox/merge-function';
+import { sandbox } from '../../sandbox/sandbox';
+import { type DebugRun, runDebugCall } from './calls/debug-run';
 import type { MergeCheckInput } from './checker/check-input';
 import { runMergeCheck } from './checker/check-merge';
 import { buildPreview, type Preview, type PreviewRequest } from './preview';
@@ -13,6 +16,11 @@ const api = {
     const [order] = orders;
     const logs = await consoleOutput(text, order?.rest[0]?.base, [order?.first, order?.rest[0]?.sibling]);
     return { ...buildPreview(merge, orders, root), logs };
+  },
+  async debug(input: MergeCheckInput, onStart: () => unknown): Promise<DebugRun> {
+    await sandbox();
+    await onStart();
+    return runDebugCall(input);
   },
   check: (input: MergeCheckInput, onProgress: (fraction: number) => void) => runMergeCheck(input, { onProgress }),
 };

@@ -1,8 +1,8 @@
 // Merges the user's siblings in several orders, and checks that the results agree.
 import type { CustomMerge, CustomMergeResult } from '../../protocol/versions/custom-merge';
-import { type MergeOrder, mergeInOrder } from './merge-order';
 import { isEquivalent } from './model/diff';
 import type { Field } from './model/field';
+import { type MergeOrder, mergeInOrder } from './model/merge-order';
 
 export interface PreviewRequest {
   readonly text: string;

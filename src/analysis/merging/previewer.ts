@@ -3,6 +3,8 @@
 import { thrownMessage } from '../../base/lab-error';
 import { realClock } from '../../cluster/wall-clock';
 import type { WorkerClient } from '../../lab/workers/worker-rpc';
+import type { DebugRun } from './calls/debug-run';
+import type { MergeCheckInput } from './checker/check-input';
 import { startMergeWorker } from './checker-client';
 import type { MergeWorker } from './merge.worker';
 import type { Preview, PreviewRequest } from './preview';
@@ -10,13 +12,33 @@ import type { Preview, PreviewRequest } from './preview';
 /** The sandbox limits only the number of steps. One step, such as a string search, can still be slow. */
 const LIMIT_SECONDS = 10;
 
-export class Previewer<Request extends PreviewRequest> {
+export interface PreviewJob<Request, Result> {
+  run(worker: WorkerClient<MergeWorker>, request: Request, onStart: () => unknown): Promise<Result>;
+  /** The result if the worker fails or is stopped. */
+  failure(message: string): Result;
+}
+
+/** Calls a function as a cluster's nodes would. */
+export const NODE_JOB: PreviewJob<PreviewRequest, Preview> = {
+  run: (worker, request, onStart) => worker.call('preview', request, onStart),
+  failure: (message) => ({ result: { ok: false, error: { message, line: undefined } }, others: [] }),
+};
+
+export const DEBUG_JOB: PreviewJob<MergeCheckInput, DebugRun> = {
+  run: (worker, request, onStart) => worker.call('debug', request, onStart),
+  failure: (error) => ({ failure: { error } }),
+};
+
+export class Previewer<Request, Result> {
   #worker: WorkerClient<MergeWorker> | undefined;
   #isBusy = false;
   #next: Request | undefined;
   #stopTimer = (): void => {};
 
-  constructor(private readonly onPreview: (request: Request, preview: Preview) => void) {}
+  constructor(
+    private readonly job: PreviewJob<Request, Result>,
+    private readonly onPreview: (request: Request, preview: Result) => void,
+  ) {}
 
   request(request: Request): void {
     this.#next = request;
@@ -37,8 +59,8 @@ export class Previewer<Request extends PreviewRequest> {
     this.#isBusy = true;
     this.#worker ??= startMergeWorker();
     const worker = this.#worker;
-    worker
-      .call('preview', request, () => worker === this.#worker && this.#startTimer(request))
+    this.job
+      .run(worker, request, () => worker === this.#worker && this.#startTimer(request))
       .then(
         (preview) => this.#finishPreview(request, preview),
         (thrown: unknown) => worker === this.#worker && this.#failPreview(request, thrownMessage(thrown)),
@@ -53,10 +75,10 @@ export class Previewer<Request extends PreviewRequest> {
 
   #failPreview(request: Request, message: string): void {
     this.close();
-    this.#finishPreview(request, { result: { ok: false, error: { message, line: undefined } }, others: [] });
+    this.#finishPreview(request, this.job.failure(message));
   }
 
-  #finishPreview(request: Request, preview: Preview): void {
+  #finishPreview(request: Request, preview: Result): void {
     this.#stopTimer();
     this.#isBusy = false;
     if (this.#next === undefined) this.onPreview(request, preview);

@@ -42,7 +42,7 @@ export type Route =
 
 function parseRoute(hash: string): Route {
   if (hash === BUILDER_ROUTE) return { is: 'builder' };
-  if (hash === DEBUG_CONFLICT_ROUTE) return { is: 'debug-conflict' };
+  if (hash.split('&', 1)[0] === DEBUG_CONFLICT_ROUTE) return { is: 'debug-conflict' };
   if (hash === GRADING_ROUTE) return { is: 'grading' };
   if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
   if (hash.startsWith('#code=')) return { is: 'coding', hash };

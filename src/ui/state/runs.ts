@@ -41,6 +41,8 @@ export interface OpenRun extends PageRun {
   /** The URL fragment that reopens this run, or '' if there is none. */
   readonly route: string;
   readonly onClose: (() => void) | undefined;
+  /** For a replay from the conflict debugger: what the merge got wrong. */
+  readonly mergeConclusion?: string | undefined;
   /** The run as it was opened, without the commands given since. */
   readonly source: Run;
 }
@@ -94,6 +96,7 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
   readonly name?: string;
   readonly fork?: Fork;
   readonly route?: string;
+  readonly mergeConclusion?: string;
   readonly onClose?: () => void;
 }
 
@@ -211,7 +214,15 @@ function beginOpeningRun(name: string, activity: Activity | undefined, outerSign
 
 async function replayRun(
   run: Run,
-  { name = run.name, fork, refusalOf, executor = executorFor(fork), route = '', onClose }: ReplayOptions,
+  {
+    name = run.name,
+    fork,
+    refusalOf,
+    executor = executorFor(fork),
+    route = '',
+    onClose,
+    mergeConclusion,
+  }: ReplayOptions,
   signal: AbortSignal,
   report: (done: number) => void,
 ): Promise<Omit<OpenRun, 'activity'>> {
@@ -234,7 +245,18 @@ async function replayRun(
   );
   const skippedCommands = parent === undefined ? [] : describeUnappliedChanges(played.lab, parent);
   const isSame = played.isSame && (parent === undefined || fork?.at === 0 || matchesParent(parent, played.lab));
-  return { ...played, isSame, id, name: name ?? id, fork, skippedCommands, route, onClose, source: run };
+  return {
+    ...played,
+    isSame,
+    id,
+    name: name ?? id,
+    fork,
+    skippedCommands,
+    route,
+    onClose,
+    mergeConclusion,
+    source: run,
+  };
 }
 
 /** Replays a run that was open before a reload, and displays it if `isShown`. Rejects with a LabError. */

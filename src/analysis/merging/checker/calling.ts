@@ -1,4 +1,5 @@
 // Chooses the signature with which to call the merge function, and detects a wrong one.
+
 import { type Steps, wait } from '../../../base/maybe-promise';
 import { parseParameters } from '../../../base/text/main-function';
 import {
@@ -12,10 +13,12 @@ import {
   WITH_DATES,
 } from '../../../base/text/merge-signature';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { parseCall } from '../../../sandbox/modules/call-line';
 import { valueText } from '../model/diff';
 import { type Conflict, isArray, isObject, isPresent, propertyOf, textOf } from '../model/field';
 import type { MergeCheck } from './check-input';
-import type { LoadedCode, MergeResult } from './user-code';
+import type { MergeResult } from './run-call';
+import type { LoadedCode } from './user-code';
 
 /** The user's function and data, and one way to call the function. */
 export interface Call {
@@ -28,7 +31,8 @@ export const callMerge = ({ code, signature }: Call, conflict: Conflict): Steps<
   wait(code.calledAs(signature).merge(conflict));
 
 /** Returns the user's signature if given, the inferred one for a module's function, or else the default. */
-export function initialSignature({ signature, siblings }: MergeCheck, code: LoadedCode): string {
+export function initialSignature({ call, signature, siblings }: MergeCheck, code: LoadedCode): string {
+  if (call !== undefined) return parseCall(call).signature;
   if (signature !== undefined || !code.isDirect) return signature ?? SIGNATURES[0];
   const likely = code.isHandler ? 'rxdb' : likelySignature(code.parameters, code.source);
   return ['(a, b)', '(local, remote)'].includes(likely) &&
@@ -72,7 +76,7 @@ export function distinguishesSides({ signature, code: { parameters } }: Call): b
 }
 
 /** True if the value has the JSON type of the user's data and, if it is an object, shares fields with that data. */
-function resemblesUserData(value: OptionalJson, { base, siblings }: Conflict): boolean {
+export function resemblesUserData(value: OptionalJson, { base, siblings }: Conflict): boolean {
   const samples = [base, ...siblings].filter(isPresent);
   return (
     samples.length === 0 ||
@@ -114,28 +118,30 @@ export function* detectDateArguments(call: Call): Steps<string> {
 
 const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|winner|state)/;
 
+/** Returns the property of a result that holds the merged value, if the result is not that value itself. */
+export function findWrapperName(result: OptionalJson, local: OptionalJson, data: Conflict): string | undefined {
+  if (typeof result !== 'object' || result === null) return undefined;
+
+  const known = new Set([data.base, ...data.siblings].filter(isObject).flatMap(Object.keys));
+  const parts = Object.entries(result).filter(([name, part]) => !known.has(name) && resemblesUserData(part, data));
+  const [name = ''] =
+    parts.find(([key]) => WRAPPER_NAMES.test(key)) ??
+    parts.find(([, part]) => textOf(part) === textOf(local)) ??
+    parts.find(([, part]) => !resemblesUserData(result, data) && Object.keys(part ?? {}).length > 0) ??
+    [];
+  return /^[\w$]+$/.test(name) ? name : undefined;
+}
+
 /** Adds `=> { merged }` to the signature if the function returns the merged value inside an object. */
 export function* detectResultWrapper(call: Call): Steps<string> {
   const { check, signature } = call;
   if (signature.includes('=>')) return signature;
-  const known = new Set([check.base, ...check.siblings].filter(isObject).flatMap(Object.keys));
   for (const probe of probeConflicts(check)) {
     const result = yield* callMerge(call, probe);
     if ('error' in result || typeof result.value !== 'object' || result.value === null) continue;
     if (textOf(result.value) === textOf(probe.siblings[0])) return signature;
-    const parts = Object.entries(result.value).filter(
-      ([name, part]) => !known.has(name) && resemblesUserData(part, check),
-    );
-    const named = parts.filter(([name]) => WRAPPER_NAMES.test(name));
-    const [name] =
-      named[0] ??
-      parts.find(([, part]) => textOf(part) === textOf(probe.siblings[0])) ??
-      (resemblesUserData(result.value, check)
-        ? undefined
-        : parts.find(([, part]) => Object.keys(part ?? {}).length > 0)) ??
-      [];
-    if (name !== undefined && /^[\w$]+$/.test(name))
-      return signature.replace(new RegExp(`(${WITH_DATES})?$`), (end) => ` => { ${name} }${end}`);
+    const name = findWrapperName(result.value, probe.siblings[0], check);
+    if (name !== undefined) return signature.replace(new RegExp(`(${WITH_DATES})?$`), (end) => ` => { ${name} }${end}`);
   }
   return signature;
 }
@@ -153,7 +159,7 @@ export function* findSignatureProblem(call: Call): Steps<string | undefined> {
     return result.kind === 'declined' && mayDecline(call) ? undefined : `it failed (${result.error})`;
   });
   if (trivial !== undefined && real !== undefined)
-    return `The function seems to expect other arguments: even for two equal siblings, ${trivial}. Check the export, the signature and the form of the data.`;
+    return `The function seems to expect other arguments: even for two equal siblings, ${trivial}. Check the call and the form of the data.`;
   const needsBase = own.base === undefined && check.model.missingBase === undefined && trivial === undefined;
   const last = results.at(-1);
   return needsBase && last !== undefined && 'error' in last && last.kind === 'crashed'

@@ -1,20 +1,29 @@
 // Validates the input of a merge check, whether it comes from a file, the page or a test.
 
 import { z } from 'zod';
-import { LabError } from '../../../base/lab-error';
+import { LabError, thrownMessage } from '../../../base/lab-error';
 import { exactObject } from '../../../base/text/exact-object';
 import { declaredSignature, parseSignature, withSignature } from '../../../base/text/merge-signature';
 import { validate } from '../../../base/text/parse-file';
+import type { Json } from '../../../protocol/value';
+import { encodeValue } from '../../../sandbox/value-codec';
 import type { Conflict } from '../model/field';
-import { type ModelSpec, modelSchema, sourceSchema, type UserFunction } from '../model/model-spec';
+import { type ModelSpec, modelSchema, sourceSchemaUpTo, type UserFunction } from '../model/model-spec';
+import { untagUndefined } from '../model/tagged';
 
 export interface MergeCheckInput {
-  /** The siblings' common ancestor, as JSON. Omit it if there is none. */
+  /** The siblings' common ancestor. Omit it if there is none. Values may contain Date, Map, Set and NaN. */
   readonly base?: unknown;
-  /** Two or more concurrent JSON values. Undefined stands for a deletion. */
+  /** Two or more concurrent values. Undefined stands for a deletion. */
   readonly siblings: readonly unknown[];
   /** Runs in the sandbox. Required unless the options name a module. */
   readonly mergeFunction?: UserFunction | undefined;
+  /** The sources of the files that `mergeFunction` imports, by path, such as `./utils`. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
+  /** An expression such as `merge(local, remote, { base }).merged`. It runs in the sandbox, and overrides `signature`. */
+  readonly call?: string | undefined;
+  /** The correct result for the siblings in the given order. */
+  readonly expected?: unknown;
   /** Such as `(local, remote, base)` or `rxdb`. Inferred for a module; otherwise the default is `(base, siblings)`. */
   readonly signature?: string | undefined;
   readonly model?: ModelSpec<UserFunction> | undefined;
@@ -22,7 +31,11 @@ export interface MergeCheckInput {
   readonly conflicts?: number | undefined;
 }
 
-export interface MergeCheck extends Conflict {
+/** Its values are tagged JSON. */
+export interface MergeCheck extends Conflict, Pick<MergeCheckInput, 'imports' | 'call'> {
+  /** A tagged undefined expects a deletion. */
+  readonly expected?: Json | undefined;
+  readonly observed?: z.output<typeof observedSchema> | undefined;
   /** The function's source. A comment in it declares the signature, if the user gave one. */
   readonly mergeFunction: string | undefined;
   readonly signature: string | undefined;
@@ -32,20 +45,43 @@ export interface MergeCheck extends Conflict {
 
 const MAX_VALUE_LENGTH = 16_000;
 const MAX_DEPTH = 32;
+const MAX_SOURCE_LENGTH = 1_000_000;
+const MAX_IMPORTS = 50;
+const MAX_CALL_LENGTH = 5000;
 
 const isShallow = (value: unknown, depth = 0): boolean =>
   typeof value !== 'object' ||
   value === null ||
   (depth < MAX_DEPTH && Object.values(value).every((part) => isShallow(part, depth + 1)));
 
-const valueSchema = z
+const taggedSchema = z
   .custom((value) => isShallow(value), `must be nested at most ${MAX_DEPTH} levels deep`)
-  .pipe(z.json('must be JSON'))
+  .transform((value, context) => {
+    try {
+      return encodeValue(value);
+    } catch (thrown) {
+      context.addIssue(thrownMessage(thrown));
+      return z.NEVER;
+    }
+  });
+
+const valueSchema = taggedSchema
   .refine(
     (value) => JSON.stringify(value).length <= MAX_VALUE_LENGTH,
     `must be at most ${MAX_VALUE_LENGTH} characters of JSON; a few items per list are enough`,
   )
+  .transform(untagUndefined)
   .optional();
+
+const outcomeSchema = z.union([
+  z.object({ error: z.string() }),
+  z.object({ value: taggedSchema.optional() }).transform(({ value }) => ({ value })),
+]);
+
+/** What a module returned in both argument orders. The page draws it, because it cannot run the module. */
+export const observedSchema = z.object({ call: z.string(), results: z.tuple([outcomeSchema, outcomeSchema]) });
+
+const sourceSchema = sourceSchemaUpTo(MAX_SOURCE_LENGTH);
 
 const checkSchema = exactObject('property', {
   base: valueSchema,
@@ -54,6 +90,16 @@ const checkSchema = exactObject('property', {
     .min(2, 'must have at least 2 values')
     .max(32, 'must have at most 32 values'),
   mergeFunction: sourceSchema.optional(),
+  imports: z
+    .record(z.string().min(1), sourceSchema, 'must map each imported path to its source text')
+    .refine((files) => Object.keys(files).length <= MAX_IMPORTS, `must have at most ${MAX_IMPORTS} files`)
+    .optional(),
+  call: z
+    .string('must be text such as "merge(base, local, remote)"')
+    .max(MAX_CALL_LENGTH, `must be at most ${MAX_CALL_LENGTH} characters`)
+    .optional(),
+  expected: taggedSchema.optional(),
+  observed: observedSchema.optional(),
   signature: z
     .string()
     .refine(

@@ -1,22 +1,18 @@
 // The merge checker's entry point: runs the search and decides on a verdict.
 
-import { labTime, requestId, usFromMs } from '../../../base/ids';
 import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
 import { runSteps, type Steps } from '../../../base/maybe-promise';
 import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
-import type { Command } from '../../../cluster/conductor/commands/command';
-import { type Run, serialiseRun } from '../../../lab/runs/run-file';
+import { serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
-import { settingsFrom } from '../../../protocol/settings';
-import { valueFrom } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { consoleOutput } from '../../../sandbox/merge-function';
 import { isDate, zoneOf } from '../model/clock';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
-import { ALGEBRAIC_LAWS, typeText } from '../model/model-spec';
+import { ALGEBRAIC_LAWS, isModelGiven, typeText } from '../model/model-spec';
+import { plainConflict, tagDates } from '../model/tagged';
 import { behaviourTable } from './behaviour-table';
 import {
   callMerge,
@@ -29,11 +25,19 @@ import {
   signatureFromParameterNames,
 } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
-import { CLIENTS } from './edits';
-import { type CallListener, findModuleFunction } from './module-function';
-import { isCoupled, MAX_OBSERVATIONS } from './observations';
-import { describeOwnConflict, type MergeOutcome } from './own-conflict';
+import { conflictLink } from './conflict-link';
+import { type CallListener, exposeExports, findModuleFunction } from './module-function';
+import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';
+import {
+  compareWithExpected,
+  describeOwnConflict,
+  findingsAsGiven,
+  type MergeOutcome,
+  type OwnConflict,
+} from './own-conflict';
+import { buildReplay } from './replay';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
+import { type MergeResult, mergePairwise, type ObservedConflict } from './run-call';
 import {
   baseMayBeMissing,
   clientsMayDeleteKey,
@@ -50,31 +54,45 @@ import { timeZonesForEdits } from './timestamps';
 import { type LoadedCode, loadUserCode } from './user-code';
 import { askForType, type Decision, decideVerdict } from './verdict';
 
-const KEY = 'conflict';
-const STEP_MS = 500;
-
 export interface MergeCheckOptions {
   /** A module, object or function that replaces `mergeFunction`. It runs outside the sandbox, so imports work. */
   readonly module?: object | undefined;
   /** The function in `module`, such as `mergeCart` or `Resolver.resolve`. Default: the only plausible one. */
   readonly export?: string | undefined;
-  /** Base URL for the counterexample's link. Default: the URL that the `ringside-lab` command serves. */
+  /** Overrides the input's `call`. With `module`, it runs outside the sandbox, with the exports in scope. */
+  readonly call?: string | undefined;
+  /** Base URL for the report's links. Default: the URL that the `ringside-lab` command serves. */
   readonly page?: string | undefined;
   /** Receives the progress, from 0 to 1. It restarts from 0 if the checker tries another data model. */
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
 
+async function loadCheck(input: unknown, options: MergeCheckOptions, onCall: CallListener | undefined) {
+  const { module, export: exportName, call } = options;
+  const parsed = parseMergeCheck(input);
+  if (module === undefined ? exportName !== undefined : Object(module) !== module)
+    throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
+  if (module !== undefined && parsed.call !== undefined && (call ?? exportName) === undefined)
+    throw new LabError(
+      'bad-arguments',
+      'The input has a call, which runs only in the sandbox. To run it on a module, pass it as --call (in a test, as the option call).',
+    );
+
+  const given = { ...parsed, call: module === undefined ? (call ?? parsed.call) : call };
+  const direct =
+    module && (call === undefined ? findModuleFunction(module, exportName, onCall) : exposeExports(module, onCall));
+  return { given, code: await loadUserCode(given, direct) };
+}
+
 /** The same input always gives the same report. Rejects with LabError `bad-arguments` or `bad-config`. */
 export async function runMergeCheck(
   input: unknown,
-  { page = 'http://localhost:4173/', onProgress, module, export: exportName }: MergeCheckOptions = {},
+  options: MergeCheckOptions = {},
   onCall?: CallListener,
 ): Promise<MergeReport> {
-  const given = parseMergeCheck(input);
-  if (module === undefined ? exportName !== undefined : Object(module) !== module)
-    throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
-  const code = await loadUserCode(given, module && findModuleFunction(module, exportName, onCall));
-  const check = mapConflict(given, code.json?.parse);
+  const { page = 'http://localhost:4173/', onProgress } = options;
+  const { given, code } = await loadCheck(input, options, onCall);
+  const check = mapConflict(plainConflict(given), code.data.parseText);
   const initial = initialSignature(check, code);
   const stated: Search = {
     check,
@@ -85,17 +103,23 @@ export async function runMergeCheck(
     intendedErrors: [],
     onProgress,
   };
-  const { search, decision, isCallSuggested } = await runSteps(decideVerdictAndSignature(stated));
+  const { search, decision, isCallSuggested } = await code.runTask(() => decideVerdictAndSignature(stated));
   const { signature } = search;
   const { trial } = decision;
   const { root, coverage } = trial;
-  const observations = decision.isUncallable ? [] : await runSteps(observeTrial(search, trial));
-  const merged = await runSteps(mergeAll(search, check));
-  const swapped = await runSteps(mergeAll(search, { ...check, siblings: check.siblings.toReversed() }));
-  const own = describeOwnConflict(check, root, [merged, swapped]);
+  const observations = decision.isUncallable ? [] : await code.runTask(() => observeTrial(search, trial));
+
+  const observed = await runSteps(code.observeOwnConflict(signature));
+  const [result] = observed.results;
+  const own = describeObserved(observed, code, root);
+  const expectation =
+    given.expected === undefined ? undefined : compareWithExpected(given.expected, result, observed.withDates);
+
   const ownPaths = own.findings.flatMap(({ at, fate }) => (fate === 'overruled' ? [] : at.replace(/\[.*?\]/g, '[]')));
   const table = behaviourTable(observations, check.model, ownPaths, decision.model?.winner);
-  const reconciled = await runSteps(reconcileWithTable(search, askAboutInferredLosses(decision, observations), table));
+  const reconciled = await code.runTask(() =>
+    reconcileWithTable(search, askAboutInferredLosses(decision, observations), table),
+  );
   const { model = isCallSuggested ? check.model : undefined } = reconciled;
   const violations: Finding[] = [];
   for (const { law, message, ...conflict } of reconciled.violations)
@@ -106,21 +130,35 @@ export async function runMergeCheck(
   const names = omitted.map(({ name }) => name);
   const questions = omitted.some(({ isOptional }) => isConvicted || !isOptional)
     ? [
-        `The call ${signature} leaves out ${names.join(', ')}. Give each a constant in the signature, write _ if your program leaves it out too, or check a wrapper that supplies it.`,
+        `The call ${signature} leaves out ${names.join(', ')}. Write the call as your program makes it, in "call" or with --call.`,
         ...reconciled.questions,
       ]
-    : reconciled.questions;
+    : [...reconciled.questions];
+  if (first === undefined && questions.length === 0 && expectation === undefined)
+    questions.push(...askAboutUnmergedConflict(own, result, names));
+
+  let verdict: MergeReport['verdict'] = first === undefined ? 'passed' : 'counterexample';
+  if (questions.length > 0) verdict = 'inconclusive';
+  // Without a model, only the expected value says what is correct. It says nothing about code that could not run.
+  const hasRun = 'value' in result || code.missingFeature() === undefined;
+  const isDecisive = expectation !== undefined && hasRun && !(expectation.isMet && isModelGiven(check.model));
+  if (isDecisive) verdict = expectation.isMet ? 'passed' : 'counterexample';
+
   const waived = waivedLaws(check.model);
   const report = {
-    verdict: questions.length > 0 ? 'inconclusive' : first === undefined ? 'passed' : 'counterexample',
+    verdict,
+    expected: expectation && { ...expectation, isDecisive },
     call: { name: code.name, signature, isDirect: code.isDirect },
+    callText: code.callFor(signature),
+    conflictLink: code.isDirect ? linkToObserved(page, observed, code.callFor(signature), given.expected) : undefined,
     omitted: names,
+    skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
     own,
     conflict: await runSteps(mergeConflict(search, check)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet: [...search.selfSet],
-    questions,
-    suggestion: model && { model, ...(isCallSuggested && { signature }) },
+    questions: isDecisive ? [] : questions,
+    suggestion: isDecisive ? undefined : model && { model, ...(isCallSuggested && { signature }) },
     violations,
     counterexample: first && (await toCounterexample(search, first, page)),
     model: allFields(root).map(({ path, spec, source }) => ({ path, spec, source })),
@@ -142,9 +180,43 @@ export async function runMergeCheck(
   return { ...report, text: reportText(report) };
 }
 
-/** Turns parsed JSON strings back into text. */
-const asGiven = <T extends Conflict & { readonly merged: OptionalJson }>({ json }: LoadedCode, conflict: T): T =>
-  json === undefined ? conflict : { ...mapConflict(conflict, json.print), merged: json.print(conflict.merged) };
+function describeObserved({ conflict, results }: ObservedConflict, { data }: LoadedCode, root: Field): OwnConflict {
+  const parse = (result: MergeResult) => ('value' in result ? { value: data.parseText(result.value) } : result);
+  return describeOwnConflict(mapConflict(conflict, data.parseText), root, [parse(results[0]), parse(results[1])]);
+}
+
+/** No model turns a conflict that the function did not merge into a pass. */
+function askAboutUnmergedConflict(
+  own: OwnConflict,
+  result: MergeResult,
+  omitted: readonly string[],
+): readonly string[] {
+  const hasDeclined = ('error' in result || result.reportsConflict) && findingsAsGiven(own).length > 0;
+  if (!own.isAllLost && !(hasDeclined && omitted.length > 0)) return [];
+
+  const cause = omitted.length > 0 ? `, which leaves out ${omitted.join(', ')}` : '';
+  return [`The function does not merge your own conflict. Check the call${cause}, or give the result as "expected".`];
+}
+
+function linkToObserved(page: string, observed: ObservedConflict, call: string, wanted: OptionalJson) {
+  const { conflict, results, withDates } = observed;
+  const outcomeOf = (one: MergeResult): MergeOutcome => ('value' in one ? { value: one.value } : { error: one.error });
+  const expected = withDates ? tagDates(wanted) : wanted;
+
+  return tryIgnoringLabError(() =>
+    conflictLink(page, {
+      ...conflict,
+      expected,
+      observed: { call, results: [outcomeOf(results[0]), outcomeOf(results[1])] },
+    }),
+  );
+}
+
+/** Gives the checker's values the form of the user's data. */
+const asGiven = <T extends Conflict & { readonly merged: OptionalJson }>({ data }: LoadedCode, conflict: T): T => ({
+  ...mapConflict(conflict, data.print),
+  merged: data.print(conflict.merged),
+});
 
 interface CallDecision {
   readonly search: Search;
@@ -181,6 +253,8 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
     };
   };
 
+  if (check.call !== undefined) return yield* trySignature(search);
+
   const named = signatureFromParameterNames(check, code);
   const fails = named !== undefined && (yield* runTrialRelaxingModel(search)).violation !== undefined;
   const withDates = calledAs(yield* detectDateArguments(fails ? calledAs(named) : search));
@@ -215,17 +289,24 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
     for (const { field, after } of 'value' in result ? diff(trial.root, value, result.value) : [])
       if (isGuess(field) && after === 0 && field !== trial.root) open.set(field.path, 'ignore');
   }
+  const recomputed = allFields(trial.root).flatMap(({ path, source }) =>
+    source !== 'given' && isRecomputed(observations, path) ? path : [],
+  );
+  for (const path of recomputed) open.set(path, 'ignore');
+  const reasonToIgnore = (path: string) =>
+    recomputed.includes(path) ? 'recomputes it from other fields' : 'resets it to 0 even if nothing changed';
   if (open.size > 0) {
     const rest = yield* decideVerdict(
       withModel(search, { ...model, fields: { ...model.fields, ...Object.fromEntries(open) } }),
     );
     const asked = [...open].map(([path, type]) =>
       type === 'ignore'
-        ? `Should ${locationText(path)} be ignored? The function resets it to 0 even if nothing changed.`
+        ? `Should ${locationText(path)} be ignored? The function ${reasonToIgnore(path)}.`
         : `Do clients change ${locationText(path)} on its own? Your conflict does not, and such a change affects other fields.`,
     );
     if (rest.violations.length === 0 || rest.questions.length > 0)
       return { ...rest, questions: [...asked, ...rest.questions], model: rest.model ?? rest.trial.model };
+    if (recomputed.includes(found.path ?? '')) return rest;
   }
   const field = allFields(trial.root).find(({ path }) => path === found.path);
   if (field === undefined || !isGuess(field)) return decision;
@@ -237,13 +318,8 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
   return isObserved ? decision : { ...decision, questions: [question] };
 }
 
-/** Merges the siblings from left to right. */
-function* mergeAll(search: Search, { base, siblings }: Conflict): Steps<MergeOutcome> {
-  let result: MergeOutcome = { value: siblings[0] };
-  for (const sibling of siblings.slice(1))
-    if ('value' in result) result = yield* callMerge(search, { base, siblings: [result.value, sibling] });
-  return result;
-}
+const mergeAll = ({ code, signature }: Search, conflict: Conflict): Steps<MergeResult> =>
+  mergePairwise(conflict, code.calledAs(signature).merge);
 
 function* mergeConflict(search: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
   const result = yield* mergeAll(search, { base, siblings });
@@ -292,60 +368,18 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
   ];
 }
 
-async function toCounterexample(
-  { check, code, signature }: Search,
-  finding: Finding,
-  page: string,
-): Promise<Counterexample> {
-  if (code.isDirect) return { ...finding, logs: [], runFile: '', link: undefined };
+async function toCounterexample(search: Search, finding: Finding, page: string): Promise<Counterexample> {
+  const { check, code, signature } = search;
+  if (code.modules === undefined) return { ...finding, logs: [], runFile: '', link: undefined };
+
   const source =
-    signature === (check.signature ?? SIGNATURES[0])
+    check.call !== undefined || signature === (check.signature ?? SIGNATURES[0])
       ? (check.mergeFunction ?? '')
       : withSignature(check.mergeFunction ?? '', signature);
-  const replay = counterexampleRun(finding, source);
-  const logs = await consoleOutput(source, finding.base, finding.siblings.slice(0, 2));
-  const link = tryIgnoringLabError(() => `${page}#${encodeRunLink(replay)}`);
-  return { ...finding, logs, runFile: serialiseRun(replay), link };
-}
+  const replay = await buildReplay(finding, source, code.modules, code.callFor(signature));
+  const { logs = [] } = await runSteps(callMerge(search, mapConflict(plainConflict(finding), code.data.parseText)));
+  if ('obstacle' in replay) return { ...finding, logs, runFile: '', link: undefined, replayObstacle: replay.obstacle };
 
-/** Builds a replayable run in which clients write the counterexample's siblings and the nodes merge them. */
-function counterexampleRun({ base, siblings, law }: Finding, mergeFunction: string): Run {
-  const settings = settingsFrom({ conflicts: 'merge', mergeFunction });
-  const commands: Command[] = [];
-  // With one coordinator, the siblings are merged in the order in which they were written.
-  const via = settings.nodes[0]?.id;
-  const requestHeader = (key: string, client: string) => ({
-    request: requestId(`r${commands.length + 1}`),
-    key,
-    client,
-  });
-  const read = (key: string, client: string) =>
-    commands.push({ kind: 'Request', via, request: { ...requestHeader(key, client), op: 'get', all: true } });
-  const write = (key: string, client: string, value: OptionalJson) => {
-    const operation =
-      value === undefined ? ({ op: 'delete' } as const) : ({ op: 'put', value: valueFrom(value) } as const);
-    commands.push({ kind: 'Request', via, request: { ...requestHeader(key, client), ...operation, context: 'known' } });
-  };
-  const writeConflict = (key: string, values: readonly OptionalJson[]) => {
-    const clients = CLIENTS.slice(0, values.length);
-    if (base !== undefined) {
-      write(key, CLIENTS[0], base);
-      for (const client of clients.slice(1)) read(key, client);
-    }
-    for (const [i, client] of clients.entries()) write(key, client, values[i]);
-    read(key, 'reader');
-  };
-  if (law === 'commutativity' || law === 'associativity')
-    writeConflict(`${KEY}-reordered`, [...siblings.slice(1), siblings[0]]);
-  writeConflict(KEY, siblings);
-  const timeOfStep = (index: number) => labTime(usFromMs((index + 1) * STEP_MS));
-  return {
-    name: `Merge counterexample (${law})`,
-    settings,
-    seed: 1,
-    commands: commands.map((command, i) => ({ at: timeOfStep(i), command })),
-    until: timeOfStep(commands.length),
-    trace: undefined,
-    shown: { key: KEY, request: requestId(`r${commands.length}`) },
-  };
+  const link = tryIgnoringLabError(() => `${page}#${encodeRunLink(replay.run)}`);
+  return { ...finding, logs, runFile: serialiseRun(replay.run), link };
 }

@@ -1,9 +1,12 @@
 // Finds a merge function in the user's own module and calls it directly, outside the sandbox.
+import { getOrInsert } from '../../../base/collections';
 import { LabError, thrownMessage } from '../../../base/lab-error';
-import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
+import { isPromise } from '../../../base/maybe-promise';
 import { didYouMean } from '../../../base/text/did-you-mean';
-import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { dateMs, isDate } from '../model/clock';
+import { isIdentifier } from '../../../sandbox/modules/call-line';
+import type { Evaluated } from '../../../sandbox/modules/load-modules';
+import { decodeValue, encodeValue } from '../../../sandbox/value-codec';
+import type { Evaluator } from './run-call';
 
 type Callable = (...args: unknown[]) => unknown;
 
@@ -14,13 +17,11 @@ export interface ModuleFunction {
   /** The function's path among the module's exports, such as `Resolver.resolve`. */
   readonly name: string;
   readonly source: string;
-  /** The `isEqual` method beside a `resolve` method, as in an RxDB conflict handler. */
-  readonly isEqual: ModuleFunction | undefined;
-  /** Returns the result as JSON, as a node would store it. `withDates` passes times as Date objects. */
-  call(
-    args: readonly unknown[],
-    withDates: boolean,
-  ): MaybePromise<{ readonly value: OptionalJson } | { readonly thrown: unknown }>;
+  /** The function's name in the scope of `evaluate`. */
+  readonly callee: string;
+  /** True for a `resolve` method beside an `isEqual`, as in an RxDB conflict handler. */
+  readonly isHandler: boolean;
+  readonly evaluate: Evaluator;
 }
 
 const isClass = (value: unknown): value is new () => object =>
@@ -107,45 +108,45 @@ function toModuleFunction(
   owner: unknown,
   onCall: CallListener | undefined,
 ): ModuleFunction {
-  const wrapThrown = (thrown: unknown) => ({ thrown });
   const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
-  return {
-    name,
-    source: String(merge),
-    isEqual: isCallable(isEqual) && isEqual !== merge ? toModuleFunction('isEqual', isEqual, owner, onCall) : undefined,
-    call(args, withDates) {
-      // Remember each date's original text, so that a date which the function returns unchanged keeps its format.
-      const dates = new Map<string, string>();
-      const copyArgument = (value: unknown): unknown => {
-        if (withDates && isDate(value) && value.includes(':')) {
-          // biome-ignore lint/style/noRestrictedGlobals: converts a given time and does not read the clock
-          const date = new Date(dateMs(value));
-          dates.set(date.toJSON(), value);
-          return date;
-        }
-        if (typeof value !== 'object' || value === null) return value;
-        return Array.isArray(value)
-          ? value.map(copyArgument)
-          : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyArgument(part)]));
-      };
-      const toStoredJson = (result: unknown) => {
-        const text = JSON.stringify(result, (_, part) =>
-          typeof part === 'number' && !Number.isFinite(part) ? String(part) : (dates.get(part) ?? part),
-        );
-        return { value: text === undefined ? undefined : (JSON.parse(text) as OptionalJson) };
-      };
-      const onReturn = onCall?.();
-      let outcome: ReturnType<ModuleFunction['call']>;
-      try {
-        // Copy each argument separately, because the function may change one argument and read another.
-        const result = merge.apply(owner, args.map(copyArgument));
-        if (isPromise(result)) return Promise.resolve(result).then(toStoredJson).catch(wrapThrown).finally(onReturn);
-        outcome = toStoredJson(result);
-      } catch (thrown) {
-        outcome = wrapThrown(thrown);
-      }
-      onReturn?.();
-      return outcome;
-    },
+  const isHandler = isCallable(isEqual) && isEqual !== merge;
+  const bound = Object.assign(merge.bind(owner), isHandler && { isEqual: isEqual.bind(owner) });
+
+  const lastName = name.slice(name.lastIndexOf('.') + 1);
+  const callee = isIdentifier(lastName) && /merge|resolve/i.test(lastName) ? lastName : 'merge';
+  return { name, callee, source: String(merge), isHandler, evaluate: evaluatorIn({ [callee]: bound }, onCall) };
+}
+
+/** Puts a module's exports in the scope of the user's own call, under the names that they have in the sandbox. */
+export function exposeExports(module: object, onCall?: CallListener): ModuleFunction {
+  const main = memberOf(module, 'default') ?? module;
+  const aliases = typeof main === 'function' ? { merge: main, [main.name]: main } : { handler: main, ...main };
+  const scope = { defaultExport: main, ...aliases, ...module };
+  return { name: '', callee: '', source: '', isHandler: false, evaluate: evaluatorIn(scope, onCall) };
+}
+
+const toSuccess = (result: unknown): Evaluated => ({ value: encodeValue(result) });
+
+function toFailure(thrown: unknown): Evaluated {
+  const { name } = Object(thrown) as { readonly name?: string };
+  return { name, error: `${name ?? 'it throws'}: ${thrownMessage(thrown)}` };
+}
+
+/** REQUIRES: no caller contains code from a data file, because callers run with the user's rights. */
+function evaluatorIn(scope: object, onCall: CallListener | undefined): Evaluator {
+  const compiled = new Map<string, Callable>();
+  return (caller, args) => {
+    const onReturn = onCall?.();
+    let outcome: Evaluated;
+    try {
+      const call = getOrInsert(compiled, caller, () => new Function('$scope', `with ($scope) return ${caller}`)(scope));
+      const result = call(...args.map(decodeValue));
+      if (isPromise(result)) return Promise.resolve(result).then(toSuccess).catch(toFailure).finally(onReturn);
+      outcome = toSuccess(result);
+    } catch (thrown) {
+      outcome = toFailure(thrown);
+    }
+    onReturn?.();
+    return outcome;
   };
 }

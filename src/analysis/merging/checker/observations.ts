@@ -289,6 +289,11 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
 export const isCoupled = (observations: readonly Observation[], path: string): boolean =>
   observations.some(({ paths, sideEffect }) => paths[0] === path && sideEffect !== undefined);
 
+/** True if edits of other fields change the field at `path`, while edits of that field alone have no effect. */
+export const isRecomputed = (observations: readonly Observation[], path: string): boolean =>
+  observations.some(({ sideEffect }) => sideEffect === `${locationText(path)} changes too`) &&
+  !honoursMost(observations, path, /./);
+
 /** True if the function keeps most of the edits at `path` whose action matches, so that clients evidently make them. */
 export function honoursMost(
   observations: readonly Observation[],

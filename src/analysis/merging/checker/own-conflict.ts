@@ -1,15 +1,20 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
+
 import { countOf } from '../../../base/text/count-of';
+import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { diff, locationText, valueText } from '../model/diff';
 import { type EditedPlace, editedPlaces } from '../model/edit-outcomes';
 import { type Conflict, type Field, isArray, textOf } from '../model/field';
 import { sideName } from '../model/intended';
+import { tagDates, tagOf, toPlain, untagUndefined } from '../model/tagged';
+import { type Difference, differenceText, findDifferences } from '../values/differences';
+import { findChangedType } from '../values/restore-types';
 
-const FATES = ['no result', 'duplicated', 'brought back', 'lost', 'reordered', 'overruled'] as const;
+const FATES = ['no result', 'corrupted', 'duplicated', 'brought back', 'lost', 'reordered', 'overruled'] as const;
 
 export interface OwnFinding {
-  /** `overruled`: another side edited the same place, and the result has that edit. */
+  /** `overruled`: another side edited the same place, and the result has that edit. `corrupted`: a type is lost. */
   readonly fate: (typeof FATES)[number];
   readonly at: string;
   readonly text: string;
@@ -18,14 +23,23 @@ export interface OwnFinding {
 }
 
 export interface OwnConflict {
+  /** `edits`, and whether two devices agree. */
   readonly summary: string;
+  /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
+  readonly edits: string;
+  /** True if there are edits, and the result in the given order has none of them. */
+  readonly isAllLost: boolean;
+  /** What changes with the arguments swapped, as a clause. Undefined if nothing does. */
+  readonly swapped: string | undefined;
   /** The most serious first. */
   readonly findings: readonly OwnFinding[];
   /** How the results of the two argument orders differ, if they do. */
   readonly divergence: string | undefined;
 }
 
-export type MergeOutcome = { readonly value: OptionalJson } | { readonly error: string };
+export type MergeOutcome =
+  | { readonly value: OptionalJson; readonly flaw?: string | undefined }
+  | { readonly error: string };
 
 function findingsAt({ at, base, edits, merged, kind }: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
   const place = kind === 'order' ? `the ${at}` : locationText(at);
@@ -52,39 +66,85 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
   return at === '' ? undefined : `${locationText(at)} is ${values}`;
 }
 
-/** `swapped` is the result with the siblings in reverse order. Only `divergence` depends on the model `root`. */
+function findingsOf(conflict: Conflict, result: MergeOutcome): readonly Omit<OwnFinding, 'order'>[] {
+  if ('error' in result) return [{ fate: 'no result', at: '', text: result.error }];
+
+  const findings = editedPlaces(conflict, result).flatMap(findingsAt);
+  const damage = result.flaw ?? findChangedType(result.value, [conflict.base, ...conflict.siblings]);
+  return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
+}
+
+/** The values are tagged JSON. `swapped` is the result in reverse order. Only `divergence` depends on the model `root`. */
 export function describeOwnConflict(
   conflict: Conflict,
   root: Field,
   [given, swapped]: readonly [MergeOutcome, MergeOutcome],
 ): OwnConflict {
-  const [first = [], second = []] = [given, swapped].map((result): readonly Omit<OwnFinding, 'order'>[] =>
-    'error' in result
-      ? [{ fate: 'no result', at: '', text: result.error }]
-      : editedPlaces(conflict, result).flatMap(findingsAt),
-  );
+  const first = findingsOf(conflict, given);
+  const second = findingsOf(conflict, swapped);
   const isIn = (list: typeof first, { text }: (typeof first)[number]) => list.some((one) => one.text === text);
   const findings = [
     ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
     ...second.flatMap((one) => (isIn(first, one) ? [] : { ...one, order: 'swapped' as const })),
   ].sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
-  const results = [given, swapped].flatMap((result) => ('value' in result ? [result.value] : []));
-  const divergence = results.length < 2 ? undefined : divergenceText(root, results[0], results[1]);
-  const counts = FATES.slice(1).flatMap((fate) => {
-    const { length } = findings.filter((one) => one.fate === fate);
+
+  const counts = FATES.flatMap((fate) => {
+    const { length } = first.filter((one) => one.fate === fate);
     return length === 0 ? [] : `${length} ${fate}`;
   });
-  const edits = countOf(editedPlaces(conflict).flatMap((place) => place.edits).length, 'edit');
+  const made = editedPlaces(conflict, 'value' in given ? given : undefined).flatMap((place) => place.edits);
+  const fates = 'value' in given ? counts.join(', ') || 'none lost' : 'but the function fails or declines';
+  const edits = `${countOf(made.length, 'edit')}, ${fates}.`;
+
+  const results = [given, swapped].flatMap((result) => ('value' in result ? [toPlain(result.value)] : []));
+  const divergence = results.length < 2 ? undefined : divergenceText(root, results[0], results[1]);
   const caveat =
     textOf(results[0]) === textOf(results[1]) ? '' : ', apart from item order or fields that are not compared';
   const devices = `Two devices end up ${divergence === undefined ? `the same${caveat}` : 'different'}.`;
-  const summary = `${edits}, ${counts.join(', ') || 'none lost'}. ${devices}`;
+
   return {
-    summary: results.length < 2 ? `${edits}, but the function fails or declines.` : summary,
+    summary: results.length < 2 ? edits : `${edits} ${devices}`,
+    edits,
+    isAllLost: made.length > 0 && made.every(({ outcome }) => outcome === 'dropped'),
+    swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
     findings,
     divergence,
   };
 }
+
+function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string | undefined {
+  if ('error' in swapped) return undefined;
+  if ('error' in given) return `the result is ${valueText(swapped.value)}`;
+
+  const [first] = findDifferences(given.value, swapped.value);
+  if (first === undefined) return undefined;
+  const { at, actual, expected } = first;
+  return `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
+}
+
+export interface Expectation {
+  readonly isMet: boolean;
+  readonly differences: readonly Difference[];
+  readonly headline: string;
+}
+
+/** If the call turned the data's times into Date objects (`withDates`), `expected` may also have them as text. */
+export function compareWithExpected(expected: Json, result: MergeOutcome, withDates: boolean): Expectation {
+  if ('error' in result) return { isMet: false, differences: [], headline: `Not as expected: ${result.error}.` };
+
+  const isSameTime = (one: Difference) =>
+    tagOf(one.actual) === 'Date' && textOf(tagDates(one.expected)) === textOf(one.actual);
+  const differences = findDifferences(untagUndefined(expected), result.value).filter(
+    (one) => !(withDates && isSameTime(one)),
+  );
+
+  const [first, ...more] = differences;
+  if (first === undefined) return { isMet: true, differences, headline: 'As expected.' };
+  const rest = more.length === 0 ? '' : ` (${countOf(more.length, 'more difference')})`;
+  return { isMet: false, differences, headline: `Not as expected: ${differenceText(first)}${rest}.` };
+}
+
+export const findingsAsGiven = ({ findings }: OwnConflict) => findings.filter(({ order }) => order !== 'swapped');
 
 export const findingText = ({ text, order }: OwnFinding): string =>
   order === undefined

@@ -8,10 +8,11 @@ import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
+import { differenceText } from '../values/differences';
 import { type BehaviourRow, isProblem } from './behaviour-table';
 import type { Law } from './laws';
 import { isLoss } from './observations';
-import { findingText, type OwnConflict } from './own-conflict';
+import { type Expectation, findingsAsGiven, findingText, type OwnConflict } from './own-conflict';
 
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
@@ -30,11 +31,13 @@ export interface Counterexample extends Finding {
   /** What the function logged in the sandbox while merging the first two siblings. */
   readonly logs: readonly string[];
   /**
-   * A run file that reproduces the conflict on a cluster. Empty if the function is in a module: nodes cannot load one.
+   * A run file that reproduces the conflict on a cluster. Empty for a module, or if there is a `replayObstacle`.
    */
   readonly runFile: string;
   /** A link that opens `runFile`. Undefined if there is no run or the run is too long for a link. */
   readonly link: string | undefined;
+  /** Why a cluster cannot run this code or store this data. */
+  readonly replayObstacle?: string;
 }
 
 /** A model and signature that the checker suggests in place of the user's. */
@@ -46,8 +49,16 @@ export interface Suggestion {
 export interface MergeReport {
   readonly verdict: 'passed' | 'counterexample' | 'inconclusive';
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
+  /** The call that was made: the user's, or the translation of the signature. */
+  readonly callText: string;
+  /** The comparison with the input's `expected`. If it `isDecisive`, the rest of the report is only observations. */
+  readonly expected: (Expectation & { readonly isDecisive: boolean }) | undefined;
+  /** For a module: a link that draws the user's conflict and its result. Undefined if it would be too long. */
+  readonly conflictLink: string | undefined;
   /** The parameters that the function uses but did not get. */
   readonly omitted: readonly string[];
+  /** The errors of the source's top-level statements that failed in the sandbox, and were skipped. */
+  readonly skippedStatements: readonly string[];
   /** What happened to each edit of the user's own conflict, in both argument orders. */
   readonly own: OwnConflict;
   /** The user's own conflict, as given in the input. */
@@ -98,7 +109,9 @@ export function tableRows({ table }: Pick<Findings, 'table'>, isFull = false): r
 }
 
 export function verdictHeadline(findings: Findings): string {
-  const { verdict, conflicts, counterexample, call } = findings;
+  const { verdict, conflicts, counterexample, call, expected } = findings;
+  if (expected?.isDecisive) return expected.headline;
+
   const rows = tableRows(findings, true);
   const countRows = (status: BehaviourRow['status']) => rows.filter((row) => row.status === status).length;
   const share = (count: number) => `${count} of ${countOf(rows.length, 'situation')}`;
@@ -135,6 +148,8 @@ function statusRemark({ status, excuse, problem, outcomes }: BehaviourRow): stri
 /** Names every loss that the suggestion would excuse, or that a pass excuses and `shown` lacks. One line per reason. */
 export function excusedLines(findings: Findings, shown: readonly ShownRow[]): readonly string[] {
   const { verdict, suggestion, own } = findings;
+  if (findings.expected?.isDecisive) return [];
+
   const isPass = verdict === 'passed';
   const rows = tableRows(findings).filter(
     (row) =>
@@ -151,7 +166,7 @@ export function excusedLines(findings: Findings, shown: readonly ShownRow[]): re
   return own.findings.length > 0 && (isPass || (suggestion && !suggestion.signature)) ? [yours, ...lines] : lines;
 }
 
-export function noteLines({ table, selfSet, model }: Findings): readonly string[] {
+export function noteLines({ table, selfSet, model, skippedStatements }: Findings): readonly string[] {
   // A type that the user gave to such a field is still checked.
   const skipped = model.flatMap(({ path, spec }) =>
     selfSet.includes(path) && /version|ignore/.test(spec.type) ? path : [],
@@ -160,6 +175,7 @@ export function noteLines({ table, selfSet, model }: Findings): readonly string[
     ...new Set(table.flatMap(({ status, paths }) => (status === 'note' ? paths.map(locationText) : []))),
   ];
   return [
+    ...(skippedStatements.length === 0 ? [] : [`Skipped while loading: ${skippedStatements.join('; ')}.`]),
     ...(records.length === 0
       ? []
       : [`Note: a new key in ${records.join(', ')} can be dropped, which matters only if the keys are not fixed.`]),
@@ -169,8 +185,8 @@ export function noteLines({ table, selfSet, model }: Findings): readonly string[
   ];
 }
 
-export const callLine = ({ call: { name, signature, isDirect }, omitted }: Findings): string =>
-  `Called ${name === '' ? 'the function' : name} as ${signature}, ${isDirect ? 'directly in Node' : 'in the sandbox'}${omitted.length > 0 ? `, without ${omitted.join(', ')}` : ''}.`;
+export const callLine = ({ call: { name, signature, isDirect }, callText, omitted }: Findings): string =>
+  `Called ${name === '' ? callText : `${name} as ${signature}`}, ${isDirect ? 'directly in Node' : 'in the sandbox'}${omitted.length > 0 ? `, without ${omitted.join(', ')}` : ''}.`;
 
 export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
@@ -220,14 +236,21 @@ function tableLines(rows: readonly BehaviourRow[], examples: number): readonly s
 const fold = (lines: readonly string[], limit: number): readonly string[] =>
   lines.length > limit ? [...lines.slice(0, limit - 1), lines.slice(limit - 1).join(' ')] : lines;
 
-function ownConflictLines({ own, conflict: { merged, base, error } }: Findings, limit: number): readonly string[] {
+function ownConflictLines(
+  { own, expected, conflict: { merged, base, error } }: Findings,
+  limit: number,
+): readonly string[] {
   const line = (label: string, text: string) => `  ${label.padEnd(12)}  ${text}`;
-  const findings = own.findings.map((one) => line(one.fate, findingText(one)));
+  const findings = [
+    ...(expected?.differences ?? []).map((one) => line('unexpected', differenceText(one))),
+    ...findingsAsGiven(own).map((one) => line(one.fate, one.text)),
+  ];
+  const isSwappedShown = own.divergence !== undefined || own.findings.some(({ order }) => order === 'swapped');
   return [
     `Your conflict: ${own.summary}`,
     ...findings.slice(0, limit),
     ...(findings.length > limit ? [`  ${findings.length - limit} more; --all lists them.`] : []),
-    ...(own.divergence === undefined ? [] : [line('different', own.divergence)]),
+    ...(isSwappedShown ? [line('swapped', own.swapped ?? '')] : []),
     ...(error === undefined ? [line('result', merged === undefined ? '(deleted)' : valueText(merged, base))] : []),
   ];
 }
@@ -238,8 +261,8 @@ export const isExplainedBySuggestion = ({ suggestion, counterexample, table }: F
 
 function counterexampleLines(findings: Findings): readonly string[] {
   const { counterexample, verdict, table } = findings;
-  if (counterexample === undefined || isExplainedBySuggestion(findings)) return [];
-  const { message, siblings, logs, runFile, link } = counterexample;
+  if (counterexample === undefined || isExplainedBySuggestion(findings) || findings.expected?.isDecisive) return [];
+  const { message, siblings, logs, runFile, link, replayObstacle } = counterexample;
   const isOwn = isUserConflict(findings, counterexample);
   const isInTable = isProblem(table[0]) && JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);
   return [
@@ -247,6 +270,7 @@ function counterexampleLines(findings: Findings): readonly string[] {
     ...(isOwn || isInTable ? [] : exampleLines(counterexample)),
     ...(logs.length === 0 ? [] : [logs.map((line) => `      console  ${line}`).join(' ')]),
     ...fold(otherViolationLines(findings), 2),
+    ...(replayObstacle ? [`No run: ${replayObstacle}.`] : []),
     ...(runFile ? [`Minimised run: ${link ?? 'too long for a link; save it with --save FILE'}`] : []),
   ];
 }
@@ -270,6 +294,9 @@ export function reportText(findings: Findings, isFull = false): string {
     ...counterexampleLines(findings),
     ...noteLines(findings),
     callLine(findings),
+    ...(findings.call.isDirect
+      ? [`Draw your conflict: ${findings.conflictLink ?? 'the data is too long for a link'}`]
+      : []),
     ...(isFull ? ['Model:', ...model.map(({ path, spec, source }) => `  ${path}: ${specText(spec)}, ${source}`)] : []),
     ...fold(coverageLines(findings), isFull ? Infinity : verdict === 'passed' ? 3 : 1),
   ];

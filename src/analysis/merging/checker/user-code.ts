@@ -1,26 +1,30 @@
 // Runs the user's code. Edit operations and the invariant run in the sandbox; the merge function may also run directly.
-import { LabError, thrownMessage } from '../../../base/lab-error';
-import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
+
+import { getOrInsert } from '../../../base/collections';
+import { LabError } from '../../../base/lab-error';
+import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '../../../base/maybe-promise';
+import { describeReason, reasonFor } from '../../../base/reasons';
 import { parseParameters } from '../../../base/text/main-function';
-import { WITH_DATES } from '../../../base/text/merge-signature';
-import { formatMergeError, type MergeError } from '../../../protocol/versions/custom-merge';
+import { formatMergeError } from '../../../protocol/versions/custom-merge';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { meansNoValue, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
+import { callUserFunction, toJavaScript, validateMergeSource } from '../../../sandbox/merge-function';
+import { type CallPlan, callFromSignature, parseCall } from '../../../sandbox/modules/call-line';
 import {
-  callIsEqual,
-  callMergeFunction,
-  callUserFunction,
-  describeFunction,
-  toJavaScript,
-  validateMergeSource,
-} from '../../../sandbox/merge-function';
+  type CodeFailure,
+  type Evaluated,
+  type LoadedModules,
+  loadModules,
+} from '../../../sandbox/modules/load-modules';
 import { type BatchingSandbox, type Sandbox, sandbox } from '../../../sandbox/sandbox';
+import { encodeValue } from '../../../sandbox/value-codec';
 import { dateMs, isDate } from '../model/clock';
 import { valueText } from '../model/diff';
-import { type Conflict, isObject, isPresent, textOf } from '../model/field';
-import { findJsonStrings, mapConflict } from '../model/json-strings';
+import { type Conflict, isObject } from '../model/field';
 import type { MergeCheck } from './check-input';
 import type { ModuleFunction } from './module-function';
+import { type PlainData, plainDataOf } from './plain-data';
+import { findMainFunction, rankFunctions } from './rank-functions';
+import { asPassed, type Evaluator, type MergeResult, type ObservedConflict, observeConflict } from './run-call';
 
 interface EditArguments {
   readonly client: string;
@@ -30,11 +34,8 @@ interface EditArguments {
   readonly seed: number;
 }
 
-/** `declined`: the function returned nothing or threw its own error, possibly to leave the siblings unmerged. */
-export type MergeResult = Resolution | { readonly error: string; readonly kind: 'declined' | 'crashed' };
-
 export interface LoadedCode {
-  /** Empty for an anonymous function. */
+  /** Empty for an anonymous function, or if the user wrote the call. */
   readonly name: string;
   readonly parameters: readonly string[];
   /** For a function in the sandbox, this includes the rest of its file. */
@@ -43,8 +44,14 @@ export interface LoadedCode {
   readonly isDirect: boolean;
   readonly isHandler: boolean;
   readonly sandbox: BatchingSandbox;
-  /** Converts between the user's values and those that the checker edits. Undefined if they hold no JSON text. */
-  readonly json: ReturnType<typeof findJsonStrings>;
+  /** Undefined for a function that is called directly. */
+  readonly modules: LoadedModules | undefined;
+  readonly data: PlainData;
+  /** The user's call, or else the translation of the signature. */
+  callFor(signature: string): string;
+  observeOwnConflict(signature: string): Steps<ObservedConflict>;
+  /** Runs a task that makes many calls. A long source is compiled only once for it, so its variables keep their values. */
+  runTask<T>(task: () => Steps<T>): MaybePromise<T>;
   /** True if calls can be batched: some code runs in the sandbox, and no direct call has returned a promise. */
   canBatch(): boolean;
   /** Returns a message if a call needed a feature that the sandbox lacks. */
@@ -83,116 +90,90 @@ const USE_MODULE = 'To call the function directly, name its file: check-merge FI
 async function compileUserSource(name: string, source: string): Promise<string> {
   const error = await validateMergeSource(source);
   if (error === undefined) return toJavaScript(source);
-  if (/^import\s(?!type\s)|\brequire\(/m.test(source))
-    throw new LabError('bad-arguments', `Cannot compile ${name}: the sandbox has no imports. ${USE_MODULE}`);
   throw new LabError('bad-arguments', `Cannot compile ${name}: ${formatMergeError(error)}.`);
 }
 
-/** The greatest number or date in a value. */
-function latestTimeIn(value: unknown): number {
-  if (typeof value === 'object' && value !== null) return Math.max(0, ...Object.values(value).map(latestTimeIn));
-  return isDate(value) ? dateMs(value) : typeof value === 'number' ? Math.ceil(value) : 0;
+/** The greatest number or date in a value that is below `limit`. */
+function latestTimeIn(value: unknown, limit = Infinity): number {
+  if (typeof value === 'object' && value !== null)
+    return Math.max(0, ...Object.values(value).map((part) => latestTimeIn(part, limit)));
+
+  const time = isDate(value) ? dateMs(value) : value;
+  return typeof time === 'number' && time < limit ? Math.ceil(time) : 0;
 }
 
-const NO_VALUE = { error: 'it returns no merged value', kind: 'declined' } as const;
-const CRASHES = /^(Type|Range|Reference|Syntax|URI)Error$/;
+const MINUTE_MS = 60_000;
 
-function sandboxFailure(error: MergeError): MergeResult {
-  const { code, args: [name] = [] } = error.reasonData ?? {};
-  const isOwn =
-    code === 'merge-no-result' || code === 'merge-threw' || (code === 'exception' && !CRASHES.test(String(name)));
-  return { error: formatMergeError(error), kind: isOwn ? 'declined' : 'crashed' };
+/** The time of the sandbox's clock: just after the data's latest time, so that nothing in it has expired. */
+export function fixedTimeFor({ base, siblings }: Conflict): number {
+  const latest = latestTimeIn([base, siblings], dateMs('2100-01-01'));
+  return latest > dateMs('2000-01-01') ? latest + MINUTE_MS : dateMs('2030-01-01');
 }
 
-function callDirectly(
-  direct: ModuleFunction,
-  signature: string,
-  { base, siblings }: Conflict,
-): MaybePromise<MergeResult> {
-  const withDates = signature.endsWith(WITH_DATES);
-  const call = prepareCall(signature, base, siblings);
-  if (!('args' in call)) return call;
-  const toMergeResult = (result: Awaited<ReturnType<ModuleFunction['call']>>): MergeResult => {
-    if ('value' in result) {
-      const resolution = call.read(result.value);
-      return resolution.isDeclined ? NO_VALUE : resolution;
-    }
-    const { name } = Object(result.thrown) as { readonly name?: string };
-    return {
-      error: `${name ?? 'it throws'}: ${thrownMessage(result.thrown)}`,
-      kind: CRASHES.test(name ?? '') ? 'crashed' : 'declined',
-    };
-  };
-  const result = direct.call(call.args, withDates);
-  return isPromise(result) ? Promise.resolve(result).then(toMergeResult) : toMergeResult(result);
+export const NO_FUNCTION: CodeFailure = { error: describeReason(reasonFor('merge-not-a-function')) };
+
+/** A longer source takes too long to compile for every call. */
+const MAX_ISOLATED_LENGTH = 5000;
+const MAX_CACHED_CALLS = 5000;
+
+/** Says how to get around a failure that only the sandbox causes. */
+function sandboxAdvice({ name, missingImport }: CodeFailure): string | undefined {
+  if (missingImport !== undefined) return `Add its source to "imports". ${USE_MODULE}`;
+  if (name === 'Refused') return `With a "call", it gets a fixed clock and seed. ${USE_MODULE}`;
+  return name === 'ReferenceError' ? USE_MODULE : undefined;
 }
 
-/** Rejects with LabError `bad-arguments` if a source is not a function. */
-export async function loadUserCode(
-  { mergeFunction, model, base, siblings }: MergeCheck,
-  direct: ModuleFunction | undefined,
-): Promise<LoadedCode> {
-  if (direct === undefined && mergeFunction === undefined)
+interface Target extends Omit<ModuleFunction, 'evaluate'> {
+  readonly modules?: LoadedModules;
+  evaluatorFor(run: Sandbox): Evaluator;
+}
+
+async function loadInSandbox(check: MergeCheck, isolated: Sandbox): Promise<Target> {
+  const { mergeFunction, imports, call } = check;
+  if (mergeFunction === undefined)
     throw new LabError(
       'bad-arguments',
       'Invalid mergeFunction: must be the source text of a function, unless you name a module.',
     );
-  const isolated = await sandbox();
-  const merge = direct === undefined ? await compileUserSource('mergeFunction', mergeFunction ?? '') : '';
-  const { name, source } = direct ?? describeFunction(isolated, merge);
+  const rejection = (failure: CodeFailure) =>
+    new LabError(
+      'bad-arguments',
+      `Cannot compile mergeFunction: ${failure.error}. ${sandboxAdvice(failure) ?? ''}`.trim(),
+    );
+
+  const modules = loadModules(isolated, mergeFunction, imports, call === undefined ? undefined : fixedTimeFor(check));
+  if ('error' in modules) throw rejection(modules);
+
+  const main =
+    call === undefined
+      ? await findMainFunction(mergeFunction, rankFunctions(modules.functions))
+      : { callee: '', source: '', isHandler: false };
+  if (main === undefined) throw rejection(modules.skipped[0] ?? NO_FUNCTION);
+
+  const cache = new Map<string, Evaluated>();
+  return {
+    ...main,
+    name: mergeFunction.includes(main.callee.replace(/^.*\./, '')) ? main.callee : '',
+    modules,
+    evaluatorFor: (run) => (caller, args) => {
+      if (run !== isolated) return modules.evaluate(run, caller, args);
+      if (cache.size >= MAX_CACHED_CALLS) cache.clear();
+      return getOrInsert(cache, caller + JSON.stringify(encodeValue(args)), () => modules.evaluate(run, caller, args));
+    },
+  };
+}
+
+/** Compiles the model's edits and invariant. */
+async function loadModelCode({ model, base, siblings }: MergeCheck) {
   const invariant =
     model.invariant === undefined ? undefined : await compileUserSource('the invariant', model.invariant);
   const edits = new Map<string, string>();
   for (const [name, source] of Object.entries(model.edits ?? {}))
     edits.set(name, await compileUserSource(`the edit "${name}"`, source));
   const startTime = latestTimeIn([base, siblings]);
-  let isAsync = false;
-  let missingFeature: string | undefined;
-  const callMerge = (run: Sandbox, signature: string, conflict: Conflict): MaybePromise<MergeResult> => {
-    if (direct !== undefined) {
-      const result = callDirectly(direct, signature, conflict);
-      isAsync ||= isPromise(result);
-      return result;
-    }
-    const result = callMergeFunction(run, merge, conflict.base, conflict.siblings, signature);
-    if (result.ok)
-      return !conflict.siblings.includes(undefined) && meansNoValue(result.value, [conflict.base, ...conflict.siblings])
-        ? NO_VALUE
-        : result;
-    if (['merge-nondeterministic', 'merge-outside-variable'].includes(result.error.reasonData?.code ?? ''))
-      missingFeature ??= `The function cannot run in the sandbox (${formatMergeError(result.error)}). ${USE_MODULE}`;
-    return sandboxFailure(result.error);
-  };
-  // A module may parse the text in a helper, but a function in the sandbox has all of its source here.
-  const json =
-    direct !== undefined || merge.includes('JSON.parse') ? findJsonStrings({ base, siblings }, model) : undefined;
-  const parseResult = (result: MergeResult): MergeResult => {
-    if ('error' in result) return result;
-    // If the whole value is JSON text, the function may return it parsed, or inside a wrapper.
-    const isText = typeof siblings.find(isPresent) === 'string';
-    return isText || textOf(json?.print(result.value)) === textOf(result.value)
-      ? { ...result, value: json?.parse(result.value) }
-      : {
-          error: `it returns ${valueText(result.value)}, with an array or object in place of JSON text`,
-          kind: 'crashed',
-        };
-  };
-  const calledAs = (signature: string, run: Sandbox = isolated): UserCode => ({
+
+  return (run: Sandbox): Omit<UserCode, 'merge' | 'isEqual'> => ({
     editNames: [...edits.keys()],
-    merge(conflict) {
-      if (json === undefined) return callMerge(run, signature, conflict);
-      const result = callMerge(run, signature, mapConflict(conflict, json.print));
-      return isPromise(result) ? result.then(parseResult) : parseResult(result);
-    },
-    isEqual(...values) {
-      if (!signature.startsWith('rxdb')) return false;
-      const states = values.map((one) => json?.print(one) ?? one);
-      const stateOf = (one: OptionalJson) => ({ _deleted: one === undefined, ...[one, ...states].find(isObject) });
-      const args = [...states.map(stateOf), 'upstream-check-if-equal'];
-      if (direct === undefined) return merge.includes('isEqual') && callIsEqual(run, merge, args);
-      const result = direct.isEqual?.call(args, signature.endsWith(WITH_DATES));
-      return isPromise(result) ? 'promise' : result !== undefined && 'value' in result && Boolean(result.value);
-    },
     edit(name, value, { tick, ...args }) {
       const context = { ...args, time: startTime + tick };
       const result = callUserFunction(run, edits.get(name) ?? '', value, [context], EDIT_ADAPTER);
@@ -208,17 +189,77 @@ export async function loadUserCode(
       return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
     },
   });
+}
+
+/** Rejects with LabError `bad-arguments` if a source is not a function. */
+export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | undefined): Promise<LoadedCode> {
+  const isolated = await sandbox();
+  const isDirect = direct !== undefined;
+  const target: Target = isDirect
+    ? { ...direct, evaluatorFor: () => direct.evaluate }
+    : await loadInSandbox(check, isolated);
+  const modelCodeIn = await loadModelCode(check);
+  const source = direct?.source ?? check.mergeFunction ?? '';
+
+  // A module may parse JSON text in a helper, but a function in the sandbox has all of its source here.
+  const sources = [source, check.call, ...Object.values(check.imports ?? {})];
+  const data = plainDataOf(check, isDirect || sources.some((text) => text?.includes('JSON.parse')));
+
+  const plans = new Map<string, CallPlan>();
+  const callFor = (signature: string) => check.call ?? callFromSignature(target.callee, signature);
+  const planFor = (signature: string) => getOrInsert(plans, signature, () => parseCall(callFor(signature)));
+
+  let isAsync = false;
+  let missingFeature: string | undefined;
+  let taskBatch: Sandbox | undefined;
+
+  const codeIn = (run: Sandbox, plan: CallPlan): UserCode => ({
+    ...modelCodeIn(run),
+    merge(conflict) {
+      const result = data.merge(target.evaluatorFor(run), plan, conflict);
+      if (isPromise(result)) isAsync = true;
+      else if (!isDirect && 'error' in result && sandboxAdvice(result) !== undefined)
+        missingFeature ??= `The function cannot run in the sandbox (${result.error}). ${sandboxAdvice(result)}`;
+      return result;
+    },
+    isEqual(...values) {
+      if (plan.isEqualCaller === undefined) return false;
+
+      const states = asPassed(plan, { base: undefined, siblings: values.map(data.print) }).siblings;
+      const stateOf = (one: OptionalJson) => ({ _deleted: one === undefined, ...[one, ...states].find(isObject) });
+      const args = [...states.map(stateOf), 'upstream-check-if-equal'];
+      const result = expectSync(target.evaluatorFor(run)(plan.isEqualCaller, args));
+      return 'value' in result && (result.value === 'promise' ? 'promise' : result.value === true);
+    },
+  });
+
+  const runTask = <T>(task: () => Steps<T>): MaybePromise<T> => {
+    if ((target.modules?.length ?? 0) <= MAX_ISOLATED_LENGTH) return runSteps(task());
+
+    const result = isolated.batch((run) => {
+      taskBatch = run;
+      return expectSync(runSteps(task()));
+    });
+    taskBatch = undefined;
+    return result ?? runSteps(task());
+  };
+
+  const usesSandbox = !isDirect || check.model.invariant !== undefined || check.model.edits !== undefined;
   return {
-    name,
-    parameters: parseParameters(source),
-    source: direct === undefined ? merge : source,
-    functionSource: source,
-    isDirect: direct !== undefined,
-    isHandler: direct?.isEqual !== undefined,
-    json,
+    name: target.name,
+    parameters: parseParameters(target.source),
+    source,
+    functionSource: target.source,
+    isDirect,
+    isHandler: target.isHandler,
     sandbox: isolated,
-    canBatch: () => !isAsync && (direct === undefined || invariant !== undefined || edits.size > 0),
+    modules: target.modules,
+    data,
+    callFor,
+    runTask,
+    observeOwnConflict: (signature) => observeConflict(target.evaluatorFor(isolated), planFor(signature), check),
+    canBatch: () => usesSandbox && !isAsync && taskBatch === undefined,
     missingFeature: () => missingFeature,
-    calledAs,
+    calledAs: (signature, run = isolated) => codeIn(taskBatch ?? run, planFor(signature)),
   };
 }

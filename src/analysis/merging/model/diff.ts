@@ -1,4 +1,5 @@
 // Compares values under a data model: sets have no order, and fractional numbers have a tolerance.
+
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isDate } from './clock';
@@ -17,6 +18,7 @@ import {
   ROOT,
   textOf,
 } from './field';
+import { literalText } from './tagged';
 
 export interface Change {
   /** The changed field. For an added or removed entry, this is the collection. */
@@ -88,11 +90,12 @@ function sortArrays(value: Json): Json {
 const MAX_SHOWN_LENGTH = 120;
 const CONTEXT_LENGTH = 20;
 
-/** A value's JSON text, split around the part that differs from another value. Long parts are truncated. */
+/** A value's text, split around the part that differs from another value. Long parts are truncated. */
 export type Excerpt = readonly [before: string, changed: string, after: string];
 
 export function excerptAroundDifference(value: OptionalJson, other: OptionalJson): Excerpt {
-  const tokenise = (one: OptionalJson) => JSON.stringify(one)?.match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
+  const tokenise = (one: OptionalJson) =>
+    (one === undefined ? '' : literalText(one)).match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
   const [tokens, others] = [value === undefined ? ['missing'] : tokenise(value), tokenise(other)];
   const isComparable = typeof value === typeof other && typeof value !== 'number';
   let [start, end] = [0, 0];

@@ -1,4 +1,5 @@
 // Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
+
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
@@ -21,6 +22,7 @@ import {
 import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
 import { NAMES } from './occurrences';
+import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
 import { containsEdit, isInterleaving } from './text-edits';
 
 export type EditOutcome = 'kept' | 'combined' | 'dropped';
@@ -52,9 +54,10 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     at: string,
     base: OptionalJson,
     siblings: readonly OptionalJson[],
-    merged: OptionalJson,
+    returned: OptionalJson,
     isRecordClock = false,
   ): EditedPlace[] => {
+    const merged = comparableWith([base, ...siblings], returned);
     const isUnknown = conflict.base === undefined;
     const given = isUnknown ? siblings : [base, ...siblings];
     if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
@@ -77,16 +80,14 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
         // If the merge keeps a later timestamp than this sibling's, the edit counts as combined, not dropped.
         outcome:
           result &&
-          (isRecordClock && compareFieldValues({ type: 'timestamp' }, merged, value) > 0
-            ? 'combined'
-            : editOutcomeOf(base, value, values, merged)),
+          (isRecordClock && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged)),
       }));
       return [{ at, base: edits.length === 0 ? siblings[0] : base, edits, merged }];
     }
-    const entriesOfValue = (value: OptionalJson) => entriesOf(spec, value);
+    const entriesOfValue = (value: OptionalJson) => entriesOf(spec, contentOf(value));
     const [old, sides, now] = [entriesOfValue(base), siblings.map(entriesOfValue), entriesOfValue(merged)];
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
-    const [clock] = spec.type === 'record' ? findClocks([{ base, siblings }]) : [];
+    const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
     const places = [...ids].flatMap((id): EditedPlace[] => {
       const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, id);
       const [before, values] = [old.get(id), sides.map((side) => side.get(id))];
@@ -101,7 +102,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     });
     const itemOrder = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
     const moves = [...sides.entries()]
-      .filter(([, side]) => spec.type !== 'record' && !inSameOrder(old, side))
+      .filter(([, side]) => isArray(base) && !inSameOrder(old, side))
       .map(([sibling, side]): SiblingEdit => {
         const outcome = inSameOrder(side, now) ? 'kept' : inSameOrder(old, now) ? 'dropped' : 'combined';
         return { sibling, value: itemOrder(side), outcome: result && outcome };
@@ -113,8 +114,23 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
   return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 
+/** An undefined property counts as absent, and a Date as its text, unless an input has such a value too. */
+function comparableWith(inputs: readonly OptionalJson[], returned: OptionalJson): OptionalJson {
+  const tag = tagOf(returned);
+  if (inputs.some((one) => tagOf(one) === tag)) return returned;
+  if (tag === 'undefined') return undefined;
+  return (tag === 'Date' && inputs.find((one) => one === toPlain(returned))) || returned;
+}
+
+const isLaterTime = (merged: OptionalJson, value: OptionalJson): boolean =>
+  isTimestampValue(toPlain(merged)) && compareFieldValues({ type: 'timestamp' }, toPlain(merged), toPlain(value)) > 0;
+
 /** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
 function inferContainerSpec(values: readonly Json[], merged: OptionalJson): FieldSpec | undefined {
+  if (values.every((one) => tagOf(one) === 'Set')) return { type: 'set' };
+  if (values.every((one) => tagOf(one) === 'Map')) return { type: 'record' };
+  if (values.some(tagOf)) return undefined;
+
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;
   // The result may have duplicated items, so it has no say in what identifies one, unless that is only a guess.
@@ -137,6 +153,7 @@ export function editOutcomeOf(
   const sum = edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
   if (typeof merged === 'number' && edits.length > 1 && Math.abs(merged - sum) < 1e-9) return 'combined';
   if ([base, ...edits].some((one) => textOf(one) === textOf(merged))) return 'dropped';
+  if (tagOf(merged) || tagOf(value)) return edits.length > 1 && isLaterTime(merged, value) ? 'combined' : 'dropped';
   return hasTraceOf(value, merged, base, edits, sum) ? 'combined' : 'dropped';
 }
 

@@ -104,10 +104,17 @@ export interface ModelSpec<Code = string> {
   readonly invariant?: Code | undefined;
 }
 
-export const sourceSchema = z.preprocess(
-  (code) => (typeof code === 'function' ? functionSource(code as () => unknown) : code),
-  z.string('must be the source text of a function').max(19_900),
-);
+export const sourceSchemaUpTo = (characters: number) =>
+  z.preprocess(
+    (code) => (typeof code === 'function' ? functionSource(code as () => unknown) : code),
+    z
+      .string('must be the source text of a function')
+      .max(characters, `must be at most ${characters.toLocaleString('en')} characters`),
+  );
+const sourceSchema = sourceSchemaUpTo(19_900);
+
+/** False if the user has specified nothing, so that the checker can only guess what is correct. */
+export const isModelGiven = (model: ModelSpec): boolean => Object.values(model).some((part) => part !== undefined);
 
 /** The title of a row. Captures the paths, the action of both sides or of local and remote, and the notes. */
 export const TITLE =

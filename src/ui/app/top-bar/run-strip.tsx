@@ -1,4 +1,5 @@
 // Strip below the top bar that identifies the displayed run and shows replay progress.
+
 import { GitBranch, Loader, X } from 'lucide-react';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
@@ -9,6 +10,7 @@ import { useIsExercise } from '../../state/exercise-state';
 import { returnToLesson } from '../../state/lesson-experiment';
 import { type ActiveLesson, LESSON_RERUN, leaveLesson, useLessonPlayer } from '../../state/lesson-player';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
+import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -102,6 +104,14 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         Back to my cluster
       </Button>
       <IconButton icon={X} label="Close this run" onClick={() => closeRun(id)} />
+      {run.mergeConclusion !== undefined && (
+        <p className="basis-full wrap-anywhere">
+          {run.mergeConclusion}{' '}
+          <a href={DEBUG_CONFLICT_ROUTE} className="font-medium whitespace-nowrap text-accent underline">
+            Back to the debugger
+          </a>
+        </p>
+      )}
       {!isSame && (
         <p className="basis-full">
           {fork === undefined

@@ -5,8 +5,9 @@ import { outcomeText, rowRemark, type ShownRow } from '../../../analysis/merging
 import { namesPath, parseTitle, SIDES } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { countOf } from '../../../base/text/count-of';
-import { copyText } from '../../browser/clipboard';
 import { Button } from '../../components/button';
+import { CopyTestButton } from './copy-test-button';
+import type { Checked } from './use-merge-check';
 
 /** Rows without a loss are folded away beyond this number of rows. */
 const MIN_ROWS = 4;
@@ -14,8 +15,7 @@ const COLUMNS = 'grid grid-cols-[minmax(0,1fr)_5.5rem_5.5rem] items-center gap-x
 
 interface BehaviourTableProps {
   readonly rows: readonly ShownRow[];
-  readonly model: ModelSpec;
-  readonly source: string;
+  readonly input: Checked['request']['input'];
   /** The `rowKey` of the row that the diagram shows. */
   readonly selected: string;
   readonly onSelect: (key: string) => void;
@@ -33,9 +33,9 @@ export function BehaviourTable({ rows, ...context }: BehaviourTableProps) {
   );
   const shown = showsAll ? rows : rows.slice(0, Math.max(MIN_ROWS, lastLoss + 1));
   return (
-    <section aria-label="Also tried" className="space-y-1">
+    <div className="space-y-1">
       <div className={`${COLUMNS} px-2.5 font-medium text-ink-2`}>
-        <h2 className="text-sm font-semibold text-ink">Also tried</h2>
+        <span aria-hidden>Situation</span>
         <span aria-hidden className="text-center">
           Local edit
         </span>
@@ -53,7 +53,7 @@ export function BehaviourTable({ rows, ...context }: BehaviourTableProps) {
           Show {countOf(rows.length - shown.length, 'more situation')} without an avoidable loss
         </Button>
       )}
-    </section>
+    </div>
   );
 }
 
@@ -61,8 +61,8 @@ interface SituationRowProps extends Omit<BehaviourTableProps, 'rows'> {
   readonly row: ShownRow;
 }
 
-function SituationRow({ row, model, source, selected, onSelect, onChange }: SituationRowProps) {
-  const [isCopied, setIsCopied] = useState<boolean>();
+function SituationRow({ row, input, selected, onSelect, onChange }: SituationRowProps) {
+  const { model } = input;
   const { title, status, excuse, outcomes } = row;
   const isSelected = selected === rowKey(row);
   const { intended = [] } = model;
@@ -80,7 +80,7 @@ function SituationRow({ row, model, source, selected, onSelect, onChange }: Situ
         onClick={() => onSelect(rowKey(row))}
         className={`${COLUMNS} group min-h-6 w-full cursor-pointer text-left`}
       >
-        <span className="text-sm wrap-anywhere group-hover:underline">{title}</span>
+        <span className="wrap-anywhere group-hover:underline">{title}</span>
         {SIDES.map((side, i) => (
           <span key={side} className="text-center">
             {outcomes[i] !== undefined && (
@@ -113,9 +113,7 @@ function SituationRow({ row, model, source, selected, onSelect, onChange }: Situ
               Unmark
             </Button>
           )}
-          <Button size="tiny" onClick={() => void copyText(testSource(row, model, source)).then(setIsCopied)}>
-            {isCopied === undefined ? 'Copy as a test' : isCopied ? 'Copied' : 'The browser blocked copying'}
-          </Button>
+          <CopyTestButton title={row.situation} work={{ ...input, ...row.conflict }} />
         </div>
       )}
     </li>
@@ -137,26 +135,4 @@ function outcomeLook({ status, outcomes }: BehaviourRow, side: number): string {
   return isKept && status !== 'clash' && status !== 'failed'
     ? 'border-ok bg-ok/10 text-ok'
     : 'border-ink-2 bg-raised text-ink-2';
-}
-
-function testSource(
-  { situation, conflict: { base, siblings } }: BehaviourRow,
-  model: ModelSpec,
-  source: string,
-): string {
-  return `import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { checkMerge } from 'ringside-lab/testing';
-
-test(${JSON.stringify(situation)}, async () => {
-  const report = await checkMerge({
-    base: ${JSON.stringify(base)},
-    siblings: [${siblings.map((one) => String(JSON.stringify(one))).join(', ')}],
-    model: ${JSON.stringify(model)},
-    // To test your own module instead, remove this property and pass { module } as the second argument.
-    mergeFunction: ${JSON.stringify(source)},
-  });
-  assert.equal(report.verdict, 'passed', report.text);
-});
-`;
 }

@@ -14,6 +14,8 @@ export interface ErrorMarker {
 
 interface CodeEditorProps {
   readonly label: string;
+  /** Fills the rest of a flex column, with at least 20 unwrapped lines. Otherwise the height follows the text. */
+  readonly isTall?: boolean;
   readonly text: string;
   readonly mark: ErrorMarker | undefined;
   readonly onChange: (text: string) => void;
@@ -43,7 +45,9 @@ const EDITOR_THEME = EditorView.theme({
   '.cm-panels': { backgroundColor: 'var(--raised)', color: 'var(--ink)' },
 });
 
-export function CodeEditor({ label, text, mark, onChange }: CodeEditorProps) {
+const TALL = 'relative min-h-[23.25rem] flex-1 *:absolute! *:inset-0 *:max-h-none!';
+
+export function CodeEditor({ label, isTall = false, text, mark, onChange }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const change = useRef(onChange);
@@ -58,9 +62,9 @@ export function CodeEditor({ label, text, mark, onChange }: CodeEditorProps) {
         syntaxHighlighting(COLOURS),
         basicSetup,
         javascript({ typescript: true }),
-        EditorView.lineWrapping,
+        isTall ? [] : EditorView.lineWrapping,
         EDITOR_THEME,
-        EditorView.contentAttributes.of({ 'aria-label': label }),
+        EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of((update) => {
           if (update.docChanged) change.current(update.state.doc.toString());
         }),
@@ -98,5 +102,10 @@ export function CodeEditor({ label, text, mark, onChange }: CodeEditorProps) {
     view.current?.dispatch(setDiagnostics(state, found));
   }, [mark]);
 
-  return <div ref={container} className="overflow-hidden rounded-md border border-line focus-within:border-accent" />;
+  return (
+    <div
+      ref={container}
+      className={`overflow-hidden rounded-md border border-line focus-within:border-accent ${isTall ? TALL : ''}`}
+    />
+  );
 }

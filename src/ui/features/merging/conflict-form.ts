@@ -1,17 +1,20 @@
 // The saved state of the "Debug a conflict" form, and parsing of the text that the user pastes or drops into it.
 import { z } from 'zod';
 import { create } from 'zustand';
-import { parseMergeCheck } from '../../../analysis/merging/checker/check-input';
-import type { ConflictExample } from '../../../analysis/merging/examples';
+import { observedSchema, parseMergeCheck } from '../../../analysis/merging/checker/check-input';
+import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import { type Conflict, isObject } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import { indentedLiteral, UNDEFINED, untagUndefined } from '../../../analysis/merging/model/tagged';
+import { readLiteral } from '../../../analysis/merging/values/read-literal';
 import { LabError } from '../../../base/lab-error';
-import { parseJsonFile } from '../../../base/text/json-text';
 import { detectDatabaseExport } from '../../../interop/data/database-export';
 import { readStored, writeStored } from '../../browser/local-storage';
 
 const STORAGE_KEY = 'ringside.conflict';
+const REPLACED_KEY = 'ringside.conflict-replaced';
+const MAX_REPLACED = 5;
 
 const formSchema = z.object({
   base: z.string(),
@@ -19,6 +22,14 @@ const formSchema = z.object({
   model: z.string(),
   /** The merge function's source. Undefined means that the function generated from the data model is used. */
   code: z.string().optional(),
+  /** The sources of imported files, by path. */
+  imports: z.record(z.string(), z.string()).default({}),
+  /** Undefined means that the call is guessed. */
+  call: z.string().optional(),
+  expected: z.string().default(''),
+  observed: observedSchema.optional(),
+  /** True if the form holds anything that the user typed. */
+  isEdited: z.boolean().default(true),
   /** Tells the user which key and format the last import read. */
   note: z.string(),
 });
@@ -32,50 +43,76 @@ const STARTER: ConflictForm = {
   code: `(base, [local, remote]) => ({
   items: [...new Set([...local.items, ...remote.items])].sort(),
 });`,
+  imports: {},
+  expected: '',
+  isEdited: false,
   note: '',
 };
 
 interface FormState extends ConflictForm {
   /** Counts the times that the whole form was replaced. */
   readonly generation: number;
-  /** The user's work before an example, a file or a key's siblings replaced it. */
-  readonly replaced: ConflictForm | undefined;
-  /** True if the form holds anything that the user typed. */
-  readonly isEdited: boolean;
+  /** The user's work before a link, an example, a file or a key's siblings replaced it, newest first. */
+  readonly replaced: readonly ConflictForm[];
+  /** The imported file in the editor. Empty for the main source. */
+  readonly shownFile: string;
 }
 
-const stored = readStored(STORAGE_KEY, formSchema);
-
 export const useConflictForm = create<FormState>()(() => ({
-  ...(stored ?? STARTER),
+  ...(readStored(STORAGE_KEY, formSchema) ?? STARTER),
   generation: 0,
-  replaced: undefined,
-  isEdited: stored !== undefined,
+  replaced: readStored(REPLACED_KEY, z.array(formSchema)) ?? [],
+  shownFile: '',
 }));
 
-useConflictForm.subscribe((state) => writeStored(STORAGE_KEY, formSchema.parse(state)));
+useConflictForm.subscribe((state, before) => {
+  writeStored(STORAGE_KEY, formSchema.parse(state));
+  if (state.replaced !== before.replaced) writeStored(REPLACED_KEY, state.replaced);
+});
 
-export const editForm = (change: Partial<ConflictForm>): void =>
-  useConflictForm.setState({ ...change, isEdited: true });
+export function editForm(change: Partial<ConflictForm>): void {
+  // A recorded result is about one function and its inputs.
+  const isOutdating = ['base', 'siblings', 'code', 'call'].some((name) => name in change);
+  const dropsRecord = isOutdating && useConflictForm.getState().observed !== undefined;
+  useConflictForm.setState({ ...change, ...(dropsRecord && { observed: undefined, note: '' }), isEdited: true });
+}
+
+export const showFile = (shownFile: string): void => useConflictForm.setState({ shownFile });
+
+/** Undefined removes the file. */
+export function editImport(path: string, source: string | undefined): void {
+  const { imports } = useConflictForm.getState();
+  const { [path]: _, ...others } = imports;
+  editForm({ imports: source === undefined ? others : { ...imports, [path]: source } });
+  if (source === undefined) showFile('');
+}
+
+const workToKeep = (now: FormState): readonly ConflictForm[] => (now.isEdited ? [formSchema.parse(now)] : []);
 
 /** Loads other work, and keeps the user's edits for `restoreForm`. The starter's function goes with its data. */
 export function replaceForm(next: Partial<ConflictForm>): void {
   useConflictForm.setState((now) => ({
     code: now.code === STARTER.code ? undefined : now.code,
+    expected: '',
+    observed: undefined,
     ...next,
     generation: now.generation + 1,
-    replaced: now.isEdited ? formSchema.parse(now) : now.replaced,
+    replaced: [...workToKeep(now), ...now.replaced].slice(0, MAX_REPLACED),
+    shownFile: '',
     isEdited: false,
   }));
 }
 
+/** Edits of the present work are kept too, and come back after the older ones. */
 export function restoreForm(): void {
-  useConflictForm.setState(({ replaced, generation }) => ({
+  useConflictForm.setState((now) => ({
     code: undefined,
-    ...replaced,
-    generation: generation + 1,
-    replaced: undefined,
-    isEdited: true,
+    call: undefined,
+    observed: undefined,
+    ...now.replaced[0],
+    generation: now.generation + 1,
+    replaced: [...now.replaced.slice(1), ...workToKeep(now)],
+    shownFile: '',
   }));
 }
 
@@ -85,40 +122,71 @@ export const modelText = (model: ModelSpec): string =>
 /** The word that the user types in place of a deleted sibling's JSON. */
 const DELETED = 'deleted';
 
-const toBaseAndSiblingFields = (base: unknown, siblings: readonly unknown[]) => ({
-  base: JSON.stringify(base) ?? '',
-  siblings: siblings.map((sibling) => JSON.stringify(sibling) ?? DELETED),
+type Value = Conflict['base'];
+
+export const fieldText = (value: Value): string =>
+  untagUndefined(value) === undefined ? DELETED : indentedLiteral(value);
+
+const toBaseAndSiblingFields = ({ base, siblings }: Conflict) => ({
+  base: base === undefined ? '' : fieldText(base),
+  siblings: siblings.map(fieldText),
 });
 
-export const formFromExample = ({ base, siblings, model, mergeFunction }: ConflictExample): ConflictForm => ({
-  ...toBaseAndSiblingFields(base, siblings),
-  model: modelText(model),
-  code: mergeFunction || undefined,
-  note: '',
-});
+const OBSERVED_NOTE = 'This result was recorded by check-merge. Paste the code to run it here.';
 
-const readJson = (text: string, name: string): unknown => parseJsonFile(text, 'bad-json', `Cannot read ${name}`).value;
+export function formFromExample(shared: SharedConflict): Partial<ConflictForm> {
+  const { model = {}, mergeFunction, imports = {}, call, expected } = shared;
+  const observed = mergeFunction ? undefined : shared.observed;
+  return {
+    ...toBaseAndSiblingFields(shared),
+    expected: expected === undefined ? '' : fieldText(expected),
+    model: modelText(model),
+    code: observed ? '' : mergeFunction || undefined,
+    imports,
+    call,
+    observed,
+    note: observed ? OBSERVED_NOTE : '',
+  };
+}
+
+/** Reads the content of a `check-merge` file. Throws LabError if it is invalid. */
+export const formFromFile = (file: unknown): Partial<ConflictForm> => formFromExample(parseMergeCheck(file));
+
+const readField = (text: string, name: string): Value =>
+  text.trim() === DELETED ? UNDEFINED : readLiteral(text, name);
+
+/** Returns undefined for an empty field. Throws LabError if it is invalid. */
+export const readExpected = (text: string): Value => (text.trim() === '' ? undefined : readField(text, 'Expected'));
 
 /** Returns undefined until two siblings are filled in. Throws LabError if a field is invalid. */
-export function readConflict(baseText: string, siblingTexts: readonly string[]): Conflict | undefined {
-  const value = baseText.trim() === '' ? undefined : readJson(baseText, 'the base');
-  const values = siblingTexts.flatMap((text, i) =>
-    text.trim() === '' ? [] : [text.trim() === DELETED ? undefined : readJson(text, sideName(i))],
-  );
+export function readConflict(
+  baseText: string,
+  siblingTexts: readonly string[],
+  keepsMetadata: boolean,
+): Conflict | undefined {
+  const value = baseText.trim() === '' ? undefined : readField(baseText, 'the base');
+  const values = siblingTexts.flatMap((text, i) => (text.trim() === '' ? [] : [readField(text, sideName(i))]));
   if (values.length < 2) return undefined;
+
+  const strip = (one: Value) => readCouchRevision(one, keepsMetadata);
   const { base, siblings } = parseMergeCheck({
-    base: withoutCouchMetadata(value),
-    siblings: values.map(withoutCouchMetadata),
+    base: strip(value),
+    siblings: values.map(strip),
     mergeFunction: '',
   });
   return { base, siblings };
 }
 
-/** Strips `_id`, `_rev` and other metadata from a pasted CouchDB revision, as a file import does. */
-function withoutCouchMetadata(value: unknown): unknown {
+/** True if the code or the result refers to CouchDB's `_id` or `_rev`, so that the data must keep them. */
+export const needsCouchMetadata = ({ code, call, expected, observed }: ConflictForm): boolean =>
+  observed !== undefined || [code, call, expected].some((text) => /\b_(id|rev)\b/.test(text ?? ''));
+
+/** Strips `_id`, `_rev` and other metadata from a pasted CouchDB revision, as a file import does, unless needed. */
+function readCouchRevision(value: unknown, keepsMetadata: boolean): unknown {
   if (!isObject(value) || typeof value._rev !== 'string') return value;
   const { _id, _rev, _revisions, _conflicts, _deleted, ...content } = value;
-  return _deleted === true ? undefined : content;
+  if (_deleted === true) return undefined;
+  return keepsMetadata ? value : content;
 }
 
 /**
@@ -126,14 +194,15 @@ function withoutCouchMetadata(value: unknown): unknown {
  * Throws LabError if the text is in one of these formats but invalid.
  */
 export function importConflict(text: string): Partial<ConflictForm> | undefined {
-  if (/"siblings"\s*:/.test(text)) {
-    const file = readJson(text, 'the conflict');
+  if (/\bsiblings"?\s*:/.test(text)) {
+    const file = readLiteral(text, 'the conflict');
     if (
       isObject(file) &&
       'siblings' in file &&
-      ('base' in file || 'mergeFunction' in file || Object.keys(file).length === 1)
+      (['base', 'mergeFunction', 'call', 'expected', 'observed'].some((name) => name in file) ||
+        Object.keys(file).length === 1)
     )
-      return formFromExample(parseMergeCheck({ mergeFunction: '', ...file }));
+      return formFromFile(file);
   }
   const file = detectDatabaseExport(text);
   if (file === undefined) return undefined;
@@ -149,5 +218,5 @@ export function importConflict(text: string): Partial<ConflictForm> | undefined 
     ...notes,
     ...(base === undefined ? ['Add the base if you have it.'] : []),
   ];
-  return { ...toBaseAndSiblingFields(base, siblings), model: '', note: note.join(' ') };
+  return { ...toBaseAndSiblingFields({ base, siblings } as Conflict), model: '', note: note.join(' ') };
 }

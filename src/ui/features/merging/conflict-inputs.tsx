@@ -1,15 +1,27 @@
-// Fields for the base and the siblings. Each accepts one value or a whole conflict, pasted or dropped.
+// Fields for the base, the siblings and the expected result. A whole conflict can also be pasted or dropped.
+
 import { useCallback, useEffect, useState } from 'react';
+import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import { EXAMPLES } from '../../../analysis/merging/examples';
 import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
 import { Button } from '../../components/button';
 import { FileButton, Select, TextArea } from '../../components/fields';
-import { editForm, formFromExample, importConflict, replaceForm, restoreForm, useConflictForm } from './conflict-form';
+import {
+  editForm,
+  editImport,
+  fieldText,
+  formFromExample,
+  importConflict,
+  replaceForm,
+  restoreForm,
+  useConflictForm,
+} from './conflict-form';
 import { fitToContent } from './fit-to-content';
 
-const MAX_FILE_MIB = 2;
+const MAX_FILE_MIB = 4;
+const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 
 /** Field 0 is the base; the siblings follow. */
 function setField(index: number, text: string): void {
@@ -18,14 +30,21 @@ function setField(index: number, text: string): void {
 }
 
 /**
- * Fills the form from files. A single file that holds one value fills field `target`, if given. Otherwise a file named
- * "base" or "ancestor" fills the base, and any other file fills the first empty sibling.
+ * Fills the form from files. A single file that holds one value fills field `target`, if given. Otherwise a source
+ * file fills the editor, a file named "base" or "ancestor" fills the base, and any other the first empty sibling.
  */
 async function loadFiles(files: readonly File[], target?: number): Promise<void> {
   for (const file of files) {
     if (file.size > MAX_FILE_MIB * 2 ** 20)
       throw new LabError('bad-data', `${file.name} is larger than ${MAX_FILE_MIB} MiB. Export a single key.`);
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    if (SOURCE_FILE.test(file.name) && target === undefined) {
+      const { shownFile } = useConflictForm.getState();
+      if (shownFile === '') editForm({ code: text });
+      else editImport(shownFile, text);
+      continue;
+    }
+
     const whole = importConflict(text);
     const free = [...useConflictForm.getState().siblings, ''].indexOf('') + 1;
     if (whole !== undefined) replaceForm(whole);
@@ -34,7 +53,38 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
   }
 }
 
-export function ConflictInputs({ error }: { readonly error: string | undefined }) {
+interface ConflictInputsProps {
+  readonly error: string | undefined;
+  /** The result of the current code and data, if there is one. */
+  readonly result: MergeOutcome | undefined;
+}
+
+function ExpectedField({ result }: Pick<ConflictInputsProps, 'result'>) {
+  const expected = useConflictForm((form) => form.expected);
+  const fill = result && 'value' in result ? () => editForm({ expected: fieldText(result.value) }) : undefined;
+  return (
+    <div className="text-xs">
+      <p className="flex items-center justify-between font-medium">
+        Expected
+        <Button look="link" className="min-h-6" disabled={fill === undefined} onClick={fill}>
+          Fill from the result
+        </Button>
+      </p>
+      <TextArea
+        aria-label="Expected"
+        ref={(box) => fitToContent(box)}
+        rows={1}
+        spellCheck={false}
+        value={expected}
+        placeholder="The correct result (optional)"
+        onChange={(typed) => editForm({ expected: typed })}
+        className="block max-h-[35vh] resize-none py-1.5"
+      />
+    </div>
+  );
+}
+
+export function ConflictInputs({ error, result }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
   const [importError, setImportError] = useState<string>();
   const load = useCallback((files: Iterable<File>, target?: number) => {
@@ -73,11 +123,21 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
   return (
     <div className="space-y-2">
       <p className="text-xs text-ink-2">
-        Paste or drop JSON values, CouchDB leaves, Riak siblings or a check-merge file.
+        Paste or drop JSON, JavaScript literals, console output, CouchDB leaves or Riak siblings.
       </p>
+      {replaced.length > 0 && (
+        <Button look="link" className="text-xs" onClick={restoreForm}>
+          Restore your previous work
+        </Button>
+      )}
+      {note !== '' && (
+        <p role="status" className="text-xs break-words text-ink-2">
+          {note}
+        </p>
+      )}
       <div className="space-y-1.5">
         {fields.map(({ text, label }, i) => (
-          <label key={label} className="grid grid-cols-[3.75rem_minmax(0,1fr)] items-baseline text-xs text-ink-2">
+          <label key={label} className="block text-xs leading-5 font-medium *:font-normal">
             {label}
             <TextArea
               aria-label={label}
@@ -86,19 +146,25 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
               rows={1}
               spellCheck={false}
               value={text}
-              placeholder={i === 0 ? 'The common ancestor as JSON, if known' : 'JSON, or the word deleted'}
+              placeholder={i === 0 ? 'The common ancestor, if known' : 'A value, or the word deleted'}
               onChange={(typed) => onInput(i, typed)}
-              className="block resize-none py-1.5"
+              className="block max-h-[13vh] resize-none py-1.5"
             />
           </label>
         ))}
+        <ExpectedField result={result} />
       </div>
+      {(importError ?? error) !== undefined && (
+        <p role="alert" className="text-xs break-words text-bad">
+          {importError ?? error}
+        </p>
+      )}
       <div className="flex flex-wrap items-center gap-1.5 text-xs">
         <Button size="tiny" onClick={() => setField(fields.length, '')}>
           Add a sibling
         </Button>
         <FileButton size="tiny" label="Open files" multiple onFiles={load} />
-        <div className="ml-auto w-44">
+        <div className="min-w-40 flex-1">
           <Select
             aria-label="Load an example"
             value=""
@@ -111,21 +177,6 @@ export function ConflictInputs({ error }: { readonly error: string | undefined }
           />
         </div>
       </div>
-      {replaced !== undefined && (
-        <Button look="link" className="text-xs" onClick={restoreForm}>
-          Restore your previous work
-        </Button>
-      )}
-      {note !== '' && (
-        <p role="status" className="text-xs break-words text-ink-2">
-          {note}
-        </p>
-      )}
-      {(importError ?? error) !== undefined && (
-        <p role="alert" className="text-xs break-words text-bad">
-          {importError ?? error}
-        </p>
-      )}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-// The merge function's source, with its templates, signature and console output.
+// The source of a merge function for a cluster's nodes, with its templates, signature and console output.
 
 import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
 import type { Preview } from '../../../analysis/merging/preview';

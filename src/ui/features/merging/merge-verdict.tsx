@@ -1,4 +1,6 @@
 // Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
+
+import { useMemo } from 'react';
 import {
   callLine,
   coverageLines,
@@ -6,17 +8,14 @@ import {
   isExplainedBySuggestion,
   noteLines,
   otherViolationLines,
-  type Suggestion,
   tableRows,
 } from '../../../analysis/merging/checker/report';
-import { withSignature } from '../../../base/text/merge-signature';
+import { isModelGiven, type ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { parseRun } from '../../../lab/runs/run-file';
-import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
-import { usePage } from '../../context/page-context';
-import { useUiStore } from '../../state/ui-store';
 import { BehaviourTable } from './behaviour-table';
 import { editForm, modelText } from './conflict-form';
+import { ReplayButton } from './replay-button';
 import type { Checked } from './use-merge-check';
 
 interface MergeVerdictProps {
@@ -28,57 +27,51 @@ interface MergeVerdictProps {
 }
 
 export function MergeVerdict({ checked: { report, request }, isStale, selected, onSelect }: MergeVerdictProps) {
-  const { openRun } = usePage();
   const { verdict, questions, counterexample, suggestion } = report;
   const rows = tableRows(report);
-  const accept = ({ model, signature }: Suggestion) =>
-    editForm({ model: modelText(model), ...(signature && { code: withSignature(request.text, signature) }) });
-  const replay = async (file: string) => {
-    const run = parseRun(file);
-    navigate('#'); // unlike the cluster's own address, this one does not switch to the main cluster
-    if (await openRun(run))
-      useUiStore.getState().select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
-  };
+  const isTest = isModelGiven(request.input.model);
+  const accept = (model: ModelSpec) => editForm({ model: modelText(model) });
+  const replay = useMemo(() => {
+    const { runFile, replayObstacle = '' } = counterexample ?? {};
+    return runFile ? { run: parseRun(runFile) } : { obstacle: replayObstacle };
+  }, [counterexample]);
   const excused = excusedLines(report, rows).map((line) => <p key={line}>{line}</p>);
+  const question = questions[0] !== undefined && (
+    <section aria-label="Question" className="space-y-1.5 rounded-md border border-line px-2.5 py-2">
+      <p className="text-sm">{questions[0]}</p>
+      {excused}
+      {suggestion !== undefined && (
+        <Button size="small" disabled={isStale} onClick={() => accept(suggestion.model)}>
+          Accept the suggestion
+        </Button>
+      )}
+    </section>
+  );
+
   return (
     <div className="space-y-2 text-xs break-words">
-      {questions[0] !== undefined && (
-        <section aria-label="Question" className="space-y-1.5 rounded-md border border-warn px-2.5 py-2">
-          <p className="text-sm">{questions[0]}</p>
-          {excused}
-          {suggestion !== undefined && (
-            <Button size="small" disabled={isStale} onClick={() => accept(suggestion)}>
-              Accept the suggestion
-            </Button>
-          )}
-        </section>
-      )}
+      {isTest && question}
       {rows.length > 0 && (
         <BehaviourTable
           rows={rows}
-          model={request.model}
-          source={request.text}
+          input={request.input}
           selected={selected}
           onSelect={onSelect}
-          onChange={isStale ? undefined : (model) => accept({ model })}
+          onChange={isStale ? undefined : accept}
         />
       )}
+      {!isTest && question}
       {verdict === 'passed' && excused}
       {counterexample !== undefined && (
         <section aria-label="Counterexample" className="space-y-1">
-          {!isExplainedBySuggestion(report) &&
+          {!isTest && <p className="font-medium">If the guessed data model is right:</p>}
+          {!(isTest && isExplainedBySuggestion(report)) &&
             [`${counterexample.message}.`, ...otherViolationLines(report)].map((line) => <p key={line}>{line}</p>)}
-          <div className="flex flex-wrap gap-2">
-            <Button
-              size="small"
-              aria-pressed={selected === 'counterexample'}
-              onClick={() => onSelect('counterexample')}
-            >
-              Draw the {verdict === 'inconclusive' && 'possible '}counterexample
+          <div className="flex flex-wrap items-center gap-2">
+            <Button size="tiny" aria-pressed={selected === 'counterexample'} onClick={() => onSelect('counterexample')}>
+              Draw {isTest && verdict === 'counterexample' ? 'the counterexample' : 'an example'}
             </Button>
-            <Button size="small" onClick={() => void replay(counterexample.runFile)}>
-              Replay on a cluster
-            </Button>
+            <ReplayButton replay={isStale ? undefined : replay} conclusion={`${counterexample.message}.`} />
           </div>
         </section>
       )}

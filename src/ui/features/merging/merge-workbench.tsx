@@ -1,8 +1,10 @@
 // Editor for a custom merge function, with a live preview next to the results of the built-in strategies.
+
 import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
-import { ordersWithBase } from '../../../analysis/merging/merge-order';
+import { ordersWithBase } from '../../../analysis/merging/model/merge-order';
 import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
+import { NODE_JOB } from '../../../analysis/merging/previewer';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
@@ -33,7 +35,10 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   const template = useMemo(() => mergeFunctionSourceFor(root, conflict, model), [root, conflict, model]);
   const text = draft ?? template;
   const orders = useMemo(() => ancestry?.orders ?? ordersWithBase(conflict), [ancestry, conflict]);
-  const { previewed, retry } = usePreview(useMemo(() => ({ text, orders, root }), [text, orders, root]));
+  const { previewed, retry } = usePreview(
+    NODE_JOB,
+    useMemo(() => ({ text, orders, root }), [text, orders, root]),
+  );
   const preview = previewed?.preview;
   const result = preview?.result;
   const isMerged = result?.ok === true && result.value !== undefined && ancestry?.base !== undefined;

@@ -5,7 +5,7 @@ import { parseModel } from '../../../analysis/merging/checker/check-input';
 import { locationText } from '../../../analysis/merging/model/diff';
 import { allFields, type Conflict, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
 import { findJsonStrings, mapConflict } from '../../../analysis/merging/model/json-strings';
-import { type FieldSpec, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
+import { type FieldSpec, isModelGiven, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
 import { normalisePath, resolveModel } from '../../../analysis/merging/model/resolve-model';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
@@ -40,48 +40,53 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
   ] as const;
   return (
     <section aria-label="Data model" className="space-y-2">
-      <h2 className="font-semibold">Data model</h2>
-      <p className="text-xs text-ink-2">Confirm how each field should merge to turn the check into a test.</p>
-      <ul className="max-h-56 space-y-1 overflow-auto">
-        {allFields(root).map((field) => (
-          <FieldRow key={field.path} field={field} onChange={(spec) => setType(field, spec)} />
-        ))}
-      </ul>
-      <div className="flex flex-wrap gap-x-4 gap-y-1 text-xs">
-        {flags.map(([name, label, inferred]) => (
-          <Checkbox
-            key={name}
-            className="min-h-6 gap-1.5"
-            checked={Boolean(model[name] ?? inferred)}
-            onChange={(isOn) => updateModel({ [name]: isOn })}
-          >
-            {label}
-          </Checkbox>
-        ))}
-        <label className="flex min-h-6 items-center gap-1.5 whitespace-nowrap">
-          Conflicts are won by
-          <Select
-            value={model.winner ?? ''}
-            options={[['', 'no fixed side'], ...WINNERS]}
-            onChange={(side) => updateModel({ winner: WINNERS.find((one) => one === side) })}
-            className="h-7 w-auto"
-          />
-        </label>
-      </div>
-      <details className="text-xs">
-        <summary className="cursor-pointer py-1 text-ink-2">
-          Edit as JSON: options, custom edits and an invariant
+      <details className="space-y-2">
+        <summary className="cursor-pointer py-1 font-semibold">
+          Data model{' '}
+          <span className="text-xs font-normal text-ink-2">{isModelGiven(model) ? 'in use' : 'optional'}</span>
         </summary>
-        <TextArea
-          aria-label="Data model as JSON"
-          ref={(box) => fitToContent(box)}
-          rows={5}
-          spellCheck={false}
-          value={text}
-          placeholder={JSON_PLACEHOLDER}
-          aria-invalid={error !== undefined}
-          onChange={setText}
-        />
+        <p className="text-xs text-ink-2">Confirm how each field should merge to turn the check into a test.</p>
+        <ul className="max-h-56 space-y-1 overflow-auto">
+          {allFields(root).map((field) => (
+            <FieldRow key={field.path} field={field} onChange={(spec) => setType(field, spec)} />
+          ))}
+        </ul>
+        <div className="flex flex-wrap gap-x-4 gap-y-1 text-xs">
+          {flags.map(([name, label, inferred]) => (
+            <Checkbox
+              key={name}
+              className="min-h-6 gap-1.5"
+              checked={Boolean(model[name] ?? inferred)}
+              onChange={(isOn) => updateModel({ [name]: isOn })}
+            >
+              {label}
+            </Checkbox>
+          ))}
+          <label className="flex min-h-6 flex-wrap items-center gap-1.5 whitespace-nowrap">
+            Conflicts are won by
+            <Select
+              value={model.winner ?? ''}
+              options={[['', 'no fixed side'], ...WINNERS]}
+              onChange={(side) => updateModel({ winner: WINNERS.find((one) => one === side) })}
+              className="h-7 w-auto"
+            />
+          </label>
+        </div>
+        <details className="text-xs">
+          <summary className="cursor-pointer py-1 text-ink-2">
+            Edit as JSON: options, custom edits and an invariant
+          </summary>
+          <TextArea
+            aria-label="Data model as JSON"
+            ref={(box) => fitToContent(box)}
+            rows={5}
+            spellCheck={false}
+            value={text}
+            placeholder={JSON_PLACEHOLDER}
+            aria-invalid={error !== undefined}
+            onChange={setText}
+          />
+        </details>
       </details>
       {error !== undefined && (
         <p role="alert" className="text-xs break-words text-bad">
@@ -100,8 +105,8 @@ function FieldRow({ field, onChange }: { readonly field: Field; readonly onChang
   const choices = new Map([...candidates, ...mergeTypeChoicesFor(field)].map((one) => [specText(one), one]));
   const name = locationText(path);
   return (
-    <li className="grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_4.25rem] items-center gap-2 text-xs">
-      <span className="font-mono break-words">
+    <li className="grid grid-cols-[minmax(0,1fr)_4.25rem] items-center gap-x-2 text-xs">
+      <span className="col-span-2 font-mono break-words">
         {name} {source === 'ambiguous' && <span className="font-sans text-warn">ambiguous</span>}
       </span>
       <Select
@@ -146,7 +151,7 @@ function mergeTypeChoicesFor({ samples: [sample], samples }: Field): readonly Fi
   );
 }
 
-interface ModelState {
+export interface ModelState {
   readonly conflict: Conflict;
   /** The model as JSON; empty if everything is inferred. */
   readonly text: string;

@@ -1,16 +1,14 @@
 // Checks the merge function in a worker after each edit, and says what the edit changed.
 import { useEffect, useState } from 'react';
+import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import type { MergeReport } from '../../../analysis/merging/checker/report';
 import { checkInWorker } from '../../../analysis/merging/checker-client';
-import type { Conflict } from '../../../analysis/merging/model/field';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
-import type { Preview, PreviewRequest } from '../../../analysis/merging/preview';
 import { thrownMessage } from '../../../base/lab-error';
 import { describeChange } from './report-change';
 
-export interface CheckRequest extends PreviewRequest {
-  readonly conflict: Conflict;
-  readonly model: ModelSpec;
+interface CheckRequest {
+  readonly input: SharedConflict & { readonly model: ModelSpec };
   /** Reports of different generations are about different work, so they are not compared. */
   readonly generation: number;
 }
@@ -23,13 +21,6 @@ export interface Checked {
 }
 
 const TYPING_PAUSE_MS = 400;
-const BLOCKING_CODES = ['merge-syntax', 'merge-not-a-function', 'merge-steps', 'merge-stack', 'merge-memory'];
-
-/** Finds an error that says nothing about how the function merges: it does not compile, or it does not end. */
-export const findBlockingError = ({ result, others }: Preview) =>
-  [result, ...others]
-    .flatMap((one) => (one.ok ? [] : one.error))
-    .find(({ reasonData }) => reasonData === undefined || BLOCKING_CODES.includes(reasonData.code));
 
 /** The last report stays until the next one is complete. `progress` is undefined while no check is pending. */
 export function useMergeCheck(request: CheckRequest | undefined) {
@@ -39,7 +30,7 @@ export function useMergeCheck(request: CheckRequest | undefined) {
   useEffect(() => {
     if (request === undefined) return;
     const running = new AbortController();
-    const { conflict, model, text, generation } = request;
+    const { input, generation } = request;
     const onReport = (report: MergeReport) =>
       setChecked((last) => ({
         request,
@@ -48,7 +39,7 @@ export function useMergeCheck(request: CheckRequest | undefined) {
       }));
     setProgress(0);
     const timer = setTimeout(() => {
-      checkInWorker({ ...conflict, model, mergeFunction: text }, running.signal, setProgress).then(
+      checkInWorker(input, running.signal, setProgress).then(
         (report) => running.signal.aborted || onReport(report),
         (thrown: unknown) => running.signal.aborted || setFailure({ request, message: thrownMessage(thrown) }),
       );
@@ -60,5 +51,5 @@ export function useMergeCheck(request: CheckRequest | undefined) {
   }, [request]);
   const error = failure?.request === request ? failure?.message : undefined;
   const isPending = request !== undefined && checked?.request !== request && error === undefined;
-  return { checked, error, progress: isPending ? progress : undefined };
+  return { checked, error, isStale: checked?.request !== request, progress: isPending ? progress : undefined };
 }

@@ -1,7 +1,7 @@
 // The orders in which siblings can be merged pairwise. A merge function must give the same result in all of them.
-import type { CustomMerge, CustomMergeResult } from '../../protocol/versions/custom-merge';
-import { mergeThreeWay, type OptionalJson } from '../../protocol/versions/three-way';
-import type { Conflict } from './model/field';
+import type { CustomMerge, CustomMergeResult } from '../../../protocol/versions/custom-merge';
+import { mergeThreeWay, type OptionalJson } from '../../../protocol/versions/three-way';
+import type { Conflict } from './field';
 
 export interface MergeOrder {
   readonly first: OptionalJson;
@@ -40,5 +40,3 @@ export const threeWayMerge: CustomMerge = (base, [ours, theirs]) => {
   const where = first.path === '' ? 'the value' : first.path;
   return { ok: false, error: { message: `both siblings changed ${where}`, line: undefined } };
 };
-
-export { type CustomMergeResult, formatMergeError } from '../../protocol/versions/custom-merge';

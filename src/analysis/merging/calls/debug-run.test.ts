@@ -1,0 +1,126 @@
+// Tests how the debugger loads pasted code, and which call it proposes.
+import { describe, expect, it } from 'vitest';
+import type { MergeCheckInput } from '../checker/check-input';
+import { literalText } from '../model/tagged';
+import { readLiteral } from '../values/read-literal';
+import { runDebugCall } from './debug-run';
+
+const MERGED = '{"a":1,"b":2}';
+const JOIN = 'function join(a, b) { return { ...a, ...b }; }';
+
+async function debug(mergeFunction: string, input: Partial<MergeCheckInput> = {}) {
+  const run = await runDebugCall({ base: {}, siblings: [{ a: 1 }, { b: 2 }], mergeFunction, ...input });
+  const result = run.observed?.results[0];
+  return { ...run, text: result && 'value' in result ? literalText(result.value) : run.failure?.error };
+}
+
+it.each([
+  ['CommonJS', `#!/usr/bin/env node\nvar fs = require('fs');\nmodule.exports = { join: ${JOIN} };`],
+  [
+    'UMD',
+    `(function (r, f) { typeof exports === 'object' ? (module.exports = f()) : (r.x = f()); })(this, () => ${JOIN});`,
+  ],
+  ['a browser script', `(function () { leaked = 1; window.join = ${JOIN}; })();\ndocument.title = '';`],
+  ['TypeScript with CRLF', `\uFEFFenum E { A }\r\nconst s = new Set<string>([]);\r\nexport ${JOIN}`],
+  ['JSX', `import React from 'react';\nexport const View = () => <p>{import.meta.url}</p>;\n${JOIN}`],
+  [
+    'a module that uses imports elsewhere',
+    `import { z, B } from 'z';\nexport const s = z.f();\nclass A extends B {}\n${JOIN}`,
+  ],
+  ['a module with top-level await', `const db = await open();\nexport ${JOIN}`],
+])('%s loads', async (_, source) => {
+  expect(await debug(source)).toMatchObject({ call: 'join(local, remote)', text: MERGED, replay: { run: {} } });
+});
+
+it.each([
+  ['merge(base, [local, remote])', '(base, list) => Object.assign({}, ...list)'],
+  ['merge(local, remote)', '(...all) => Object.assign({}, ...all.flat())'],
+  ['merge(local, remote).merged', 'async (a, b) => ({ merged: { ...a, ...b }, conflicts: undefined })'],
+  ['(merge(local, remote), local)', 'function (to, from, options) { Object.assign(to, from); }'],
+  ['(await merge(local, remote), local)', 'async (a, b) => { await 0; Object.assign(a, b); }'],
+  ['Object.assign(new C(), local).merge(remote)', 'class C { merge(other) { return Object.assign(this, other); } }'],
+  [
+    '((local = Object.assign(new C(), local)).merge(remote), local)',
+    'function C() {}\nC.prototype.merge = function (other) { Object.assign(this, other); };',
+  ],
+  [
+    'new S().resolve(local, remote)',
+    'import { I } from "di";\n@I({ a: 1 })\nexport class S { constructor(@I() private x: X) {}\n resolve(a, b) { return { ...a, ...b }; } }',
+  ],
+  [
+    'rxdb(handler.resolve)',
+    '{ isEqual: () => false, resolve: (i) => ({ ...i.newDocumentState, ...i.realMasterState }) }',
+  ],
+  [
+    'merge(remote, "x", { mine: local })',
+    '(r, x, o) => ({ ...o.mine, ...r });\n// @signature (remote, "x", { mine: local })',
+  ],
+])('the call %s is proposed', async (call, source) => {
+  expect(await debug(source)).toMatchObject({ call, text: MERGED, replay: { run: {} } });
+});
+
+it('a typed call that returns nothing is kept, and one that yields its target is offered', async () => {
+  expect(
+    await debug('const into = (a, b) => void Object.assign(a, b);', { call: 'into(remote, local);' }),
+  ).toMatchObject({
+    text: 'it returns no merged value',
+    targetCall: '(into(remote, local), remote)',
+  });
+});
+
+describe('a missing import', () => {
+  it.each([
+    ['is called', 'import { f } from "./f.js";\nexport default (a, b) => f(a, b);', 2],
+    ['is only compared', 'const { f } = require("./f.js");\nmodule.exports = (a, b) => (a === f ? a : b);', 1],
+    ['is behind an export', 'import f from "./f.js";\nexport const g = f;\nexport default (a, b) => (g ? a : b);', 2],
+    ['is caught', 'import f from "./f.js";\nexport default (a, b) => { try { f(); } catch {} return a; };', 2],
+  ])('is named if it %s', async (_, source, line) => {
+    expect((await debug(source)).text).toBe(`line ${line}: the import "./f.js" is missing`);
+  });
+
+  it('can be supplied, with its own imports and line numbers', async () => {
+    const source = 'import { join } from "./lib/all.js";\nexport default (a, b) => join(a, b);';
+    const withJoin = async (text: string) =>
+      (await debug(source, { imports: { './lib/all': 'export { join } from "../join";', './join': text } })).text;
+
+    expect(await withJoin('')).toContain('the import "./join" is missing');
+    expect(await withJoin('\nexport const join = (a) => a.b.c;')).toMatch(/^\.\/join, line 2: TypeError/);
+    expect(await withJoin(`export ${JOIN}`)).toBe(MERGED);
+  });
+});
+
+it.each([
+  ['const a: A = 1;\nconst b = ;', undefined, /^line 2: syntax error/],
+  ['const f = (a: A) => {\n\n  const b = ;\n};', undefined, /^line 3: syntax error/],
+  ['const a = 1;', undefined, /^no function was found/],
+  ['for (;;);', undefined, /infinite loop/],
+  ['const n = [];\nfunction f(a, b) { n = 1; }', undefined, /^line 2: TypeError/],
+  [JOIN, 'join(local,', /^Invalid call: syntax error/],
+  [JOIN, 'jion(local, remote)', /^'?jion'? is not defined/],
+  [JOIN, '[typeof fetch, typeof process.exit].join()', /^"undefined,undefined"$/],
+])('the source %j with the call %s gives %s', async (source, call, text) => {
+  expect((await debug(source, { call })).text).toMatch(text);
+});
+
+it('dates, maps, sets, undefined and NaN reach the function, and the clock is just after the data', async () => {
+  const local = readLiteral('{ at: 2026-03-01T09:00:00.000Z, m: Map(1) { 1 => Set(1) { NaN } }, u: undefined }', '');
+  const call = "[new Date() - local.at, local.at instanceof Date, local.m.get(1).add(2), 'u' in local, local.u]";
+
+  expect(await debug('', { siblings: [local, {}], call })).toMatchObject({
+    text: '[60000,true,new Set([NaN,2]),true,undefined]',
+    replay: { obstacle: expect.stringContaining('only JSON') },
+  });
+});
+
+it('a source of nearly a million characters runs, and lacks only the replay', { tags: 'long' }, async () => {
+  const helper = (i: number) =>
+    `export function step${i}(list: number[]) {\n${'  for (const item of list) if (item > list.length) list.push(item * 2);\n'.repeat(8)}}\n`;
+  const source = `${Array.from({ length: 1550 }, (_, i) => helper(i)).join('')}export ${JOIN}`;
+
+  expect(source.length).toBeGreaterThan(900_000);
+  expect(await debug(source)).toMatchObject({
+    text: MERGED,
+    replay: { obstacle: expect.stringContaining('too long') },
+  });
+  expect((await debug(source + source)).text).toContain('at most 1,000,000 characters');
+});

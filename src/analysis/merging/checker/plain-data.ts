@@ -1,0 +1,62 @@
+// Converts between the plain JSON that the checker edits and the values that the function takes, which may hold JSON
+// text, dates, maps and sets.
+import { isPromise, type MaybePromise } from '../../../base/maybe-promise';
+import type { Json } from '../../../protocol/value';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { CallPlan } from '../../../sandbox/modules/call-line';
+import { valueText } from '../model/diff';
+import { type Conflict, isPresent, textOf } from '../model/field';
+import { findJsonStrings, mapConflict } from '../model/json-strings';
+import { hasTags, plainConflict, toPlain } from '../model/tagged';
+import { findChangedType, restoreTypes } from '../values/restore-types';
+import type { MergeCheck } from './check-input';
+import { asPassed, type Evaluator, type MergeResult, runCall } from './run-call';
+
+export interface PlainData {
+  /** Parses the strings that hold JSON text. */
+  parseText(value: OptionalJson): OptionalJson;
+  /** Gives one of the checker's values the form of the user's data. */
+  print(value: OptionalJson): OptionalJson;
+  /** Takes and returns the checker's values. */
+  merge(evaluate: Evaluator, plan: CallPlan, conflict: Conflict): MaybePromise<MergeResult>;
+}
+
+export function plainDataOf(check: MergeCheck, mayParseJson: boolean): PlainData {
+  const samples = [check.base, ...check.siblings];
+  const isTagged = hasTags(samples);
+  const json = mayParseJson ? findJsonStrings(plainConflict(check), check.model) : undefined;
+  // If the whole value is JSON text, the function may return it parsed, or inside a wrapper.
+  const isText = typeof check.siblings.find(isPresent) === 'string';
+
+  const parseText = (value: OptionalJson) => json?.parse(value) ?? value;
+  const print = (value: OptionalJson) => {
+    const printed = json?.print(value) ?? value;
+    return isTagged ? restoreTypes(printed, samples) : printed;
+  };
+
+  const merge: PlainData['merge'] = (evaluate, plan, conflict) => {
+    const dateTexts = new Map<Json, string>();
+    const passed = asPassed(plan, mapConflict(conflict, print), dateTexts);
+
+    const toPlainResult = (result: MergeResult): MergeResult => {
+      if ('error' in result) return result;
+
+      let { value, flaw } = result;
+      if (isTagged || plan.withDates || hasTags(value)) {
+        flaw ??= findChangedType(value, [passed.base, ...passed.siblings]);
+        value = toPlain(value, dateTexts);
+      }
+      if (json !== undefined && !isText && textOf(json.print(value)) !== textOf(value))
+        return {
+          error: `it returns ${valueText(value)}, with an array or object in place of JSON text`,
+          kind: 'crashed',
+        };
+      return { ...result, value: parseText(value), flaw };
+    };
+
+    const result = runCall(evaluate, plan, passed);
+    return isPromise(result) ? result.then(toPlainResult) : toPlainResult(result);
+  };
+
+  return { parseText, print, merge };
+}

@@ -1,0 +1,74 @@
+// The checker's and the debugger's only way to call a merge function, whether in the sandbox or in a module.
+import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
+import type { Json } from '../../../protocol/value';
+import { type PreparedCall, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
+import type { CallPlan } from '../../../sandbox/modules/call-line';
+import type { CallOutput, CodeFailure, Evaluated } from '../../../sandbox/modules/load-modules';
+import { type Conflict, isObject } from '../model/field';
+import { mapConflict } from '../model/json-strings';
+import { mapParts, tagDates, toPlain, untagUndefined } from '../model/tagged';
+
+/** Calls the function whose source is `caller` in the scope of the user's code. `args` may hold tags and undefined. */
+export type Evaluator = (caller: string, args: readonly unknown[]) => MaybePromise<Evaluated>;
+
+/** `declined`: the function returned nothing or threw its own error, possibly to leave the siblings unmerged. */
+export type MergeResult = (Resolution | (CodeFailure & { readonly kind: 'declined' | 'crashed' })) & CallOutput;
+
+export const NO_VALUE = 'it returns no merged value';
+const CRASHES = /^((Type|Range|Reference|Syntax|URI|Internal)Error|Refused|MissingImport)$/;
+
+function toMergeResult({ read, wrapper }: PreparedCall, evaluated: Evaluated): MergeResult {
+  if ('error' in evaluated) return { ...evaluated, kind: CRASHES.test(evaluated.name ?? '') ? 'crashed' : 'declined' };
+
+  const { value, ...output } = evaluated;
+  let returned = untagUndefined(value);
+  if (wrapper !== undefined && isObject(returned))
+    returned = mapParts(returned, (part, name) => (name === wrapper ? untagUndefined(part) : toPlain(part)));
+
+  const resolution = read(returned);
+  return { ...(resolution.isDeclined ? { error: NO_VALUE, kind: 'declined' } : resolution), ...output };
+}
+
+/** The conflict as the function receives it. `dateTexts` is as for `tagDates`. */
+export const asPassed = (
+  { withDates }: CallPlan,
+  { base, siblings }: Conflict,
+  dateTexts?: Map<Json, string>,
+): Conflict => mapConflict({ base, siblings }, withDates ? (value) => tagDates(value, dateTexts) : undefined);
+
+/** Merges two siblings. The values are tagged JSON, from `asPassed`. */
+export function runCall(evaluate: Evaluator, plan: CallPlan, { base, siblings }: Conflict): MaybePromise<MergeResult> {
+  const call = prepareCall(plan.signature, base, siblings);
+  if (!('args' in call)) return call;
+
+  const evaluated = evaluate(plan.caller, call.args);
+  return isPromise(evaluated) ? evaluated.then((one) => toMergeResult(call, one)) : toMergeResult(call, evaluated);
+}
+
+/** Merges the siblings from left to right. */
+export function* mergePairwise(
+  { base, siblings }: Conflict,
+  merge: (pair: Conflict) => MaybePromise<MergeResult>,
+): Steps<MergeResult> {
+  let result: MergeResult = { value: siblings[0] };
+  for (const sibling of siblings.slice(1))
+    if ('value' in result) result = yield* wait(merge({ base, siblings: [result.value, sibling] }));
+  return result;
+}
+
+export interface ObservedConflict {
+  readonly conflict: Conflict;
+  readonly withDates: boolean;
+  /** In the given order, and with the siblings reversed. */
+  readonly results: readonly [MergeResult, MergeResult];
+}
+
+/** Merges the user's own conflict, with its values exactly as given. */
+export function* observeConflict(evaluate: Evaluator, plan: CallPlan, data: Conflict): Steps<ObservedConflict> {
+  const conflict = asPassed(plan, data);
+  const merge = (pair: Conflict) => runCall(evaluate, plan, pair);
+
+  const given = yield* mergePairwise(conflict, merge);
+  const swapped = yield* mergePairwise({ ...conflict, siblings: conflict.siblings.toReversed() }, merge);
+  return { conflict, withDates: plan.withDates, results: [given, swapped] };
+}

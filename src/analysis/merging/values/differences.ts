@@ -1,0 +1,43 @@
+// Compares a result with the expected value. Only the order of an object's keys, a Map and a Set is ignored.
+import type { Json } from '../../../protocol/value';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { locationText, valueText } from '../model/diff';
+import { childPath, isArray, isObject, itemPath, ROOT, textOf } from '../model/field';
+import { asTagged, literalText, tagOf } from '../model/tagged';
+
+export interface Difference {
+  readonly at: string;
+  /** Undefined if the value has no such path. */
+  readonly expected: OptionalJson;
+  readonly actual: OptionalJson;
+}
+
+/** A container's parts by their paths. */
+function partsOf(value: OptionalJson, at: string): ReadonlyMap<string, Json> | undefined {
+  const tagged = asTagged(value);
+  const pathOf = (key: Json) => itemPath(at, literalText(JSON.parse(textOf(key))));
+
+  if (tagged?.$js === 'Map') return new Map(tagged.value.map(([key, part]) => [pathOf(key), part]));
+  if (tagged?.$js === 'Set') return new Map(tagged.value.map((item) => [pathOf(item), item]));
+  if (isArray(value)) return new Map(value.map((item, i) => [pathOf(i), item]));
+  if (tagged !== undefined || !isObject(value)) return undefined;
+  return new Map(Object.entries(value).map(([name, part]) => [childPath(at, name), part]));
+}
+
+export function findDifferences(expected: OptionalJson, actual: OptionalJson, at = ROOT): readonly Difference[] {
+  if (textOf(expected) === textOf(actual)) return [];
+
+  const whole = [{ at, expected, actual }];
+  const wanted = partsOf(expected, at);
+  const found = partsOf(actual, at);
+  if (!wanted || !found || tagOf(expected) !== tagOf(actual) || isArray(expected) !== isArray(actual)) return whole;
+
+  const paths = new Set([...wanted.keys(), ...found.keys()]);
+  const differences = [...paths].flatMap((path) => findDifferences(wanted.get(path), found.get(path), path));
+  // A Set can hold two equal objects, which have one path.
+  const hasSameSize = asTagged(expected)?.value?.length === asTagged(actual)?.value?.length;
+  return differences.length > 0 || hasSameSize ? differences : whole;
+}
+
+export const differenceText = ({ at, expected, actual }: Difference): string =>
+  `${locationText(at)} is ${valueText(actual, expected)}, but should be ${valueText(expected, actual)}`;

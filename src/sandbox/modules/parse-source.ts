@@ -1,0 +1,98 @@
+// Turns a source file (TypeScript, JSX, an ES module, CommonJS or one expression) into a script with the same line numbers.
+
+import { type Program, parse, parseExpressionAt } from 'acorn';
+import { type Transform, transform } from 'sucrase';
+import { withoutArrows } from '../merge-function';
+
+export interface ParsedSource {
+  readonly code: string;
+  readonly program: Program;
+}
+
+export interface SyntaxProblem {
+  readonly message: string;
+  readonly line: number;
+}
+
+interface ParserError extends Error {
+  readonly pos?: number;
+  readonly loc?: { readonly line: number };
+}
+
+export const PARSER_OPTIONS = { ecmaVersion: 'latest' } as const;
+const DIALECTS: readonly (readonly Transform[])[] = [['typescript'], ['typescript', 'jsx'], ['flow', 'jsx'], []];
+const MAX_REWRITES = 500;
+
+/** A parser's message without its position. */
+export const syntaxMessage = ({ message }: Error): string => message.replace(/ \(\d+:\d+\)$/, '');
+
+/** Rewrites syntax at `position` that a script cannot have. Returns undefined for a real syntax error. */
+function rewriteUnsupported(code: string, position: number): string | undefined {
+  const before = code.slice(0, position);
+  const rest = code.slice(position);
+
+  if (rest.startsWith('@')) {
+    const { end } = parseExpressionAt(code, position + 1, PARSER_OPTIONS);
+    return before + code.slice(position, end).replace(/./g, '') + code.slice(end);
+  }
+  if (rest.startsWith('import.meta')) return before + rest.replace('import.meta', '$importMeta');
+  if (before.endsWith('await ')) return `${before.slice(0, -'await '.length)}$await() + ${rest}`;
+  return undefined;
+}
+
+/** Applies a parser, and rewrites each piece of unsupported syntax at which it stops. */
+function withRewrites<T>(text: string, read: (code: string) => T): T {
+  let code = text;
+  for (let rewrites = 0; ; rewrites++) {
+    try {
+      return read(code);
+    } catch (thrown) {
+      const rewritten = rewriteUnsupported(code, (thrown as ParserError).pos ?? 0);
+      if (rewritten === undefined || rewrites === MAX_REWRITES) throw thrown;
+      code = rewritten;
+    }
+  }
+}
+
+const parseScript = (text: string): ParsedSource =>
+  withRewrites(text, (code) => ({ code, program: parse(code, PARSER_OPTIONS) }));
+
+function parseDialect(text: string, dialect: readonly Transform[]): ParsedSource {
+  const compile = (...transforms: Transform[]) =>
+    transforms.length === 0
+      ? text
+      : withRewrites(text, (code) => transform(code, { transforms, disableESTransforms: true, production: true }).code);
+
+  const script = compile(...dialect);
+  try {
+    return parseScript(script);
+  } catch (thrown) {
+    // Converting a module turns on strict mode, which would break an old script.
+    if (!String(thrown).includes('sourceType: module')) throw thrown;
+    return parseScript(compile(...dialect, 'imports'));
+  }
+}
+
+/** If no dialect fits, returns the error of the one that read furthest. */
+export function parseSource(source: string): ParsedSource | SyntaxProblem {
+  const text = source.replace(/^\uFEFF?(#!.*)?/, '').trimEnd();
+  // An anonymous function or an object is valid only as an expression.
+  const expression = `(${text.replace(/;$/, '')}\n)`;
+  const lineCount = text.split('\n').length;
+
+  let furthest = { message: '', line: 0 };
+  for (const form of text.trimStart().startsWith('{') ? [expression, text] : [text, expression])
+    for (const dialect of DIALECTS) {
+      try {
+        return parseDialect(form, dialect);
+      } catch (thrown) {
+        const error = thrown as ParserError;
+        const line = Math.min(error.loc?.line ?? 1, lineCount);
+        if (line > furthest.line) furthest = { message: syntaxMessage(error), line };
+      }
+    }
+
+  const plain = withoutArrows(text);
+  const retried = plain === text ? furthest : parseSource(plain);
+  return 'line' in retried && retried.line > furthest.line ? retried : furthest;
+}

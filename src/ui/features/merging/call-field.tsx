@@ -1,0 +1,64 @@
+// The Call line. It shows the best guess until the user edits it or picks another function.
+import { useId } from 'react';
+import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import { Button } from '../../components/button';
+import { Select, TextArea } from '../../components/fields';
+import { editForm, useConflictForm } from './conflict-form';
+import { fitToContent } from './fit-to-content';
+
+export function CallField({ run }: { readonly run: DebugRun }) {
+  const id = useId();
+  const typed = useConflictForm((form) => form.call);
+  const { offers = [], targetCall } = run;
+  const text = typed ?? run.call ?? '';
+  const others = offers.filter((offer) => offer !== text);
+  const setCall = (call: string | undefined) => editForm({ call });
+
+  return (
+    <div className="space-y-1 text-xs">
+      <div className="flex min-h-7 items-center gap-2">
+        <label htmlFor={id} className="text-sm font-semibold">
+          Call
+        </label>
+        <span className="min-w-0 flex-1 text-ink-2">
+          {typed === undefined ? (
+            'Edit it to match your program.'
+          ) : (
+            <Button look="link" onClick={() => setCall(undefined)}>
+              Guess again
+            </Button>
+          )}
+        </span>
+        {others.length > 0 && (
+          <div className="w-40">
+            <Select
+              aria-label="Other calls"
+              value=""
+              options={[['', `Other calls (${others.length})`], ...others]}
+              onChange={setCall}
+              className="h-7"
+            />
+          </div>
+        )}
+      </div>
+      <TextArea
+        id={id}
+        ref={(box) => fitToContent(box)}
+        rows={1}
+        spellCheck={false}
+        value={text}
+        placeholder={run.call ?? 'merge(base, local, remote)'}
+        onChange={setCall}
+        className="block max-h-20 resize-none py-1.5"
+      />
+      {targetCall !== undefined && (
+        <p role="status">
+          The function changes its argument and returns nothing.{' '}
+          <Button look="link" title={targetCall} onClick={() => setCall(targetCall)}>
+            Use that argument as the result
+          </Button>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+// The debugger's code: the call, the source and its imported files, and the console output.
+import { useMemo } from 'react';
+import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
+import { isChunkError } from '../../browser/chunk-retry';
+import { Button } from '../../components/button';
+import { Select } from '../../components/fields';
+import { CallField } from './call-field';
+import { CodeEditor } from './code-editor';
+import { editForm, editImport, showFile, useConflictForm } from './conflict-form';
+import type { DebuggerState } from './use-debugger';
+
+const MAIN_FILE = 'Merge function';
+
+function outputLines({ observed, skipped = [] }: DebugRun): readonly string[] {
+  const { logs = [], nowMs } = observed?.results[0] ?? {};
+  return [
+    ...skipped.map(({ error }) => `A top-level statement was skipped: ${error}.`),
+    ...(nowMs === undefined ? [] : [`The sandbox’s clock is fixed at ${new Date(nowMs).toJSON()}.`]),
+    ...logs,
+  ];
+}
+
+export function CodePane({ state }: { readonly state: DebuggerState }) {
+  const { run, template, mergeFunction, retry } = state;
+  const { imports, shownFile } = useConflictForm();
+  const paths = Object.keys(imports);
+  const file = paths.includes(shownFile) ? shownFile : '';
+  const text = imports[file] ?? mergeFunction;
+
+  const { failure } = run;
+  const mark = useMemo(
+    () => (failure?.file === file ? { line: failure.line, message: failure.error } : undefined),
+    [failure, file],
+  );
+  const templates: Readonly<Record<string, string>> = { 'From the model': template, ...CRDT_TEMPLATES };
+  const output = outputLines(run);
+
+  const changeText = (next: string) => {
+    if (next === text.replace(/\r\n?/g, '\n')) return;
+    if (file === '') editForm({ code: next === template ? undefined : next });
+    else editImport(file, next);
+  };
+  const applyTemplate = (name: string) => {
+    changeText(templates[name] ?? text);
+    editForm({ call: undefined });
+  };
+
+  return (
+    <div className="relative flex flex-col gap-1.5 border-line px-3 py-2 max-lg:border-y lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-x">
+      <CallField run={run} />
+      <div className="flex items-center justify-between gap-2">
+        {paths.length === 0 ? (
+          <h2 className="font-semibold">{MAIN_FILE}</h2>
+        ) : (
+          <Select
+            aria-label="File"
+            value={file}
+            options={[['', MAIN_FILE], ...paths]}
+            onChange={showFile}
+            className="h-7"
+          />
+        )}
+        <div className="w-40 shrink-0 text-right">
+          {file === '' ? (
+            <Select
+              aria-label="Use a template"
+              value=""
+              options={[['', 'Use a template'], ...Object.keys(templates)]}
+              onChange={applyTemplate}
+              className="h-7"
+            />
+          ) : (
+            <Button size="tiny" onClick={() => editImport(file, undefined)}>
+              Remove this file
+            </Button>
+          )}
+        </div>
+      </div>
+      <CodeEditor isTall label={file || MAIN_FILE} text={text} mark={mark} onChange={changeText} />
+      {failure && isChunkError(failure.error) && <Button onClick={retry}>Retry preview</Button>}
+      {output.length > 0 && (
+        <pre
+          role="log"
+          aria-label="Console output"
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
+          tabIndex={0}
+          className="max-h-20 shrink-0 overflow-y-auto rounded-md bg-raised p-2 text-xs wrap-anywhere whitespace-pre-wrap"
+        >
+          {output.join('\n')}
+        </pre>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+// Derives everything that the conflict debugger shows from its form.
+import { useMemo, useState } from 'react';
+import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
+import {
+  compareWithExpected,
+  describeOwnConflict,
+  type MergeOutcome,
+} from '../../../analysis/merging/checker/own-conflict';
+import type { Conflict, Field } from '../../../analysis/merging/model/field';
+import { plainConflict } from '../../../analysis/merging/model/tagged';
+import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
+import { DEBUG_JOB } from '../../../analysis/merging/previewer';
+import { thrownMessage } from '../../../base/lab-error';
+import { editForm, needsCouchMetadata, readConflict, readExpected, useConflictForm } from './conflict-form';
+import { useDataModel } from './model-editor';
+import { errorText } from './preview-text';
+import { useMergeCheck } from './use-merge-check';
+import { usePreview } from './use-preview';
+
+const NO_CONFLICT: Conflict = { base: undefined, siblings: [null, null] };
+
+interface Observed {
+  readonly conflict: Conflict;
+  readonly results: readonly [MergeOutcome, MergeOutcome];
+  readonly withDates?: boolean;
+}
+
+/** Returns `value`, or the last one that was defined. */
+function useLastDefined<T>(value: T | undefined): T | undefined {
+  const [last, setLast] = useState(value);
+  if (value !== undefined && value !== last) setLast(value);
+  return value ?? last;
+}
+
+function attempt<T>(read: () => T): { readonly value?: T; readonly error?: string } {
+  try {
+    return { value: read() };
+  } catch (thrown) {
+    return { error: thrownMessage(thrown) };
+  }
+}
+
+function describeResult({ conflict, results, withDates = false }: Observed, root: Field, expected: Conflict['base']) {
+  const expectation = expected === undefined ? undefined : compareWithExpected(expected, results[0], withDates);
+  return { conflict, results, expectation, ...describeOwnConflict(conflict, root, results) };
+}
+
+export type OwnResult = ReturnType<typeof describeResult>;
+export type DebuggerState = ReturnType<typeof useDebugger>;
+
+const blockerOf = ({ observed, failure }: DebugRun): string | undefined =>
+  observed === undefined ? failure && errorText({ message: failure.error, line: undefined }) : undefined;
+
+export function useDebugger() {
+  const form = useConflictForm();
+  const { base, siblings, imports, generation } = form;
+
+  const keepsMetadata = needsCouchMetadata(form);
+  const data = useMemo(
+    () => attempt(() => readConflict(base, siblings, keepsMetadata)),
+    [base, siblings, keepsMetadata],
+  );
+  const expected = useMemo(() => attempt(() => readExpected(form.expected)), [form.expected]);
+  const conflict = useLastDefined(data.value) ?? NO_CONFLICT;
+  const plain = useMemo(() => plainConflict(conflict), [conflict]);
+
+  const modelState = useDataModel(plain, form.model, (text) => editForm({ model: text }));
+  const { root, model } = modelState;
+  const template = useMemo(() => mergeFunctionSourceFor(root, plain, model), [root, plain, model]);
+  const mergeFunction = form.code ?? template;
+  const call = form.call?.trim() || undefined;
+
+  const recorded = useMemo(() => form.observed && { ...form.observed, conflict }, [form.observed, conflict]);
+  const canRun = data.value !== undefined && recorded === undefined;
+  const request = useMemo(
+    () => (canRun ? { ...conflict, mergeFunction, imports, call } : undefined),
+    [canRun, conflict, mergeFunction, imports, call],
+  );
+  const { previewed, retry } = usePreview(DEBUG_JOB, request);
+  const run: DebugRun = (recorded ? { call: recorded.call } : previewed?.preview) ?? {};
+
+  const observed = useLastDefined<Observed>(recorded ?? run.observed);
+  const own = useMemo(() => observed && describeResult(observed, root, expected.value), [observed, root, expected]);
+  const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
+
+  const canCheck = isCurrent && modelState.error === undefined;
+  const checkRequest = useMemo(
+    () => (canCheck && request ? { input: { ...request, call: run.call, model }, generation } : undefined),
+    [canCheck, request, run.call, model, generation],
+  );
+  const check = useMergeCheck(checkRequest);
+
+  const isReadable = data.value !== undefined && expected.error === undefined;
+  const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
+  const work: SharedConflict = { ...conflict, expected: expected.value, model, ...code };
+
+  return {
+    /** The whole form as a `check-merge` file. Undefined while a field cannot be read. */
+    work: isReadable && modelState.error === undefined ? work : undefined,
+    dataError: data.error ?? expected.error,
+    modelState,
+    template,
+    mergeFunction,
+    run,
+    retry,
+    /** The last result of code that ran. */
+    own,
+    /** True if `own` is not about the current code and data. */
+    isStale: !(isCurrent && isReadable),
+    /** Why there will be no current result until the user changes something. */
+    problem: isReadable ? blockerOf(run) : 'The data is incomplete.',
+    check: { ...check, checked: check.checked?.request.generation === generation ? check.checked : undefined },
+  };
+}
