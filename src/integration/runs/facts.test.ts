@@ -183,6 +183,12 @@ it.each<Row>([
   expect(diagnoseRead(view, last)).toMatchObject({ missed: version('a'), isConcurrent: false, cause });
 });
 
+it('a read is stale if it is older than a write that an unfinished one has discarded elsewhere', async () => {
+  const discard = [isolate('n3'), put('a'), isolate('n1'), put('b', ANN)];
+  const { view, last } = await play(LWW, [put('first', ANN), ...discard, get({ via: 'n3', r: 1 })]);
+  expect(diagnoseRead(view, last)).toMatchObject({ missed: version('a') });
+});
+
 it('a read that returns a later sibling is incomplete rather than old', async () => {
   const { view, last } = await play({}, [...ON_BOTH_SIDES, get({ via: 'n2', r: 1 })]);
   expect(diagnoseRead(view, last)).toMatchObject({ missed: version('a'), isConcurrent: true });

@@ -39,9 +39,8 @@ export const requestsProjection: Projection<RequestsState> = {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
     if (started !== undefined) beginRequest(state, started);
-    const isOverwritten = event.kind === 'WriteOverruled' && isOverwrite(whole.versions, event);
-    if (!isOverwritten) dropObsoleteWrites(state.acknowledged, event);
-    if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwritten);
+    dropObsoleteWrites(state.acknowledged, event);
+    if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
     const request = requestIdOf(event);
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
@@ -89,7 +88,7 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
   return view;
 }
 
-/** Under last-write-wins, a read need not return a write older than its result, by true time and by timestamp. */
+/** Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. */
 function withoutOutdated(
   writes: readonly AcknowledgedWrite[],
   { key, siblings: [result] = [] }: RequestView,
@@ -101,7 +100,8 @@ function withoutOutdated(
   return writes.filter(({ dot }) => {
     const write = known?.get(versionId(dot));
     if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
-    return write.mintedAt >= returned.mintedAt || write.writtenMs >= returned.writtenMs;
+    const isOutdated = write.mintedAt < returned.mintedAt || write.overruled !== undefined;
+    return !isOutdated || write.writtenMs >= returned.writtenMs;
   });
 }
 

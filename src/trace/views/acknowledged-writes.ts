@@ -22,7 +22,7 @@ export function recordAcknowledgedWrite(known: Acknowledged, key: string, write:
   setBounded(known, key, [...others, write], MAX_KEYS);
 }
 
-/** Forgets writes removed by a tombstone purge, clock truncation or last-write-wins: reads need not return them. */
+/** Forgets writes removed by a tombstone purge or clock truncation: reads need not return them. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
   switch (event.kind) {
     case 'TombstoneReaped':
@@ -30,11 +30,6 @@ export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
       return;
     case 'ClockTruncated':
       removeWrites(known, event.key, ({ dot }) => event.dropped.some(({ actor }) => actor === dot.actor));
-      return;
-    case 'WriteOverruled':
-      removeWrites(known, event.key, ({ dot }) =>
-        event.losers.some((loser) => loser.dot.actor === dot.actor && loser.dot.counter <= dot.counter),
-      );
       return;
     default:
   }
