@@ -149,6 +149,12 @@ it.each<Row>([
     [isolate('n1', 'n4'), put('a'), get({ via: 'n2' })],
     { kind: 'write-fallback', fallbacks: [{ node: 'n4' }] },
   ],
+  [
+    'small quorums, although a later write lost to it',
+    LWW,
+    [put('first'), ...ONLY_ON_N1, skew('n1', -900), put('b', { w: 1 }), get({ via: 'n2' })],
+    { kind: 'small-quorums' },
+  ],
   ['a silent node', {}, [...ONLY_ON_N1, get({ via: 'n2', all: true })], { kind: 'silent', nodes: ['n1'] }],
   ['a wiped replica', {}, [put('a'), { wipe: 'n1' }, get({ r: 1 })], { kind: 'forgotten', nodes: ['n1'] }],
   ['a lost write', SINGLE, [put('a'), { wipe: 'n1' }, get()], { kind: 'lost', fate: { loss: { how: 'wiped' } } }],

@@ -154,6 +154,7 @@ const FURTHER_CASES: Cases = {
     never: /discards/,
   },
   'responds-with-a-version': { says: ['n4 itself has “v”, held as a hint'], never: /a version/ },
+  'coordinator-stands-in': { says: ['so n2 tries itself'], never: /n2 tries n2/ },
   'slow-link': {
     says: ['The link between n2 and n5', 'asks n5 to put cart = “c”', 'n1 now has “b” and “c”'],
     never: /→/,

@@ -93,7 +93,8 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
     check(kind !== 'read-siblings' || counts.every((count) => count === previewsOf(last).length), 'siblings');
   }
   if (kind === 'read-answered' && last.kind === 'ReplicaAnswered') {
-    const held = ofKey.filter((event) => event.kind === 'VersionStored' && event.node === last.replica);
+    const sources = text.includes('held as a hint') ? ['HintStored'] : ['VersionStored', 'HintStored'];
+    const held = ofKey.filter((event) => sources.includes(event.kind) && event.node === last.replica);
     check(
       values.every((value) => previewsOf(held).includes(value)),
       'the replica’s value',

@@ -83,7 +83,11 @@ function trackStaleness({ acknowledged, expected }: RequestsState, view: Request
   // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
   if (whole.cluster.settings?.consistency === 'cp' && acknowledged.has(key))
     acknowledged.set(key, acknowledged.get(key)?.filter(({ at }) => at > view.startedAt) ?? []);
-  if (minted !== undefined && (view.overruledBy === undefined || view.isOverwritten))
+  if (minted === undefined) return view;
+
+  // Only an actor's last write is tracked, so one that lost to the same actor's earlier write must not displace it.
+  const winner = view.overruledBy?.dot;
+  if (winner?.actor !== minted.actor || winner.counter > minted.counter)
     recordAcknowledgedWrite(acknowledged, key, { request, dot: minted, at: answeredAt });
   return view;
 }
