@@ -234,6 +234,13 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(128)).toEqual([]);
   });
 
+  it.each([
+    [53000105, 'an overloaded replica, which gets no fallback'],
+    [53000383, 'slow links to every coordinator that has room'],
+  ])('in seed %i, a request may fail because of %s (rule 46)', (seed) => {
+    expect(findingsOfSavedPlan(seed)).toEqual([]);
+  });
+
   it('a leaving node does not purge a tombstone before handing it off (seed 4269; rule 28)', () => {
     expect(findingsOfSavedPlan(4269)).toEqual([]);
   });

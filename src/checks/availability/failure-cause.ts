@@ -146,7 +146,8 @@ function replicaException(failure: Failure): Exception | undefined {
 
   const { current, next = [] } = preferenceLists(run, received.key, ring);
   const usable = new Set([...current, ...next].filter((node) => isWorking(failure, sender, node)));
-  const hasQuorum = (): boolean => findQuorum(run, received, ring, (node) => usable.has(node)) !== undefined;
+  const hasQuorum = (overloaded?: readonly NodeId[]): boolean =>
+    findQuorum(run, received, ring, (node) => usable.has(node), overloaded) !== undefined;
   if (!hasQuorum()) return ringsDiffer(failure, sender) ? 'ring-change' : 'partial-partition';
 
   const unreachable = current.filter((node) => !usable.has(node)).length;
@@ -159,15 +160,20 @@ function replicaException(failure: Failure): Exception | undefined {
     if (!hasQuorum()) return exception;
   }
 
+  const overloaded = [...failure.rejections].flatMap(([node, because]) => (because === 'overloaded' ? node : []));
+  if (!hasQuorum(overloaded)) return 'overload';
+
   return timeoutsFillDeadline(failure, sender, usable) ? 'deadline' : undefined;
 }
 
 /** Returns why a working node was allowed to reject the request or respond late, if it did. */
 function responseException(failure: Failure, sender: NodeId, node: NodeId): Exception | undefined {
-  const rejection = failure.rejections.get(node);
-  if (rejection === 'outdated-ring') return 'ring-change';
-  if (rejection === 'overloaded') return 'overload';
-  if (!failure.timedOut.includes(node) && !ranOutOfTime(failure)) return undefined;
+  const { rejections, timedOut, silentCoordinators, answered } = failure;
+  if (rejections.get(node) === 'outdated-ring') return 'ring-change';
+
+  const foundNoCoordinator = COORDINATOR_REJECTIONS.includes(answered.reasonData?.code ?? '');
+  const late = foundNoCoordinator ? silentCoordinators : timedOut;
+  if (!late.includes(node) && !ranOutOfTime(failure)) return undefined;
 
   if (isSlowOrLossy(failure, sender, node, failure.received.at)) return 'slow-or-lossy';
   return isContended(failure, sender, node) ? 'overload' : undefined;

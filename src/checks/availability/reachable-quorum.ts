@@ -24,12 +24,16 @@ export function preferenceLists({ settings }: Run, key: string, adopted: Adopted
   };
 }
 
-/** Returns working nodes that form the request's quorum, or undefined if there are too few. */
+/**
+ * Returns working nodes that form the request's quorum, or undefined if there are too few. An `overloaded` node does
+ * not count, and no fallback replaces it (rule 47).
+ */
 export function findQuorum(
   run: Run,
   received: ReceivedEvent,
   ring: AdoptedRing | undefined,
   isWorking: (node: NodeId) => boolean,
+  overloaded: readonly NodeId[] = [],
 ): readonly NodeId[] | undefined {
   const { consistency, replication } = run.settings;
   const { current, next } = preferenceLists(run, received.key, ring);
@@ -38,14 +42,21 @@ export function findQuorum(
   if (needsPrimary && !current.slice(0, 1).every(isWorking)) return undefined;
 
   const needsNextRing = consistency !== 'ap' && next !== undefined;
-  if (needsNextRing && quorumIn(run, received, next, isWorking) === undefined) return undefined;
+  if (needsNextRing && quorumIn(run, received, next, isWorking, overloaded) === undefined) return undefined;
 
-  return quorumIn(run, received, current, isWorking);
+  return quorumIn(run, received, current, isWorking, overloaded);
 }
 
-function quorumIn(run: Run, received: ReceivedEvent, list: readonly NodeId[], isWorking: (node: NodeId) => boolean) {
-  const homes = list.slice(0, run.settings.n).filter(isWorking);
-  const nodes = [...homes, ...usableFallbacks(run, received, list, isWorking)];
+function quorumIn(
+  run: Run,
+  received: ReceivedEvent,
+  list: readonly NodeId[],
+  isWorking: (node: NodeId) => boolean,
+  overloaded: readonly NodeId[],
+) {
+  const serves = (node: NodeId): boolean => isWorking(node) && !overloaded.includes(node);
+  const homes = list.slice(0, run.settings.n).filter(serves);
+  const nodes = [...homes, ...usableFallbacks(run, received, list, serves, overloaded)];
 
   const isMet =
     nodes.length >= quorumSize(run, received) && describeUnmetLevel(run, received, nodes, homes) === undefined;
@@ -58,6 +69,7 @@ function usableFallbacks(
   received: ReceivedEvent,
   list: readonly NodeId[],
   isWorking: (node: NodeId) => boolean,
+  overloaded: readonly NodeId[],
 ): readonly NodeId[] {
   const { consistency, hintedHandoff, n } = settings;
   if (consistency !== 'ap' || !hintedHandoff) return [];
@@ -67,7 +79,9 @@ function usableFallbacks(
   const missing = list.slice(0, n).filter((node) => !isWorking(node));
   const fallbacks = list.slice(n).filter(isWorking);
 
-  return [...groupBy(missing, dcOf)].flatMap(([dc, { length }]) =>
-    fallbacks.filter((node) => dcOf(node) === dc).slice(0, length),
-  );
+  return [...groupBy(missing, dcOf)].flatMap(([dc, { length }]) => {
+    const isLocal = (node: NodeId): boolean => dcOf(node) === dc;
+    const vacancies = Math.max(0, length - overloaded.filter(isLocal).length);
+    return fallbacks.filter(isLocal).slice(0, vacancies);
+  });
 }
