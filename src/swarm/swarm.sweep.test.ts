@@ -236,6 +236,7 @@ describe('regressions found by randomised testing', () => {
 
   it.each([
     [53000105, 'an overloaded replica, which gets no fallback'],
+    [53000611, 'a wait in a queue that leaves no time for a fallback'],
     [53000383, 'slow links to every coordinator that has room'],
   ])('in seed %i, a request may fail because of %s (rule 46)', (seed) => {
     expect(findingsOfSavedPlan(seed)).toEqual([]);

@@ -163,7 +163,7 @@ function replicaException(failure: Failure): Exception | undefined {
   const overloaded = [...failure.rejections].flatMap(([node, because]) => (because === 'overloaded' ? node : []));
   if (!hasQuorum(overloaded)) return 'overload';
 
-  return timeoutsFillDeadline(failure, sender, usable) ? 'deadline' : undefined;
+  return ranOutOfTime(failure) ? deadlineException(failure, sender, usable) : undefined;
 }
 
 /** Returns why a working node was allowed to reject the request or respond late, if it did. */
@@ -229,14 +229,21 @@ const ranOutOfTime = ({ run, received, answered }: Failure): boolean =>
   answered.at - received.at >= usFromMs(run.settings.requestTimeoutMs);
 
 // Each faulty node that is tried costs one replica timeout. The attempt that succeeds needs up to two more.
-function timeoutsFillDeadline(failure: Failure, sender: NodeId, usable: ReadonlySet<NodeId>): boolean {
+function deadlineException(failure: Failure, sender: NodeId, usable: ReadonlySet<NodeId>): Exception | undefined {
   const { run, received, entry, silentCoordinators, timedOut, rejections } = failure;
   const isFaulty = (node: NodeId): boolean =>
     !isWorking(failure, entry, node) || isSlowOrLossy(failure, entry, node, received.at);
 
   const coordinators = silentCoordinators.filter(isFaulty);
   const replicas = [...timedOut, ...rejections.keys()].filter((node) => node !== sender && !usable.has(node));
-  const neededMs = (coordinators.length + replicas.length + 2) * run.settings.replicaTimeoutMs;
+  const { replicaTimeoutMs, requestTimeoutMs } = run.settings;
+  const neededMs = (coordinators.length + replicas.length + 2) * replicaTimeoutMs;
+  if (neededMs > requestTimeoutMs) return 'deadline';
 
-  return ranOutOfTime(failure) && neededMs > run.settings.requestTimeoutMs;
+  // A wait in a queue extends that node's timeout by whole replica timeouts (rule 47).
+  const extensions = [...failure.queuedUs.values()].reduce(
+    (sum, us) => sum + Math.ceil(us / usFromMs(replicaTimeoutMs)),
+    0,
+  );
+  return neededMs + extensions * replicaTimeoutMs > requestTimeoutMs ? 'overload' : undefined;
 }
