@@ -179,6 +179,10 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await field('Merge function').fill(`${'//\n'.repeat(19)}(base, [local]) => local;`);
   await expect(graph.getByText('expected "right"')).toBeInViewport({ ratio: 1 });
   for (const line of [0, 19]) await expect(page.locator('.cm-line').nth(line)).toBeInViewport({ ratio: 1 });
+
+  await field('Remote').fill(`{ ${fields} }`);
+  await field('Base').fill(`{ ${fields}`);
+  await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
 test('an edited call, an import and an expected value go from red to green, into a test and into a link', async ({

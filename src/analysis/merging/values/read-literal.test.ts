@@ -38,6 +38,8 @@ it.each([
 });
 
 it.each([
+  ['', 'empty'],
+  ['```json\n1\n```', 'Markdown code fence'],
   ['{ a: [Object] }', 'console.dir'],
   ['[ 1, ... 20 more items ]', 'console.dir'],
   ['{ a: 1\n b: 2 }', 'line 2, column 2: expected "," or "}"'],

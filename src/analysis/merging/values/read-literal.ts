@@ -54,6 +54,9 @@ class LiteralReader {
   ) {}
 
   readWhole(): unknown {
+    if (this.text.trim() === '') this.#fail('the text is empty');
+    if (this.#take(/```/y)) this.#fail('this line is a Markdown code fence: remove it and the closing fence');
+
     const value = this.#readValue();
     this.#take(/[;,]/y);
     this.#expect(/$/y, 'the end of the value');

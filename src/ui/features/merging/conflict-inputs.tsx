@@ -54,12 +54,11 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
 }
 
 interface ConflictInputsProps {
-  readonly error: string | undefined;
   /** The result of the current code and data, if there is one. */
   readonly result: MergeOutcome | undefined;
 }
 
-function ExpectedField({ result }: Pick<ConflictInputsProps, 'result'>) {
+function ExpectedField({ result }: ConflictInputsProps) {
   const expected = useConflictForm((form) => form.expected);
   const fill = result && 'value' in result ? () => editForm({ expected: fieldText(result.value) }) : undefined;
   return (
@@ -84,7 +83,7 @@ function ExpectedField({ result }: Pick<ConflictInputsProps, 'result'>) {
   );
 }
 
-export function ConflictInputs({ error, result }: ConflictInputsProps) {
+export function ConflictInputs({ result }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
   const [importError, setImportError] = useState<string>();
   const load = useCallback((files: Iterable<File>, target?: number) => {
@@ -154,9 +153,9 @@ export function ConflictInputs({ error, result }: ConflictInputsProps) {
         ))}
         <ExpectedField result={result} />
       </div>
-      {(importError ?? error) !== undefined && (
+      {importError !== undefined && (
         <p role="alert" className="text-xs break-words text-bad">
-          {importError ?? error}
+          {importError}
         </p>
       )}
       <div className="flex flex-wrap items-center gap-1.5 text-xs">

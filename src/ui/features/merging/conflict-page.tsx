@@ -59,7 +59,7 @@ export function ConflictPage() {
         <ConflictDiagram state={state} selected={selected} onSelect={select} />
         <div className="min-h-0 overflow-y-auto lg:contents">
           <div className="relative space-y-2 p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto">
-            <ConflictInputs error={state.dataError} result={isStale ? undefined : own?.results[0]} />
+            <ConflictInputs result={isStale ? undefined : own?.results[0]} />
             <ModelEditor state={modelState} />
           </div>
           <CodePane state={state} />

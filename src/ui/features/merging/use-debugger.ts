@@ -98,7 +98,6 @@ export function useDebugger() {
   return {
     /** The whole form as a `check-merge` file. Undefined while a field cannot be read. */
     work: isReadable && modelState.error === undefined ? work : undefined,
-    dataError: data.error ?? expected.error,
     modelState,
     template,
     mergeFunction,
@@ -109,7 +108,7 @@ export function useDebugger() {
     /** True if `own` is not about the current code and data. */
     isStale: !(isCurrent && isReadable),
     /** Why there will be no current result until the user changes something. */
-    problem: isReadable ? blockerOf(run) : 'The data is incomplete.',
+    problem: isReadable ? blockerOf(run) : (data.error ?? expected.error ?? 'Fill in Local and Remote.'),
     check: { ...check, checked: check.checked?.request.generation === generation ? check.checked : undefined },
   };
 }
