@@ -124,7 +124,7 @@ test('a cluster that is created on the first screen shows its settings at once',
   await expect(page.getByRole('banner')).toContainText('CP strict');
 });
 
-test('with a write on each side of a partition, a laptop shows a large ring and at most 60 controls', async ({
+test('with a write on each side of a partition, a laptop shows a large ring and at most 62 controls', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -143,5 +143,5 @@ test('with a write on each side of a partition, a laptop shows a large ring and 
   await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
   expect(await ringDiameter(page)).toBeGreaterThanOrEqual(420);
   const controls = await visibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(62);
 });

@@ -34,12 +34,13 @@ async function openWithoutWorkers(page: Page, config: SettingsInput, seed: numbe
     await whenLabOpens(page, (lab) => {
       for (const name of ['speed', 'play'] as const) {
         // Ignore the page's autoplay call, then restore the method.
-        lab[name] = async () => void Reflect.deleteProperty(lab, name);
+        const original = lab[name];
+        lab[name] = Object.assign(async () => void Object.assign(lab, { [name]: original }), { isStub: true });
       }
     }),
   ];
   await page.goto('/');
-  await page.waitForFunction(() => window.ringside !== undefined && !Object.hasOwn(window.ringside, 'play'));
+  await page.waitForFunction(() => window.ringside !== undefined && !('isStub' in window.ringside.play));
   for (const script of preparing) await script.dispose();
   const opened = await inPage(page, (lab) => ({ nodes: lab.config.nodes.length, ...lab.status() }));
   expect(opened).toMatchObject({ executor: 'in-process', transport: 'on-demand', now: 0 });

@@ -7,8 +7,8 @@ import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { TraceLog } from '../../trace/log/trace-log';
 import { beatsOfRequest, diagnoseMark } from '../../trace/story/single-request';
 import { beatsOf } from '../../trace/story/story';
+import { mainFact, namePeriod } from '../../trace/story/traffic-text';
 import { addTotals, kindOfMark, NO_TOTALS } from '../../trace/traffic/outcomes';
-import { mainFact, namePeriod } from '../../trace/traffic/traffic-text';
 import { Sessions } from '../testing/sessions';
 
 const TRAFFIC = { perSecond: 20, keys: 8, valueBytes: 0, failover: true, untilStopped: true };

@@ -5,10 +5,10 @@ import { checkRun } from '../../checks/check-registry';
 import { create } from '../../lab/node-lab';
 import { runScript, validateScript } from '../../lab/scripts/script';
 import type { SettingsInput } from '../../protocol/settings';
-import { FactTracker } from '../../trace/facts/fact-tracker';
 import { diagnoseRead, findBackwardRead } from '../../trace/facts/read-diagnosis';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
 import { fateOfWrite, lostWrites } from '../../trace/facts/write-fate';
+import { FactTracker } from '../../trace/projections/fact-tracker';
 import { MAX_VERSIONS } from '../../trace/projections/version-graph';
 import type { RequestView } from '../../trace/views/views';
 

@@ -3,8 +3,8 @@
 import { countWhile } from '../../base/collections';
 import type { MessageId, NodeId, RequestId } from '../../base/ids';
 import type { LabEvent, MessageKind } from '../events/event';
-import { FactTracker } from '../facts/fact-tracker';
 import { keyStateOf, type ReplicaStatus, replicaStatus, responseStatus } from '../facts/replicas';
+import { FactTracker } from '../projections/fact-tracker';
 import type { VersionNode } from '../views/views';
 import { FaultHistory } from './fault-history';
 import type { GrowingTrace, TraceLog } from './trace-log';

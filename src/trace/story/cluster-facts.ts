@@ -2,8 +2,8 @@
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
-import { FactTracker } from '../facts/fact-tracker';
 import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
+import { FactTracker } from '../projections/fact-tracker';
 import { shortKey } from '../text/short-value';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, VersionNode } from '../views/views';

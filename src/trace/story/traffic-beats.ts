@@ -8,7 +8,6 @@ import { fateOfWrite, isLoss } from '../facts/write-fate';
 import { countText } from '../text/units';
 import { countResponse, hasManySiblings, worstResponse } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
-import { bottleneckText, describeCounts, mainFact, slowdownText } from '../traffic/traffic-text';
 import { setBounded } from '../views/bounded';
 import type { Backlog, TrafficPeriod, TrafficView } from '../views/views';
 import { anomalyOf } from './anomaly-text';
@@ -16,6 +15,7 @@ import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { byValue, fateText } from './fate-text';
+import { bottleneckText, describeCounts, mainFact, slowdownText } from './traffic-text';
 import { nodesText, shortReason } from './wording';
 
 /** A shorter period within the traffic, such as a quick join, is summarised only if something went wrong. */

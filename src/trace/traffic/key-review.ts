@@ -4,9 +4,11 @@ import type { LabTime, RequestId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { isGone } from '../facts/faults';
 import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
-import { MAX_KEYS } from '../projections/versions';
 import { setBounded } from '../views/bounded';
 import type { FactView } from '../views/views';
+
+/** As many keys as the `versions` view keeps. */
+const MAX_KEYS = 10_000;
 
 /** A write that has been lost, or that is no longer lost because a copy has come back. */
 export interface LossChange {

@@ -3,7 +3,6 @@ import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
-import { isLoadRunning } from '../projections/loads';
 import { pushBounded } from '../views/bounded';
 import type { ClusterView, Conditions, NodeFault, ServiceTotals, TrafficPeriod } from '../views/views';
 import { NO_TOTALS } from './outcomes';
@@ -66,7 +65,7 @@ function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions 
     members: ring.members.length,
     joining: ring.joining,
     leaving: ring.leaving,
-    load: [...loads.all.values()].findLast(isLoadRunning)?.plan.load,
+    load: [...loads.all.values()].findLast(({ endedAt }) => endedAt === undefined)?.plan.load,
   };
 }
 

@@ -1,9 +1,9 @@
 // The bar above the stage while one request of the traffic is being watched.
 import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
+import { markTitle } from '../../format/traffic-marks';
 import { useStoryStore } from '../../state/story-store';
 import { showTab } from '../../state/ui-store';
-import { markTitle } from '../../views/traffic/mark-styles';
 import { Caption } from '../story/caption';
 import { Narration } from '../story/narration';
 import { replayWatched } from './watch-request';

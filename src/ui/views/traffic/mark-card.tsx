@@ -6,7 +6,7 @@ import type { TrafficMark } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
 import { watchRequest } from '../../features/traffic/watch-request';
-import { markTitle } from './mark-styles';
+import { markTitle } from '../../format/traffic-marks';
 
 export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readonly onClose: () => void }) {
   const lab = useLab();

@@ -1,9 +1,10 @@
 // The key to the plot's marks, drawn by the same code.
 import { memo } from 'react';
 import type { MarkKind } from '../../../trace/views/views';
+import { MARK_NAMES } from '../../format/traffic-marks';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
-import { drawMark, MARK_KINDS, MARK_NAMES } from './mark-styles';
+import { drawMark, MARK_KINDS } from './mark-styles';
 
 const SAMPLE_PX = 16;
 

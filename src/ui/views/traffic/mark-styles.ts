@@ -1,29 +1,9 @@
-// How each outcome is named and drawn. Shapes differ as well as colours.
-import { truncateMiddle } from '../../../base/text/truncate';
-import { kindOfMark } from '../../../trace/traffic/outcomes';
-import type { MarkKind, TrafficMark } from '../../../trace/views/views';
-import { durationText } from '../../format/numbers';
+// How each outcome is drawn. Shapes differ as well as colours.
+import type { MarkKind } from '../../../trace/views/views';
 import type { ResolvedTheme } from '../common/use-theme';
 
 /** In drawing order, so that the worst outcomes are on top. */
 export const MARK_KINDS: readonly MarkKind[] = ['ok', 'siblings', 'stale', 'failed', 'lost'];
-
-export const MARK_NAMES: Readonly<Record<MarkKind, string>> = {
-  ok: 'ok',
-  siblings: 'siblings',
-  stale: 'stale read',
-  failed: 'failed',
-  lost: 'lost write',
-};
-
-const MAX_KEY_CHARACTERS = 24;
-
-/** `get load:22 via n3 · 13 ms · stale read` */
-export function markTitle(mark: TrafficMark): string {
-  const { op, key, via, latencyUs } = mark;
-  const request = `${op} ${truncateMiddle(key, MAX_KEY_CHARACTERS)}${via === 'lab' ? '' : ` via ${via}`}`;
-  return `${request} · ${durationText(latencyUs / 1000)} · ${MARK_NAMES[kindOfMark(mark)]}`;
-}
 
 export const markColour = (kind: MarkKind, theme: ResolvedTheme): string =>
   ({ ok: theme.ink2, siblings: theme.siblings, stale: theme.stale, failed: theme.bad, lost: theme.bad })[kind];

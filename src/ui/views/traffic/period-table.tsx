@@ -1,7 +1,7 @@
 // The plot's figures as a table, for screen readers.
 import { max } from 'd3';
+import { latencyText } from '../../../trace/story/traffic-text';
 import { labTimeText } from '../../../trace/text/units';
-import { latencyText } from '../../../trace/traffic/traffic-text';
 import type { Band, PlotData } from './plot-scene';
 
 const COLUMNS = [

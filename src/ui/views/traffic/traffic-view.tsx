@@ -8,7 +8,7 @@ import {
   mainFact,
   slowdownText,
   type TrafficFacts,
-} from '../../../trace/traffic/traffic-text';
+} from '../../../trace/story/traffic-text';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';

@@ -1,8 +1,8 @@
 // The facts about replicas, requests and faults for code that reads the trace event by event. It runs the same
 // projections as the trace log, so that its answers cannot differ from those of the views.
 import type { LabEvent } from '../events/event';
-import { applyEvent, copyState, type FoldState, initialState } from '../projections/cluster-fold';
 import type { ClusterView, FactView, ViewName } from '../views/views';
+import { applyEvent, copyState, type FoldState, initialState } from './cluster-fold';
 
 const NAMES = ['cluster', 'nodes', 'links', 'requests', 'versions', 'hints', 'ring', 'transfers'] as const;
 

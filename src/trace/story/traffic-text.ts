@@ -3,11 +3,11 @@
 import type { NodeId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
 import { joinWithAnd } from '../../base/text/format-list';
-import { agree, nodesText } from '../story/wording';
 import { countText, timeSpanText } from '../text/units';
+import { hasManySiblings } from '../traffic/outcomes';
+import { bottlenecksOf, hasFault } from '../traffic/periods';
 import type { ClusterView, Conditions, NodeFault, TrafficPeriod, TrafficTotals } from '../views/views';
-import { hasManySiblings } from './outcomes';
-import { bottlenecksOf, hasFault } from './periods';
+import { agree, nodesText } from './wording';
 
 export type TrafficFacts = Pick<ClusterView, 'traffic' | 'loads'>;
 
