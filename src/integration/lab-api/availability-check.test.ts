@@ -26,6 +26,19 @@ const put = (via: string): Step => step('put', 'k', 'v', { via });
 const get = (via: string): Step => step('get', 'k', { via });
 const burst: Step = (lab) => Promise.all(Array.from({ length: 20 }, () => put('n1')(lab)));
 
+const readRepeatedly: Step = async (lab) => {
+  for (let i = 0; i < 50; i++) await get('n1')(lab);
+};
+
+const killCoordinatorMidway: Step = async (lab) => {
+  await lab.pause();
+  const written = put('n5')(lab);
+  await lab.runFor(50);
+  await lab.kill('n1');
+  await lab.runFor(2000);
+  await written;
+};
+
 const STRICT = { hintedHandoff: false, r: 3, w: 3 };
 const RESTART = [step('kill', 'n2'), step('runFor', 8000), step('start', 'n2')];
 
@@ -68,6 +81,8 @@ describe('the availability check (rule 46)', () => {
     ['partial-partition', STRICT, [step('cut', 'n1', 'n2'), put('n5')]],
     ['slow-or-lossy', STRICT, [step('setLink', 'n1', 'n2', { loss: 1 }), get('n1')]],
     ['slow-or-lossy', STRICT, [step('setDisk', 'n2', { latency: 200 }), get('n1')]],
+    ['coordinator-lost', { link: { latency: { minMs: 20, maxMs: 20 } } }, [killCoordinatorMidway]],
+    ['false-suspicion', { ...STRICT, fanout: 1, gossipIntervalMs: 100, suspectAfterMs: 110 }, [readRepeatedly]],
     ['recovery', STRICT, [...RESTART, get('n1')]],
     ['overload', { serviceRate: 10 }, [burst]],
     ['deadline', { requestTimeoutMs: 100 }, [step('partition', [['n4', 'n5']]), put('n5')]],

@@ -81,6 +81,7 @@ it.each([10, 21])('the last two of %i nodes accept a write before gossip notices
   await lab.partition([[`n${size - 1}`, `n${size}`]]);
 
   expect(await lab.put('k', 'v', { via: `n${size}` })).toMatchObject({ outcome: 'ok', coordinator: `n${size}` });
+  expect(eventsOf(lab, 'CoordinatorSilent').at(-1)?.accepted).toBe(size === 10);
   expect(violationsOf(lab)).toEqual([]);
   await lab.close();
 });

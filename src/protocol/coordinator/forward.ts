@@ -272,7 +272,8 @@ export function onForwardTimeout(core: Core, write: ForwardedWrite): void {
   const asked = write.forwardedTo.at(-1) ?? core.self;
   if (mayTakeOver(core, write)) {
     const { request } = write.clientWrite;
-    trace(core, { kind: 'CoordinatorSilent', request, asked, afterUs: core.now - write.forwardedAt, next: core.self });
+    const afterUs = core.now - write.forwardedAt;
+    trace(core, { kind: 'CoordinatorSilent', request, asked, afterUs, next: core.self, accepted: write.accepted });
     reforward(core, write, core.self);
     return;
   }

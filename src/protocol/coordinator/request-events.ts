@@ -26,13 +26,14 @@ export type RequestEvent =
       readonly quorum?: QuorumOptions;
     }
   | { readonly kind: 'RequestForwarded'; readonly request: RequestId; readonly key: string; readonly to: NodeId }
-  /** The coordinator did not accept a forwarded write in time. */
+  /** The coordinator did not accept a forwarded write in time or, if it has `accepted`, did not finish it. */
   | {
       readonly kind: 'CoordinatorSilent';
       readonly request: RequestId;
       readonly asked: NodeId;
       readonly afterUs: number;
       readonly next: NodeId | undefined;
+      readonly accepted?: boolean;
     }
   | {
       readonly kind: 'CoordinationStarted';
