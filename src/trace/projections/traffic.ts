@@ -103,7 +103,7 @@ function record(state: TrafficState, event: LabEvent, whole: ClusterView): void 
       changePeriod(state, at, ({ markedDown = { node: event.of, at } }) => ({ markedDown }));
       return;
     case 'UtilisationReported':
-      recordService(state, event);
+      if (event.rejected > 0) recordBottleneck(state, event);
       return;
     default:
   }
@@ -149,14 +149,12 @@ function recordMetrics(state: TrafficState, { at, nodes }: EventOf<'LoadCounted'
   changePeriod(state, lastInstant, (period) => addTotals(period, totals));
 }
 
-function recordService(state: TrafficState, event: EventOf<'UtilisationReported'>): void {
-  const { at, intervalUs, utilisation } = event;
+function recordBottleneck(state: TrafficState, event: EventOf<'UtilisationReported'>): void {
   const node = event.node as NodeId;
-  changePeriod(state, at - intervalUs / 2, ({ service }) => {
-    const { busyUs = 0, rejected = 0 } = service.get(node) ?? {};
-    const totals = { busyUs: busyUs + utilisation * intervalUs, rejected: rejected + event.rejected };
-    return { service: new Map(service).set(node, totals) };
-  });
+  const intervalStart = Math.max(event.at - event.intervalUs, state.periods[0]?.from ?? 0);
+  changePeriod(state, intervalStart, ({ bottlenecks }) =>
+    bottlenecks.includes(node) ? {} : { bottlenecks: [...bottlenecks, node] },
+  );
 }
 
 /** Besides the regular reviews, there is one wherever a run is likely to stop. */

@@ -27,6 +27,7 @@ export class TrafficBeats {
   /** The start of the period that is being narrated, and the kinds of beat that it has had. */
   private from: LabTime | undefined;
   private readonly said = new Set<string>();
+  private bottleneck: Beat | undefined;
   private load: RequestId | undefined;
   /** The keys whose latest request was not a load's. Work on them is narrated as it is without traffic. */
   private readonly handMade = new Map<string, true>();
@@ -67,6 +68,7 @@ export class TrafficBeats {
       if (ended?.conditions.load !== undefined && hasFault(ended.conditions)) this.owed = backlog;
       this.from = period.from;
       this.said.clear();
+      this.bottleneck = undefined;
     }
 
     this.narrate(event, period);
@@ -183,15 +185,13 @@ export class TrafficBeats {
     }
   }
 
-  /** All nodes report at one instant, and each report can add to the beat. */
+  /** A period has one such beat, which is rewritten when more nodes become overloaded. */
   private nameBottleneck(period: TrafficPeriod): void {
-    const kind = 'traffic-bottleneck';
     const text = bottleneckText(period);
-    const earlier = this.list.current((beat) => beat.kind === kind);
-    if (text === undefined || (this.said.has(kind) && earlier === undefined)) return;
+    if (text === undefined || text === this.bottleneck?.text) return;
 
-    this.said.add(kind);
-    this.list.extend(earlier, { kind, topic: 'traffic', tone: 'failure', text, nodes: [] });
+    if (this.bottleneck !== undefined) this.list.remove(this.bottleneck);
+    this.bottleneck = this.list.add({ kind: 'traffic-bottleneck', topic: 'traffic', tone: 'failure', text, nodes: [] });
   }
 
   private narrateLoss(): void {
@@ -212,7 +212,7 @@ export class TrafficBeats {
 
   private narrateRepair({ hints, differing }: Backlog): void {
     if (this.owed.hints > 0 && hints === 0) {
-      const left = differing ? ` The replicas of ${countText(differing, 'key')} still differ.` : '';
+      const left = differing ? ' Some replicas still differ.' : '';
       this.say('traffic-hints-drained', 'success', `Hinted handoff has finished: no hint is waiting.${left}`);
       this.owed = { hints: 0, differing };
     } else if (this.owed.differing && hints === 0 && differing === 0) {

@@ -5,7 +5,7 @@ import { quantileUs } from '../../base/latency-histogram';
 import { joinWithAnd } from '../../base/text/format-list';
 import { countText, timeSpanText } from '../text/units';
 import { hasManySiblings } from '../traffic/outcomes';
-import { bottlenecksOf, hasFault } from '../traffic/periods';
+import { hasFault } from '../traffic/periods';
 import type { ClusterView, Conditions, NodeFault, TrafficPeriod, TrafficTotals } from '../views/views';
 import { agree, nodesText } from './wording';
 
@@ -32,6 +32,7 @@ const FAULT_STATES: Readonly<Record<NodeFault['kind'], string>> = {
 
 /** The most nodes that a partition's label names. */
 const MAX_NAMED_NODES = 8;
+const MAX_BOTTLENECKS = 4;
 /** A period's latency is worth a mention if its p99 is this many times that of a healthy period. */
 const NOTABLE_SLOWDOWN = 2;
 
@@ -103,6 +104,7 @@ function nameHealthyPeriod(
       shortLabel: `${rate}/s`,
       opening: `At ${countText(rate, 'operation')} per second`,
     };
+  if (period.overloaded > 0) return { label: 'overloaded', opening: `With ${countText(members, 'node')}` };
   return { label: 'healthy', opening: 'With no fault' };
 }
 
@@ -160,11 +162,13 @@ export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): 
 /** Names the nodes that were too busy, if that made requests fail. */
 export function bottleneckText(period: TrafficPeriod): string | undefined {
   const { counts, overloaded, conditions } = period;
-  const nodes = bottlenecksOf(period).map(({ node }) => node);
+  const nodes = period.bottlenecks;
   const mayBeOverloaded = overloaded > 0 || (counts.unchecked > 0 && counts.failed > 0);
   if (nodes.length === 0 || !mayBeOverloaded) return undefined;
 
+  if (nodes.length > MAX_BOTTLENECKS && nodes.length < conditions.members)
+    return `${nodes.length} of the ${conditions.members} nodes are overloaded and reject work.`;
   if (nodes.length > 1 && nodes.length >= conditions.members)
-    return `All ${nodes.length} nodes are overloaded and reject work, ${nodes[0]} the most.`;
+    return `All ${nodes.length} nodes are overloaded and reject work.`;
   return `The bottleneck is ${listNodes(nodes)}, which ${agree(nodes, 'is overloaded and rejects', 'are overloaded and reject')} work.`;
 }

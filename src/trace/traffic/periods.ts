@@ -4,7 +4,7 @@ import type { LabEvent } from '../events/event';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
 import { pushBounded } from '../views/bounded';
-import type { ClusterView, Conditions, NodeFault, ServiceTotals, TrafficPeriod } from '../views/views';
+import type { ClusterView, Conditions, NodeFault, TrafficPeriod } from '../views/views';
 import { NO_TOTALS } from './outcomes';
 
 /** Beyond this limit the oldest periods are dropped. Their requests stay in the slices. */
@@ -33,18 +33,11 @@ export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: C
   if (last && wiped.length === 0 && !ADJUSTMENTS.has(event.kind) && areSame(last.conditions, conditions)) return;
 
   if (last?.from !== event.at) {
-    const empty = { ...NO_TOTALS, earlierLost: 0, markedDown: undefined, overloaded: 0, service: new Map() };
+    const empty = { ...NO_TOTALS, earlierLost: 0, markedDown: undefined, overloaded: 0, bottlenecks: [] };
     pushBounded(periods, { ...empty, from: event.at, conditions, wiped }, MAX_PERIODS);
     return;
   }
   periods[periods.length - 1] = { ...last, conditions, wiped: [...last.wiped, ...wiped] };
-}
-
-/** Returns the nodes that rejected work in the period because they were too busy, the one that rejected most first. */
-export function bottlenecksOf({ service }: TrafficPeriod): readonly (ServiceTotals & { readonly node: NodeId })[] {
-  return [...service]
-    .flatMap(([node, totals]) => (totals.rejected > 0 ? { node, ...totals } : []))
-    .sort((a, b) => b.rejected - a.rejected);
 }
 
 export const hasFault = ({ faults, cutLinks, changedLinks }: Conditions): boolean =>

@@ -80,12 +80,6 @@ export interface Conditions {
   readonly load: RequestId | undefined;
 }
 
-/** What one node served in a period (rule 47). */
-export interface ServiceTotals {
-  readonly busyUs: number;
-  readonly rejected: number;
-}
-
 /** A span of time with constant conditions. It ends where the next begins. */
 export interface TrafficPeriod extends TrafficTotals {
   readonly from: LabTime;
@@ -98,8 +92,8 @@ export interface TrafficPeriod extends TrafficTotals {
   readonly markedDown: { readonly node: NodeId; readonly at: LabTime } | undefined;
   /** Requests that failed because a node was too busy. */
   readonly overloaded: number;
-  /** Empty without `serviceRate`. */
-  readonly service: ReadonlyMap<NodeId, ServiceTotals>;
+  /** The nodes that rejected work because they were too busy (rule 47). */
+  readonly bottlenecks: readonly NodeId[];
 }
 
 export interface TrafficView {

@@ -23,7 +23,7 @@ export function BusyNodes({ nodes }: { readonly nodes: readonly NodeView[] }) {
         return (
           <span key={state.node} className={`flex items-center gap-1 tabular-nums ${isRejecting ? 'text-bad' : ''}`}>
             {state.node}
-            <span aria-hidden className="h-2 w-10 overflow-hidden rounded-sm bg-line @max-xl:hidden">
+            <span aria-hidden className="h-2 w-7 overflow-hidden rounded-sm bg-line @max-xl:hidden">
               <span
                 className={`block h-full ${isRejecting ? 'bg-bad' : 'bg-accent'}`}
                 style={{ width: `${percent}%` }}

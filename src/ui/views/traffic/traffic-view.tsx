@@ -54,12 +54,21 @@ export function TrafficView() {
   const selected = data.bands.find(({ period }) => period.from === selectedFrom)?.period;
   const period =
     selected ?? view.traffic.periods.findLast(({ counts, earlierLost }) => counts.requests + earlierLost > 0);
+  const detail = period && otherFacts(view, period);
 
   return (
     <ViewFrame
       name="traffic"
       headline={period === undefined ? 'No requests yet' : mainFact(view, period)}
-      detail={period === undefined ? INVITATION : <span className="@max-xl:sr-only">{otherFacts(view, period)}</span>}
+      detail={
+        period === undefined ? (
+          INVITATION
+        ) : (
+          <span title={detail} className="line-clamp-1 @max-xl:sr-only">
+            {detail}
+          </span>
+        )
+      }
       controls={isExercise ? undefined : <TrafficControls />}
     >
       {config.serviceRate !== null && <BusyNodes nodes={[...view.nodes.values()]} />}
@@ -98,9 +107,10 @@ function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
   const median = latencyText(period, 0.5);
 
   const sentences = [
-    describeCounts(period).others,
-    bottleneckText(period) ?? slowdownText(view, period) ?? (median && `The median latency was ${median}.`),
     unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,
+    bottleneckText(period),
+    describeCounts(period).others,
+    slowdownText(view, period) ?? (median && `The median latency was ${median}.`),
   ];
   return sentences.filter(Boolean).join(' ');
 }

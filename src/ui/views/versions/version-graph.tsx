@@ -174,8 +174,10 @@ export function VersionGraph(props: VersionGraphProps) {
       <p className="flex min-h-4 flex-wrap justify-center gap-x-3 text-xs text-ink-2">
         {box.splitsDot && (
           <span>
-            [context] + dot: what the writer had seen, plus the ID of its own write. A version replaces another only if
-            its context includes that version’s dot.
+            [context] + dot: what the writer had seen, plus the ID of its own write.{' '}
+            {model.settings.conflicts === 'last-write-wins'
+              ? 'The higher timestamp wins, whatever the context.'
+              : 'A version replaces another only if its context includes that version’s dot.'}
           </span>
         )}
         {shown.versions.length > 1 && !box.splitsDot && (
