@@ -41,7 +41,7 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
   check(last.at === beat.at, 'time');
 
   // These sentences also refer to earlier events, which the specific checks below cover.
-  const refersBack = ['stale-read-explained', 'link-cut', 'gossip-merged'].includes(kind);
+  const refersBack = ['stale-read-explained', 'link-cut', 'gossip-merged', 'ring-change-blocked'].includes(kind);
   // A fate rests on the earlier events of its key, and a destroyed hint on the event that stored it.
   const isFate = beat.version !== undefined || kind === 'tombstone-purged';
   const hints =
@@ -124,6 +124,16 @@ function errorsOf(beat: Beat, before: readonly LabEvent[], lab: ObservableLab): 
     check(
       near.every((a) => far.every((b) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`))),
       'sides',
+    );
+  }
+  if (kind === 'ring-change-blocked') {
+    const { nodes, links } = lab.trace.atIndex(beat.index);
+    const stopped = [...nodes.values()].flatMap(({ node, state, paused }) => (state !== 'live' || paused ? node : []));
+    const cutOff = [...links.cut.values()].flatMap(({ from, to }) => [from, to]);
+    const faulty: string[] = [...stopped, ...(text.includes('cut') ? cutOff : [])];
+    check(
+      matches(text, NODE).every((node) => faulty.includes(node)),
+      'blocking faults',
     );
   }
   // One event, such as a wipe, can change the fates of many writes.

@@ -108,8 +108,9 @@ export class TrafficBeats {
           event.perSecond === undefined
             ? countText(event.clients ?? 0, 'client')
             : `${countText(event.perSecond, 'operation')} per second`;
+        const writes = event.blind || event.reads === 1 ? '' : ' Each update is a get and then a put.';
         const starts = this.load === undefined ? 'Traffic starts' : 'A new workload starts';
-        this.say('load-started', 'neutral', `${starts}: ${pace} on ${countText(event.keys, 'key')}.`);
+        this.say('load-started', 'neutral', `${starts}: ${pace} on ${countText(event.keys, 'key')}.${writes}`);
         return;
       }
       case 'LoadEnded':
@@ -166,17 +167,14 @@ export class TrafficBeats {
     if (outcome === 'ok' || this.said.has(kind)) return;
 
     const { op, key, via, reason = '' } = request;
-    const subject = `A ${op} of ${this.facts.keyText(key)}${via === 'lab' ? '' : ` via ${via}`}`;
+    const subject = `A ${op} of key ${this.facts.keyText(key)}${via === 'lab' ? '' : ` via ${via}`}`;
     const about = { key, request: event.request };
     if (outcome === 'failed') {
       const ends = `${subject} ${request.outcome === 'failed' ? 'fails' : 'has an unknown outcome'}`;
       this.say(kind, 'failure', [`${ends}: ${shortReason(reason)}.`, `${ends}.`], about);
     } else if (outcome === 'stale') {
       const responders = nodesText(respondersOf(request).map(({ node }) => node));
-      const text = [
-        `${subject} is stale: ${responders} responded without an acknowledged write.`,
-        `${subject} is stale.`,
-      ];
+      const text = [`${subject} is stale: ${responders} missed an acknowledged write.`, `${subject} is stale.`];
       this.say(kind, 'waiting', text, { ...about, detail: `${anomalyOf(request, view)?.explanation}.` });
     } else if (!this.hasShownSiblings || hasManySiblings(counts)) {
       this.hasShownSiblings = true;

@@ -26,11 +26,11 @@ export function guaranteeHeadline(
   }
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
-  if (hasTraffic && first('holds') !== undefined) return { state: 'not-checked', text: 'No violation found so far' };
-  if (first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
+  if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
   if (first('exempt') !== undefined) return { state: 'exempt', text: 'A guarantee did not apply' };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
+  if (hasTraffic) return { state: 'holds', text: 'No write lost' };
   return {
     state: 'holds',
     text: first('not-checked') === undefined ? 'All guarantees hold' : 'Checked guarantees hold',

@@ -13,18 +13,20 @@ interface BandLabelsProps {
 }
 
 const MIN_LABEL_PX = 30;
+/** The width of one count. A narrow plot has two rows of them. */
+const COUNT_PX = 62;
 /** A narrower label is shortened. */
 const FULL_LABEL_PX = 150;
 const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
 
-export function BandLabels({ scene: { bands, x, right, latency }, selected, onSelect }: BandLabelsProps) {
+export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, selected, onSelect }: BandLabelsProps) {
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
     const left = Math.round(x(from));
     const width = (i === bands.length - 1 ? right : x(to)) - left;
     if (width < MIN_LABEL_PX) return null;
 
     const isSelected = period.from === selected;
-    const counts = countTexts(period.counts);
+    const counts = countTexts(period.counts, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
     return (
       <button
         key={period.from}
@@ -41,7 +43,7 @@ export function BandLabels({ scene: { bands, x, right, latency }, selected, onSe
         </span>
         <span className="flex w-full flex-wrap gap-x-2 text-ink-2 tabular-nums">
           {counts.map((text) => (
-            <span key={text} className="truncate">
+            <span key={text} className={`truncate ${isZero(text) ? '' : 'font-semibold text-ink'}`}>
               {text}
             </span>
           ))}
@@ -51,18 +53,21 @@ export function BandLabels({ scene: { bands, x, right, latency }, selected, onSe
   });
 }
 
-/** The worst comes first, because a narrow band shows only that one. */
-function countTexts(counts: TrafficCounts): readonly string[] {
+const isZero = (text: string): boolean => Number.parseInt(text, 10) === 0;
+
+function countTexts(counts: TrafficCounts, room: number): readonly string[] {
   if (counts.requests === 0) return [];
   const { lost, failed, stale, siblings, reads } = counts;
 
   const texts = [
     lost > 0 && `${lost} lost`,
-    failed > 0 && `${failed} failed`,
-    stale > 0 && `${stale} stale`,
+    `${failed} failed`,
+    reads > 0 && `${stale} stale`,
     siblings > 1 && hasManySiblings(counts) && `${siblings} siblings`,
-    failed === 0 && '0 failed',
-    stale === 0 && reads > 0 && '0 stale',
   ];
-  return texts.filter((text) => text !== false);
+  const all = texts.filter((text) => text !== false);
+
+  // Where not all counts fit, the zeros go first.
+  const aboveZero = all.filter((text) => !isZero(text));
+  return all.length > room && aboveZero.length > 0 ? aboveZero : all;
 }

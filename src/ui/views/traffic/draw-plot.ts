@@ -11,6 +11,7 @@ import { MIN_LATENCY_US, type PlotScene, positionOf } from './plot-scene';
 
 type Context = CanvasRenderingContext2D;
 
+const DETECTED = 'detected';
 const FONT_PX = 12;
 const TIME_TICK_PX = 90;
 const MIN_BAND_PX = 2;
@@ -70,6 +71,7 @@ function drawAxes(context: Context, { left, right, x, latency, repairs }: PlotSc
     context.fillStyle = theme.ink2;
     context.fillText(`${us === MIN_LATENCY_US ? '≤' : ''}${durationText(us / 1000)}`, labelX, y);
   }
+  context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
   for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
 
   for (const us of x.ticks((right - left) / (TIME_TICK_PX * theme.scale))) {
@@ -86,18 +88,15 @@ function drawDetections(context: Context, { bands, x, right, latency }: PlotScen
   context.strokeStyle = theme.ink2;
   context.lineWidth = 1;
 
-  for (const [i, { period, from }] of bands.entries()) {
-    const { markedDown, conditions } = period;
+  for (const [i, { period, from, to }] of bands.entries()) {
+    const { markedDown } = period;
     if (markedDown === undefined || markedDown.at < from) continue;
 
     const at = Math.round(x(markedDown.at)) + 0.5;
-    const next = bands.slice(i + 1).find(({ kind }) => kind === 'fault');
-    const room = (next ? x(next.from) : right) - at - 6;
-    const full = conditions.sides.length > 0 ? 'gossip detects it' : `${markedDown.node} marked down`;
-    const text = [full, 'detected'].find((each) => context.measureText(each).width <= room);
-    if (text === undefined) continue;
+    const room = (i === bands.length - 1 ? right : x(to)) - at - 6;
+    if (context.measureText(DETECTED).width > room) continue;
 
-    context.fillText(text, at + 4, latency.top + 1.6 * FONT_PX * theme.scale);
+    context.fillText(DETECTED, at + 4, latency.top + 1.6 * FONT_PX * theme.scale);
     context.setLineDash([4, 4]);
     context.beginPath();
     context.moveTo(at, latency.top);

@@ -19,7 +19,7 @@ export const MarkLegend = memo(function MarkLegend() {
 
   return (
     <p aria-hidden className="flex flex-wrap items-center gap-x-2.5 text-xs text-ink-2">
-      <span className="@max-xl:hidden">Latency of each request:</span>
+      <span className="@max-xl:hidden">One mark per request:</span>
       {MARK_KINDS.map((kind) => (
         <span key={kind} className="flex items-center gap-0.5">
           <canvas ref={(canvas) => drawSample(canvas, kind)} style={{ width: SAMPLE_PX, height: SAMPLE_PX }} />

@@ -44,6 +44,7 @@ export interface PlotScene extends PlotData {
   readonly x: Scale;
   readonly latency: Panel;
   readonly repairs: Panel;
+  readonly isNarrow: boolean;
   readonly markSize: number;
 }
 
@@ -145,6 +146,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     x,
     latency: { top, bottom: latencyBottom, y: latencyY },
     repairs: { top: repairsTop, bottom, y: repairsY },
+    isNarrow,
     markSize: (isNarrow ? 0.75 : 1) * scale,
   };
 }

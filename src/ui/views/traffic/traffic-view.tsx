@@ -27,7 +27,7 @@ const SPANS = [
   { value: 'recent', label: 'Last 2 min' },
   { value: 'all', label: 'Whole run' },
 ] as const;
-const INVITATION = 'Start traffic, then kill a node or partition the network on the small ring.';
+const INVITATION = 'Start traffic, then select a node on the small ring to kill it, or partition the network.';
 
 const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ selectedRequest: mark?.request });
 
@@ -84,7 +84,9 @@ export function TrafficView() {
       <div className="flex flex-wrap items-center justify-between gap-x-4 pt-1">
         <MarkLegend />
         <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
-          {data.marks.length > 0 && <span className="@max-3xl:hidden">Select a mark to see why.</span>}
+          {data.marks.length > 0 && (
+            <span className="@max-3xl:hidden">Select a mark to see why, or a node to kill it.</span>
+          )}
           {whole.to - whole.from > RECENT_US && (
             <SegmentedControl small label="Time span" value={span} options={SPANS} onChange={setSpan} />
           )}
