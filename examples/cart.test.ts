@@ -1,4 +1,4 @@
-// A cart service, tested against a partition: `npx vitest run --project node examples/cart.test.ts` in a checkout. In
+// A cart service, tested against a partition: `npm run unit -- examples/cart.test.ts` in a checkout. In
 // your own project, import the test helpers from 'ringside-lab/testing'.
 import { expect, test } from 'vitest';
 import type { LabClient } from '../src/entrypoints/index';

@@ -1,4 +1,4 @@
-// Measures how long a wiped node takes to recover its keys. Run with `npx tsx examples/disk-loss.ts [keys]`.
+// Measures how long a wiped node takes to recover its keys. Run with `npm run example -- examples/disk-loss.ts [keys]`.
 import { create } from '../src/lab/node-lab';
 
 const KEYS = Number(process.argv[2] ?? 1000);

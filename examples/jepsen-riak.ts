@@ -1,5 +1,5 @@
 // Repeats Jepsen's 2013 Riak experiment (docs/comparison.md).
-// Run with `npx tsx examples/jepsen-riak.ts [numbers] [seed]`.
+// Run with `npm run example -- examples/jepsen-riak.ts [numbers] [seed]`.
 import { EXPERIMENTS } from './jepsen/experiments';
 import { type Counts, runSetWorkload } from './jepsen/set-workload';
 

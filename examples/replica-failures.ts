@@ -1,4 +1,4 @@
-// Shows which requests succeed as replicas fail, in each consistency mode. Run with `npx tsx examples/replica-failures.ts`.
+// Shows which requests succeed as replicas fail, in each consistency mode. Run with `npm run example -- examples/replica-failures.ts`.
 import { create } from '../src/lab/node-lab';
 
 const KEY = 'cart:alice';

@@ -57,6 +57,14 @@ export async function ensureLibrary() {
       },
     },
   });
-  const declarations = await rollup({ input: LIBRARY, plugins: [dts({ respectExternal: true })] });
+  const declarations = await rollup({
+    input: LIBRARY,
+    plugins: [dts({ respectExternal: true })],
+    onwarn(warning, warn) {
+      // The plugin warns of declarations that users could not compile against, such as a type without an export.
+      if (warning.plugin === 'dts') throw new Error(warning.message);
+      warn(warning);
+    },
+  });
   await declarations.write({ dir: lib, format: 'es' });
 }

@@ -2,8 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { root } from './install.mjs';
+import { isMainModule, requirePackages, root } from './install.mjs';
 
 const SOURCES = [
   'index.html',
@@ -81,7 +80,8 @@ function newestModifiedMs(path) {
   return Math.max(stat.mtimeMs, ...sources.map((name) => newestModifiedMs(join(path, name))));
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (isMainModule(import.meta.url)) {
+  requirePackages();
   const succeeded = process.argv.includes('--if-changed') ? ensureBuild() : build();
   process.exitCode = succeeded ? 0 : 1;
 }

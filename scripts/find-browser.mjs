@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { execaSync } from 'execa';
 import { chromium } from 'playwright';
+import { isMainModule } from './install.mjs';
 
 const isWindows = process.platform === 'win32';
 
@@ -144,7 +144,7 @@ export function isBrowser(path, version = /\d+\.\d+/) {
   return status === 0 && version.test(stdout);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (isMainModule(import.meta.url)) {
   const path = process.argv.includes('--install') ? ensureBrowser() : findBrowser();
   console.log(path ?? 'no browser');
   process.exitCode = path === undefined ? 1 : 0;

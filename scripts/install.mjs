@@ -1,6 +1,6 @@
 // Syncs node_modules with package-lock.json. Uses only Node built-ins, because it runs before installation.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -29,15 +29,33 @@ export function requireNode() {
   process.exit(1);
 }
 
+/** Checks the Node version and installs missing packages. Exits if either fails. */
+export function requirePackages() {
+  requireNode();
+  if (!ensurePackages()) process.exit(1);
+}
+
+/**
+ * Whether Node was started with the module at `url`, directly or through a symbolic link.
+ * @param {string} url
+ */
+export function isMainModule(url) {
+  const started = process.argv[1] ?? '';
+  return existsSync(started) && realpathSync(started) === realpathSync(fileURLToPath(url));
+}
+
 /** Runs `npm ci` unless every package in the lock file is installed. Returns false if the installation fails. */
 export function ensurePackages() {
   if (areLockedPackagesInstalled()) return true;
-  console.log('Installing packages (npm ci) …');
-  const args = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
+
+  // Progress goes to stderr, because the command's own output may be JSON.
+  console.error('Installing packages (npm ci) …');
+  // The nested npm inherits the options of a command such as `npm pack --dry-run` or `npm install --global`.
+  const args = ['ci', '--include=dev', '--no-dry-run', '--no-global', '--no-audit', '--no-fund', '--loglevel=error'];
   const npm = process.env.npm_execpath;
   const run = npm?.endsWith('.js')
-    ? spawnSync(process.execPath, [npm, ...args], { cwd: root, stdio: ['ignore', 'inherit', 'inherit'] })
-    : spawnSync(`npm ${args.join(' ')}`, { cwd: root, stdio: ['ignore', 'inherit', 'inherit'], shell: true }); // npm.cmd needs a shell
+    ? spawnSync(process.execPath, [npm, ...args], { cwd: root, stdio: ['ignore', process.stderr, 'inherit'] })
+    : spawnSync(`npm ${args.join(' ')}`, { cwd: root, stdio: ['ignore', process.stderr, 'inherit'], shell: true }); // npm.cmd needs a shell
   if (run.status !== 0)
     console.error('npm ci failed: see its output above. It needs the network and a writable folder.');
   return run.status === 0;
@@ -64,3 +82,5 @@ function packagesIn(file) {
     return undefined; // missing or truncated; npm ci fixes both
   }
 }
+
+if (isMainModule(import.meta.url)) requirePackages();

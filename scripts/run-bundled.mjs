@@ -4,8 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { build } from 'vite';
-import { root } from './install.mjs';
+import { requirePackages, root } from './install.mjs';
+
+requirePackages();
+const { build } = await import('vite');
 
 const argv = process.argv.slice(2);
 const separateModules = argv[0] === '--modules';

@@ -1,9 +1,11 @@
 // `npm start`: installs, builds and serves the page. Works in a fresh clone with only Node installed.
 import { PAGE_ARGUMENTS, pageOptions, servePage } from '../src/cli/page.mjs';
+import { rejectSwallowedOptions } from '../src/cli/swallowed-options.mjs';
 import { dist, ensureBuild } from './build.mjs';
 import { ensurePackages, requireNode } from './install.mjs';
 
 requireNode();
+rejectSwallowedOptions('start', ['--port', '--open']);
 const options = pageOptions(process.argv.slice(2));
 if (options === undefined) {
   console.error(`Usage: npm start -- ${PAGE_ARGUMENTS}, where N is from 0 (any free port) to 65535.`);

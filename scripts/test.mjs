@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { rejectSwallowedOptions } from '../src/cli/swallowed-options.mjs';
 import { ensurePackages, requireNode } from './install.mjs';
 import { totalsLine } from './test/counts.mjs';
 import { runStages } from './test/run-stages.mjs';
@@ -14,6 +15,7 @@ const MAX_RUN_MINUTES = 80; // catches a stage that prints forever; even a slow 
 const STAGES_AT_ONCE = 3; // with two stages, a core idles while a browser starts or waits for disk
 
 requireNode();
+rejectSwallowedOptions('test', ['--full', '--results']);
 const { stages, resultsFolder } = parseOptions();
 if (!ensurePackages()) {
   console.log(totalsLine({ passed: 0, failed: 1, skipped: 0 }));

@@ -3,6 +3,7 @@ import { LabError } from '../base/lab-error';
 import { didYouMean } from '../base/text/did-you-mean';
 import { PAGE_ARGUMENTS } from './page.mjs';
 import type { SubcommandMain } from './subcommand';
+import { rejectSwallowedOptions } from './swallowed-options.mjs';
 
 interface Subcommand {
   readonly summary: string;
@@ -154,6 +155,7 @@ export async function runSubcommand(name: string, args: readonly string[], as: s
     console.log(`${usage}\n\nIt ${subcommand.summary}.\n\n${formatColumns(subcommand.options)}`);
     return;
   }
+  rejectSwallowedOptions(name, optionNames(subcommand), subcommand.errorExitCode ?? 1);
   exitOnBrokenPipe();
   try {
     const { run } = await subcommand.load();
@@ -174,9 +176,12 @@ export function formatColumns(rows: Readonly<Record<string, string>>): string {
     .join('\n');
 }
 
+const optionNames = ({ options }: Subcommand): string[] =>
+  Object.keys(options).flatMap((option) => /^--\S+/.exec(option) ?? []);
+
 /** Returns an error message for the first unknown option, with a spelling suggestion. */
-function unknownOptionMessage(args: readonly string[], { options }: Subcommand): string | undefined {
-  const known = Object.keys(options).map((option) => option.split(' ', 1).join());
+function unknownOptionMessage(args: readonly string[], subcommand: Subcommand): string | undefined {
+  const known = optionNames(subcommand);
   const given = args.map((word) => word.replace(/=.*$/s, ''));
   const unknown = given.find((word) => word.startsWith('-') && !known.includes(word));
   return unknown && `There is no option ${unknown}${didYouMean(unknown, known)}.`;

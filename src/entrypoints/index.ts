@@ -6,6 +6,7 @@ import { create as createLab } from '../lab/node-lab';
 import type { SettingsInput } from '../protocol/settings';
 
 export type { ErrorCode } from '../base/error-code';
+export type { Reason } from '../base/reasons';
 export type {
   AddNodeOptions,
   ClientPutOptions,

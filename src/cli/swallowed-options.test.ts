@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { swallowedOptionsMessage } from './swallowed-options.mjs';
+
+const messageFor = (env: Record<string, string>, args = ['results']) =>
+  swallowedOptionsMessage('grade', ['--all-seeds', '--sheet', '--save', '--timeout'], args, {
+    npm_package_name: 'ringside-lab',
+    npm_lifecycle_event: 'grade',
+    ...env,
+  });
+
+it('names the options that npm consumed, with or without a value', () => {
+  const env = { npm_config_all_seeds: 'true', npm_config_sheet: 'canvas.csv', npm_config_timeout: 'true' };
+  expect(messageFor(env)).toContain('did not pass on --all-seeds, --sheet, --timeout.');
+});
+
+it('ignores settings from .npmrc', () => {
+  expect(messageFor({ npm_config_timeout: '60000', npm_config_save: '' })).toBeUndefined();
+});
+
+it('accepts a command whose options arrived, and the scripts of other packages', () => {
+  expect(messageFor({ npm_config_sheet: 'true' }, ['results', '--all-seeds'])).toBeUndefined();
+  expect(messageFor({ npm_config_sheet: 'true', npm_package_name: 'my-course' })).toBeUndefined();
+});
