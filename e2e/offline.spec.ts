@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { COMPARE_CLOCKS } from '../src/course/content/coding/versions';
+import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type DeployedSite, deploySite } from './support/deployed-site';
 import { inPage, liveNodes, toast } from './support/lab-page';
@@ -178,32 +179,78 @@ test('requests of a live class bypass the service worker', async ({ page, site }
   await expect(page.goto(`${site.address}join.html`)).rejects.toThrow('ERR_CONNECTION_REFUSED');
 });
 
-for (const [what, address, content] of [
-  ['a page in a frame', '#lessons', 'input[type=search]'],
-  ['an embed', '?embed#lesson=consistent-hashing', '[data-ring]'],
-] as const) {
-  test(`${what} protects its cached build with a Web Lock and does not register the service worker`, async ({
-    page,
-    site,
-  }) => {
-    writeFileSync(
-      join(site.folder, '..', 'frame.html'),
-      `<iframe src="${site.address}${address}" width="800" height="500">`,
-    );
-    await page.addInitScript(() => {
-      const { serviceWorker } = navigator;
-      for (const name of ['getRegistration', 'register'])
-        Object.assign(serviceWorker, { [name]: () => console.error(`the frame called ${name}`) }); // any console error fails the test
-    });
-    await page.goto(`${site.address}../frame.html`);
-    // A top-level page registers the service worker as soon as it holds the build's Web Lock. Wait for that lock to be
-    // sure that the frame had its chance to register.
-    const holdsLock = async () => (await navigator.locks.query()).held?.some(({ name }) => name?.includes('/build '));
-    await expect.poll(() => page.evaluate(holdsLock)).toBe(true);
-    await expect(page.frameLocator('iframe').locator(content)).toBeVisible();
-    expect(await cachedVersions(page)).toEqual([]);
+/** Opens a host page with the site in a frame. The test fails if the frame uses the service worker. */
+async function openInFrame(page: Page, site: DeployedSite, address: string, style = '') {
+  writeFileSync(
+    join(site.folder, '..', 'frame.html'),
+    `<iframe src="${site.address}${address}" width="800" height="500" style="${style}">`,
+  );
+  await page.addInitScript(() => {
+    const { serviceWorker } = navigator;
+    for (const name of ['getRegistration', 'register'])
+      Object.assign(serviceWorker, { [name]: () => console.error(`the frame called ${name}`) }); // any console error fails the test
   });
+  await page.goto(`${site.address}../frame.html`);
+  return page.frameLocator('iframe');
 }
+
+const heldLocks = (page: Page) =>
+  page.evaluate(async () => (await navigator.locks.query()).held?.map(({ name }) => name));
+
+test('a page in a frame protects its cached build with a Web Lock and does not register the service worker', async ({
+  page,
+  site,
+}) => {
+  const frame = await openInFrame(page, site, '#lessons');
+  // A top-level page registers the service worker as soon as it holds the build's Web Lock. Wait for that lock to be
+  // sure that the frame had its chance to register.
+  await expect.poll(() => heldLocks(page)).toContainEqual(expect.stringContaining('/build '));
+  await expect(frame.getByRole('searchbox')).toBeVisible();
+  expect(await cachedVersions(page)).toEqual([]);
+});
+
+test('an unused embed reloads itself after a redeploy, and holds no Web Lock', async ({ page, site }) => {
+  const frame = await openInFrame(page, site, '?embed#lesson=consistent-hashing/2', 'margin-top: 200vh');
+  await expect(frame.getByText('Starting the cluster')).toBeAttached();
+  site.deploy('v2');
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+
+  await expect(frame.locator('meta[name=ringside-build]')).toHaveAttribute('content', /^v2/);
+  await expect(frame.locator('[data-ring]')).toBeVisible();
+  await expect(frame.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', /hashing\/2$/);
+  expect(await heldLocks(page)).toEqual([]);
+  expect(await cachedVersions(page)).toEqual([]);
+});
+
+test('an embed in use asks before it reloads after a redeploy, and keeps its step', async ({ page, site }) => {
+  const lesson = {
+    format: 'ringside-lesson',
+    version: 5,
+    name: 'own',
+    title: 'Own',
+    about: 'Two steps.',
+    part: 'Failures',
+    minutes: 1,
+    config: { nodes: 3 },
+    steps: [{ say: 'The first step.' }, { say: 'The second step.' }],
+  };
+  const frame = await openInFrame(page, site, `?embed#${encodeLessonLink(JSON.stringify(lesson))}`);
+  await expect(frame.locator('[data-ring]')).toBeVisible();
+  await frame.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(frame.getByText('The second step.').first()).toBeVisible();
+  site.deploy('v2');
+  await frame.getByRole('button', { name: 'Try it here' }).click(); // needs a worker's script
+
+  const dialog = frame.getByRole('alertdialog');
+  await expect(dialog).toContainText('Ringside has been updated');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await frame.getByRole('button', { name: 'Try it here' }).click();
+  await dialog.getByRole('button', { name: 'Reload' }).click();
+
+  await expect(frame.locator('meta[name=ringside-build]')).toHaveAttribute('content', /^v2/);
+  await expect(frame.getByText('The second step.').first()).toBeVisible();
+  await expect(dialog).toHaveCount(0);
+});
 
 test('with storage blocked, the page says so and runs as a Simulation', async ({ baseURL }, info) => {
   const context = await launchWithoutStorage(info.outputPath('profile'));

@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import { buildCacheName, type CacheStatus } from '../service-worker/build-name';
 import { pageUrl, reloadPage } from './address';
 import { IS_EMBED } from './embedding';
+import { buildOf } from './redeploy';
 import { toast } from './toast';
 
 const UPDATE_TOAST = 'update';
@@ -14,10 +15,12 @@ export const useCacheStatus = create<CacheStatus>()(() => ({ cachedBuild: undefi
 
 /** Does nothing on the development server or over plain http. Rejects if the browser blocks storage. */
 export async function enableOffline(): Promise<void> {
-  const build = document.querySelector<HTMLMetaElement>('meta[name=ringside-build]')?.content;
+  if (IS_EMBED) return; // a Web Lock would keep the host page out of the back/forward cache
+
+  const build = buildOf(document);
   if (build === undefined || !('serviceWorker' in navigator)) return;
   await retainBuildCache(build);
-  if (window.top !== window || IS_EMBED) return;
+  if (window.top !== window) return;
 
   const { serviceWorker } = navigator;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<CacheStatus>) => {
