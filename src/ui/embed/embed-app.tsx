@@ -8,6 +8,7 @@ import { useAppearance } from '../app/use-appearance';
 import { pageUrl } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
+import { reloadedStep, setEmbedPlace } from '../browser/redeploy';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
@@ -75,6 +76,8 @@ function useOpenEmbedContent(hash: string): string | undefined {
 /** A link that opens the embedded content in the full app, in a new tab. A lesson opens at its current step. */
 function FullPageLink({ hash }: { readonly hash: string }) {
   const route = useLessonPlayer(({ active }) => (active === undefined ? hash : stepRoute(active)));
+  const step = useLessonPlayer(({ active }) => active?.step);
+  useEffect(() => setEmbedPlace({ hash: route, step }), [route, step]);
   return (
     <a
       href={pageUrl(route)}
@@ -92,7 +95,7 @@ async function openContent(hash: string): Promise<unknown> {
   const builtIn = parseLessonRoute(hash);
   if (builtIn !== undefined) return startBuiltInLesson(builtIn);
   const lesson = decodeLessonLink(hash);
-  if (lesson !== undefined) return startLesson(lesson, { hash });
+  if (lesson !== undefined) return startLesson(lesson, { hash, step: reloadedStep() });
   const run = decodeRunLink(hash);
   if (run !== undefined) return openSharedRun(openRun, run);
   const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(() =>
