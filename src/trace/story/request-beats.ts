@@ -204,7 +204,7 @@ export class RequestBeats {
         return;
       case 'CoordinatorSilent': {
         const next = retryText(node, event.next, 'forwards it to');
-        const text = `${event.asked} has not accepted the write in ${timeSpanText(event.afterUs)}${next}.`;
+        const text = `${event.asked} has not ${event.accepted ? 'finished' : 'accepted'} the write in ${timeSpanText(event.afterUs)}${next}.`;
         this.setback(request, { kind: 'timed-out', text, nodes: [node, event.asked] });
         return;
       }

@@ -38,7 +38,7 @@ export function describeRequestEvent(event: Extract<LabEvent, RequestEvent | Ser
     }
     case 'CoordinatorSilent': {
       const next = event.next === undefined ? 'no other node is eligible' : `retrying with ${event.next}`;
-      return `${event.asked} did not accept ${event.request} within ${timeSpanText(event.afterUs)}: ${next}`;
+      return `${event.asked} did not ${event.accepted ? 'finish' : 'accept'} ${event.request} within ${timeSpanText(event.afterUs)}: ${next}`;
     }
     case 'ReplicaTimedOut': {
       const next = event.replacement === undefined ? 'no fallback is left' : `retrying with ${event.replacement}`;
