@@ -1,6 +1,7 @@
 // Tests how the debugger loads pasted code, and which call it proposes.
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from '../checker/check-input';
+import { editedPlaces } from '../model/edit-outcomes';
 import { literalText } from '../model/tagged';
 import { readLiteral } from '../values/read-literal';
 import { runDebugCall } from './debug-run';
@@ -35,6 +36,10 @@ it.each([
 it.each([
   ['merge(base, [local, remote])', '(base, list) => Object.assign({}, ...list)'],
   ['merge(local, remote)', '(...all) => Object.assign({}, ...all.flat())'],
+  [
+    'merge(local, remote)',
+    'export const merge = (...objects) => Object.assign({}, ...objects);\nmerge.withOptions = (options, ...objects) => merge(...objects);',
+  ],
   ['merge(local, remote).merged', 'async (a, b) => ({ merged: { ...a, ...b }, conflicts: undefined })'],
   ['(merge(local, remote), local)', 'function (to, from, options) { Object.assign(to, from); }'],
   ['(await merge(local, remote), local)', 'async (a, b) => { await 0; Object.assign(a, b); }'],
@@ -110,6 +115,13 @@ it('dates, maps, sets, undefined and NaN reach the function, and the clock is ju
     text: '[60000,true,new Set([NaN,2]),true,undefined]',
     replay: { obstacle: expect.stringContaining('only JSON') },
   });
+});
+
+it('a list item that is not JSON is named by its literal', () => {
+  const local = readLiteral('[new Set([1]), NaN]', '');
+  const places = editedPlaces({ base: [], siblings: [local, []] });
+
+  expect(places.map(({ at }) => at)).toEqual(['[new Set([1])]', '[NaN]']);
 });
 
 it('a source of nearly a million characters runs, and lacks only the replay', { tags: 'long' }, async () => {

@@ -43,7 +43,9 @@ export function rankFunctions(functions: readonly FoundFunction[]): readonly Ran
   const callers = best.map((one) => ({ ...one, words: new Set(one.source.match(/[\w$]+/g)) }));
 
   const ranked = best.map((one) => {
-    const isHelper = callers.some(
+    // A variant such as `merge.withOptions` does not make `merge` a helper.
+    const others = callers.filter(({ callee }) => !callee.startsWith(`${one.callee}.`));
+    const isHelper = others.some(
       (other) =>
         nameOf(other) !== nameOf(one) && other.score >= one.score + POINTS.helper && other.words.has(nameOf(one)),
     );

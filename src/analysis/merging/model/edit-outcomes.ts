@@ -22,7 +22,7 @@ import {
 import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
 import { NAMES } from './occurrences';
-import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
+import { contentOf, literalText, plainConflict, tagOf, toPlain } from './tagged';
 import { containsEdit, isInterleaving } from './text-edits';
 
 export type EditOutcome = 'kept' | 'combined' | 'dropped';
@@ -89,7 +89,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
     const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
     const places = [...ids].flatMap((id): EditedPlace[] => {
-      const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, id);
+      const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, itemLabel(id));
       const [before, values] = [old.get(id), sides.map((side) => side.get(id))];
       const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
       if (copies.length < 2)
@@ -113,6 +113,9 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
   };
   return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
 }
+
+/** An item's id is tagged JSON text, and users know a Date, Map or Set only by its literal. */
+const itemLabel = (id: string): string => (id.includes('"$js"') ? literalText(JSON.parse(id)) : id);
 
 /** An undefined property counts as absent, and a Date as its text, unless an input has such a value too. */
 function comparableWith(inputs: readonly OptionalJson[], returned: OptionalJson): OptionalJson {

@@ -39,5 +39,9 @@ export function findDifferences(expected: OptionalJson, actual: OptionalJson, at
   return differences.length > 0 || hasSameSize ? differences : whole;
 }
 
-export const differenceText = ({ at, expected, actual }: Difference): string =>
-  `${locationText(at)} is ${valueText(actual, expected)}, but should be ${valueText(expected, actual)}`;
+export function differenceText({ at, expected, actual }: Difference): string {
+  const isExtraUndefined = expected === undefined && tagOf(actual) === 'undefined';
+  const found = isExtraUndefined ? 'present with the value undefined' : valueText(actual, expected);
+
+  return `${locationText(at)} is ${found}, but should be ${valueText(expected, actual)}`;
+}

@@ -55,7 +55,7 @@ it.each([
 it.each([
   ['{ a: new Set([1, 2]), b: NaN }', '{ b: NaN, a: new Set([2, 1]) }', []],
   ['{ a: [1, 2] }', '{ a: [1] }', ['a[1] is missing, but should be 2']],
-  ['{}', '{ a: undefined }', ['a is undefined, but should be missing']],
+  ['{}', '{ a: undefined }', ['a is present with the value undefined, but should be missing']],
   ['{ a: new Set([1]) }', '{ a: [1] }', ['a is [1], but should be new Set([1])']],
   ['{ a: Map { 1 => { n: 1 } } }', '{ a: Map { 1 => { n: 2 } } }', ['a[1].n is 2, but should be 1']],
 ])('expecting %s and getting %s differs by path', (expected, actual, texts) => {
