@@ -5,7 +5,7 @@ import { type Arrival, type Holding, laneId } from '../../../trace/log/key-trace
 import { clockText, countText } from '../../format/numbers';
 import { type ReplicaStatus, replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel, Read, Step } from './key-model';
-import { labelsWithValue } from './version-text';
+import { areCounted, labelsWithValue } from './version-text';
 
 /** A range of columns, from `from` up to but excluding `to`. */
 export interface Span {
@@ -16,6 +16,8 @@ export interface Span {
 export interface Segment extends Span {
   readonly holds: readonly string[];
   readonly label: string;
+  /** Whether the label counts the versions instead of naming them. */
+  readonly isCount: boolean;
   /** How the versions arrived, or why the node has none. */
   readonly note: string;
   readonly since: LabTime | undefined;
@@ -136,12 +138,14 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
     const holds = holding?.holds ?? [];
     if (holds.length === 0 && (owner !== undefined || !home.includes(node))) return [];
     const stopped = first.stopped.get(node);
-    const label = holding === undefined && !past.isComplete ? 'unknown' : labelsWithValue(key, holds);
+    const isUnknown = holding === undefined && !past.isComplete;
+    const isCount = !isUnknown && areCounted(holds);
+    const label = isUnknown ? 'unknown' : labelsWithValue(key, holds);
     const isUnchanged = from > 0 && steps[from - 1]?.lanes.get(id) === holding;
     const arrival = isUnchanged && owner === undefined && holding?.how !== 'wiped' ? 'up again' : arrivalText(holding);
     const how = stopped?.why === 'paused' ? 'paused' : 'down';
     const note = stopped === undefined ? arrival : owner === undefined ? how : `${arrival}, ${how}`;
-    return { from, to, holds, label, note, since: holding?.at, isStopped: stopped !== undefined };
+    return { from, to, holds, label, isCount, note, since: holding?.at, isStopped: stopped !== undefined };
   });
 }
 

@@ -174,7 +174,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
             >
               <span className={segment.holds.length === 0 ? 'text-ink-2' : 'font-semibold'}>{segment.label}</span>{' '}
               <span className={segment.isStopped ? 'font-semibold text-bad' : 'text-ink-2'}>
-                {/siblings$|^nothing$/.test(segment.label) && segment.note !== '' && '· '}
+                {segment.isCount && segment.note !== '' && '· '}
                 {segment.note}
               </span>
             </p>
