@@ -68,7 +68,9 @@ test('a wrong answer to a chapter’s problem is explained, and new numbers comp
   await expect(status(page, 4)).toContainText('Task solved');
 });
 
-test('work survives Previous, Next and a reload, and one live region outlasts the steps', async ({ page }) => {
+test('work survives Previous, Next and a reload, and one live region outlasts the steps', { tag: '@main' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#chapter=1');
   const region = await card(page).locator('[aria-live]').elementHandle();
