@@ -94,6 +94,15 @@ test('completing a custom lesson does not mark the built-in lesson of the same n
   expect(await page.evaluate(() => localStorage.getItem('ringside.progress') ?? '')).not.toContain('replication');
 });
 
+test('a lesson with a misspelt part opens with a warning', async ({ page }) => {
+  const about = { name: 'typo', title: 'Typo', about: 'A typo.', part: 'Tests', minutes: 1 };
+  const steps = [{ say: 'A plain ring.', show: { hide: ['rnages'] } }];
+  await page.goto(`/#${encodeLessonLink(JSON.stringify({ format: 'ringside-lesson', version: 5, ...about, steps }))}`);
+
+  await expect(page.getByText("Step 1: there is no part 'rnages' to hide (did you mean 'ranges'?).")).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('A plain ring.');
+});
+
 test.describe('on a laptop screen', () => {
   test.use({ viewport: LAPTOP, ownPage: true, firstVisit: true }); // a fake clock would leak into other tests through a shared browser context
 

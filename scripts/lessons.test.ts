@@ -5,13 +5,16 @@ import { expect, it } from 'vitest';
 import { DEMO, LESSONS } from '../src/course/content/lessons/index';
 import { type Lesson, parseLesson, validateLesson } from '../src/course/lessons/lesson';
 import { narrateLesson } from '../src/course/lessons/narrate-lesson';
+import { unknownPartWarnings } from '../src/course/lessons/unknown-parts';
 import { replay } from '../src/lab/node-lab';
 
 const ROOT = join(import.meta.dirname, '..');
 
 async function findProblems(lesson: Lesson): Promise<readonly string[]> {
   const { steps } = await narrateLesson(lesson);
-  return steps.flatMap(({ wrong }, i) => wrong.map((claim) => `step ${i + 1}: ${claim}`));
+  return steps
+    .flatMap(({ wrong }, i) => wrong.map((claim) => `step ${i + 1}: ${claim}`))
+    .concat(unknownPartWarnings(steps));
 }
 
 const lessons = [DEMO, ...LESSONS].map((given) => validateLesson(given));
@@ -32,6 +35,18 @@ it('a built-in lesson produces a run that replays to the same trace', { tags: 'l
     expect([lesson.name, await lab.traceHash()]).toEqual([lesson.name, run.trace]);
     await lab.close();
   }
+});
+
+it('a lesson with misspelt parts plays, and each gets a warning with a suggestion', async () => {
+  const show = { hide: ['gosip', 'ranges', 'xyzzy'], highlight: ['nodes:n1', 'node:n{1 + 1}'] };
+  const about = { name: 'typos', title: 'Typos', about: 'Typos.', part: 'Tests', minutes: 1 };
+  const lesson = validateLesson({ format: 'ringside-lesson', version: 5, ...about, steps: [{ say: 'A ring.', show }] });
+
+  expect(await findProblems(lesson)).toEqual([
+    "Step 1: there is no part 'gosip' to hide (did you mean 'gossip'?).",
+    "Step 1: there is no part 'xyzzy' to hide.",
+    "Step 1: there is no part 'nodes:n1' to highlight (did you mean 'node:n1'?).",
+  ]);
 });
 
 it('the example lesson in the documentation runs, and its assertions hold', async () => {

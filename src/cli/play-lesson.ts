@@ -4,6 +4,7 @@ import { parseLesson } from '../course/lessons/lesson';
 import { lessonProblem } from '../course/lessons/lesson-problem';
 import { answerLetter, closingNotes, solutionText } from '../course/lessons/lesson-text';
 import { type NarratedStep, narrateLesson } from '../course/lessons/narrate-lesson';
+import { unknownPartWarnings } from '../course/lessons/unknown-parts';
 import { answerKey } from '../course/problems/marking';
 import type { Problem } from '../course/problems/problem';
 import type { ObservableLab } from '../lab/api/lab-api';
@@ -28,6 +29,8 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
   const { lesson, where } = parseLesson(text);
   const { run, steps, try: last } = await narrateLesson({ ...lesson, seed: givenSeed ?? lesson.seed }, where);
   const { title, about, terms, takeaway, differences, reading } = lesson;
+  const warnings = unknownPartWarnings(steps);
+
   return {
     lab: await replay(run),
     data: {
@@ -39,6 +42,7 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
       takeaway,
       differences,
       reading,
+      ...(warnings.length > 0 && { warnings }),
     },
     lines: [
       title,
@@ -48,6 +52,7 @@ export async function playLesson(text: string, givenSeed: number | undefined): P
       '',
       ...closingNotes(lesson).map(({ label, text }) => `${label}: ${text}`),
       ...(last === undefined ? [] : [`Try: ${last}`]),
+      ...warnings.map((warning) => `Warning: ${warning}`),
     ],
     hasFailed: steps.some(({ wrong }) => wrong.length > 0),
   };

@@ -6,6 +6,7 @@ import type { LabEvent } from '../../trace/events/event';
 import type { EventFilter } from '../../trace/events/event-filter';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { ClusterView } from '../../trace/views/views';
+import type { ExercisePart } from '../parts';
 
 /** The input to a goal: the run so far. */
 export interface Attempt {
@@ -33,22 +34,6 @@ export type Goal = (attempt: Attempt) => GoalResult;
 /** Actions that an exercise can allow in addition to client requests. */
 export const ACTIONS = ['kill', 'cut', 'slow', 'pause', 'clock', 'ring', 'wipe', 'quorum'] as const;
 export type Action = (typeof ACTIONS)[number];
-
-/**
- * A part of the page that an exercise can do without: the client form, its Delete button, several clients with their
- * causal contexts, the consistency mode in the header, or a view. No built-in exercise needs the `extras`, which are
- * the request options and the guarantee checks.
- */
-export type PagePart =
-  | 'requests'
-  | 'delete'
-  | 'context'
-  | 'mode'
-  | 'extras'
-  | 'versions'
-  | 'gossip'
-  | 'merkle'
-  | 'storage';
 
 /** One of the settings presets that the student can choose. The first is the default. */
 export interface Choice {
@@ -92,7 +77,7 @@ export interface Exercise {
   readonly settlesMs?: number;
   readonly actions: readonly Action[];
   /** The page shows only these parts, besides the ring, the messages and `show.stage`. Default: all. */
-  readonly needs?: readonly PagePart[] | undefined;
+  readonly needs?: readonly ExercisePart[] | undefined;
   /** The view and the panels that the exercise opens with. Default: the ring and the client. */
   readonly show?: {
     readonly stage?: 'versions' | 'gossip' | 'merkle' | 'storage';

@@ -41,7 +41,7 @@ const showSchema = exactObject('field', {
   stage: z.enum(LESSON_STAGES).optional(),
   /** Secondary panels beside the main area. */
   panels: z.array(z.enum(PANELS)).max(PANELS.length).optional(),
-  /** The parts of the view to highlight, by their `data-part` attribute, such as `node:n1` or `hint`. */
+  /** The parts of the view to highlight, such as `node:n1` or `hint`. See `DiagramPart`. */
   highlight: z.array(boundedTextSchema(200)).max(8).optional(),
   /** Parts of the view that the step does not need, or that would give away an answer. */
   hide: z.array(boundedTextSchema(60)).max(16).optional(),

@@ -12,6 +12,7 @@ import { settingsFrom } from '../../protocol/settings';
 import { checkClaim, holds } from '../formulas/claims';
 import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
+import type { DiagramPart } from '../parts';
 import type { Lesson, LessonStep } from './lesson';
 import { narrateCaptions } from './narrate-captions';
 import { type NarratedTask, narrateTask, type Render } from './narrate-task';
@@ -51,7 +52,8 @@ export interface NarratedStep {
   readonly wrong: readonly string[];
 }
 
-export type NarratedShow = Omit<NonNullable<LessonStep['show']>, 'node' | 'request'> &
+export type NarratedShow = Omit<NonNullable<LessonStep['show']>, 'node' | 'request' | 'hide' | 'highlight'> &
+  Partial<Record<'hide' | 'highlight', readonly DiagramPart[] | undefined>> &
   Pick<RunSelection, 'node' | 'request'>;
 
 export interface NarratedQuestion {
@@ -244,14 +246,16 @@ function narrateQuestion(
 }
 
 function resolveShow(
-  { key, node, request, highlight, ...rest }: NonNullable<LessonStep['show']>,
+  { key, node, request, highlight, hide, ...rest }: NonNullable<LessonStep['show']>,
   { names }: FormulaScope,
   render: Render,
 ): NarratedShow {
   const named = request === undefined ? undefined : names.get(request);
   return {
     ...rest,
-    highlight: highlight?.map((part) => render(part)),
+    // An unknown name matches nothing. `unknownPartWarnings` reports it.
+    hide: hide as readonly DiagramPart[] | undefined,
+    highlight: highlight?.map((part) => render(part) as DiagramPart),
     key: key && render(key),
     node: node === undefined ? undefined : nodeId(render(node)),
     request: named?.kind === 'request' ? named.request : undefined,

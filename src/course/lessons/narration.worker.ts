@@ -8,19 +8,25 @@ import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
 import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
 import type { Move } from './task-schema';
+import { unknownPartWarnings } from './unknown-parts';
 
 /** A lesson ready to display: its interpolated text, its questions and its run. */
 export interface PreparedLesson
   extends NarratedLesson,
     LessonSummary,
-    Pick<Lesson, 'version' | 'name' | 'title' | 'about' | 'minutes' | 'here'> {}
+    Pick<Lesson, 'version' | 'name' | 'title' | 'about' | 'minutes' | 'here'> {
+  readonly warnings: readonly string[];
+}
 
 const narrator = {
   async narrate(text: string): Promise<PreparedLesson> {
     const { lesson, where } = parseLesson(text);
     const { name, title, about, minutes, here, version, terms, takeaway, differences, reading } = lesson;
+    const narrated = await narrateLesson(lesson, where);
+
     return {
-      ...(await narrateLesson(lesson, where)),
+      ...narrated,
+      warnings: unknownPartWarnings(narrated.steps),
       name,
       title,
       about,

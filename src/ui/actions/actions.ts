@@ -1,5 +1,6 @@
 // User actions behind buttons, shortcuts and menus. All go through the Lab API, and its errors become toasts. Actions
 // that change the cluster are disabled while the user views history.
+
 import { labTime, type MessageId, type NodeId, type RequestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type {
@@ -21,12 +22,11 @@ import { clockText } from '../format/numbers';
 import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
 import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
+import { branchFromLesson, shownLesson } from '../session/commands';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
 import { changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
-import { branchFromLesson } from '../state/lesson-experiment';
-import { shownLesson } from '../state/lesson-player';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';

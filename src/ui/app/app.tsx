@@ -13,12 +13,11 @@ import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/file-import/drop-handler';
-import { useIsExercise } from '../state/exercise-state';
-import { useIsLessonLoading, useShownLesson } from '../state/lesson-player';
+import { shownLessonOf } from '../session/session';
+import { useSession } from '../session/store';
+import { useScreen } from '../session/use-screen';
 import { parseTeacherRoute, useRoute } from '../state/routes';
-import { useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { useScreen } from '../state/use-screen';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
 import { ReplayProgress } from './top-bar/run-strip';
@@ -40,21 +39,19 @@ const HandoutPage = lazyComponent(async () => (await import('../features/course/
 
 export function App() {
   const theme = useAppearance();
-  const screen = useScreen();
+  const screen = useScreen(({ size }) => size);
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
   useRunRoute();
   useLiveClass();
   const route = useRoute();
-  const opensLesson = useIsLessonLoading();
-  const isLesson = useShownLesson() !== undefined;
-  const isExercise = useIsExercise(); // a restart keeps the exercise in view
-  const opensExercise = useRuns(({ opening }) => opening?.activity === 'exercise') && !isExercise;
-  const isCluster = route.is === 'cluster' && !opensLesson && !opensExercise;
+  const starting = useScreen((screen) => screen.starting);
+  const isLesson = useSession(shownLessonOf) !== undefined;
+  const isCluster = route.is === 'cluster' && starting === undefined;
   return (
     <PageContext value={page}>
-      {opensLesson && <StartingPage what="lesson" />}
-      {opensExercise && route.is === 'cluster' && <StartingPage what="exercise" />}
-      {route.is === 'course' && !opensLesson && <CoursePage />}
+      {starting === 'lesson' && <StartingPage what="lesson" />}
+      {starting === 'exercise' && route.is === 'cluster' && <StartingPage what="exercise" />}
+      {route.is === 'course' && starting !== 'lesson' && <CoursePage />}
       {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
       {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
       {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}

@@ -1,19 +1,18 @@
 // The page for an open lab: top bar, banners, responsive layout, dialogs, shortcuts and screen-reader announcements.
 
 import { useEffect, useInsertionEffect, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
 import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
 import { PlainPlayer } from '../features/playback/player';
-import { useIsExercise } from '../state/exercise-state';
-import { useGuidedLesson, useLessonPlayer, useShownLesson } from '../state/lesson-player';
+import { useScreen } from '../session/use-screen';
 import { parseDialogRoute } from '../state/routes';
 import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
-import { useScreen } from '../state/use-screen';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';
@@ -38,37 +37,34 @@ export function LabPage() {
   useEndFirstScreenOnAction();
   const lab = useLab();
   const [shownSince] = useState(() => lab.now());
-  const screen = useScreen();
+  const { layout, size, guide, hasLargeType } = useScreen(
+    useShallow(({ layout, size, guide, hasLargeType }) => ({ layout, size, guide, hasLargeType })),
+  );
+  const shows = useScreen(useShallow((screen) => screen.shows));
   const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
-  const lesson = useShownLesson();
-  const isPresenting = useLessonPlayer((player) => player.isPresenting) && lesson !== undefined;
-  useLargeType(isPresenting);
-  const { isTeaching, hidesStudentText } = useTeaching();
-  // The teacher can hide what students typed. Only the ring is free of that text, and so are lessons, which run their
-  // own cluster.
-  const isRingOnly = hidesStudentText && lesson === undefined;
-  const guided = useGuidedLesson();
-  const isPractice = (useIsExercise() || lesson !== undefined) && guided === undefined && screen !== 'phone';
-  const isLab = guided === undefined && !isPractice && !isRingOnly;
+  const { isTeaching } = useTeaching();
+  useLargeType(hasLargeType);
+
   return (
     <div className="flex h-full flex-col">
       <AccessibleNodeList />
-      {guided === undefined && <TopBar screen={screen} hasViews={!compares && !isRingOnly} />}
-      {guided !== undefined && !isPresenting && <LessonBar isCompared={compares} />}
-      {!isPresenting && <RunStrip />}
+      {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
+      {shows['lesson-bar'] && <LessonBar isCompared={compares} />}
+      {shows['run-strip'] && <RunStrip />}
       <StatusBanner />
       {isTeaching && <ClassBar />}
       <main className="min-h-0 flex-1 outline-none" tabIndex={-1}>
-        {isRingOnly && <StagePanel only="ring" />}
-        {guided !== undefined && <LessonLayout lesson={guided} />}
-        {isPractice && !isRingOnly && <PracticeLayout />}
-        {isLab && compares && <ComparisonLayout />}
-        {isLab && !compares && (screen === 'phone' ? <PhoneLayout /> : <LabLayout />)}
+        {layout === 'ring-only' && <StagePanel only="ring" />}
+        {guide !== undefined && <LessonLayout lesson={guide} />}
+        {layout === 'practice' && <PracticeLayout />}
+        {layout === 'comparison' && <ComparisonLayout />}
+        {layout === 'phone' && <PhoneLayout />}
+        {layout === 'laboratory' && <LabLayout />}
       </main>
-      {(isRingOnly || (isLab && compares)) && <PlainPlayer />}
+      {shows['plain-player'] && <PlainPlayer />}
       <LazyDialogs />
-      {!compares && <Narration />}
-      {!isRingOnly && guided === undefined && <Announcer since={shownSince} />}
+      {shows.narration && <Narration />}
+      {shows.announcer && <Announcer since={shownSince} />}
     </div>
   );
 }

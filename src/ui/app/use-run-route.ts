@@ -8,9 +8,10 @@ import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
 import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/sharing/shared-view-state';
+import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
+import { activeLesson, leaveLesson, returnToLesson } from '../session/commands';
+import { startLesson } from '../session/start-lesson';
 import { autoResume } from '../state/auto-pause';
-import { returnToLesson } from '../state/lesson-experiment';
-import { isBuiltInLesson, isLessonFinished, leaveLesson, startLesson, useLessonPlayer } from '../state/lesson-player';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
 import {
   labOf,
@@ -105,7 +106,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
 
 /** Whether the URL hash names the lesson step that is already open, as it does after the browser's Back button. */
 function isActiveLessonLink(hash: string): boolean {
-  const { active } = useLessonPlayer.getState();
+  const active = activeLesson();
   if (active === undefined || hash === '') return false;
   const { name, step } = parseLessonRoute(hash) ?? {};
   if (step !== undefined) return isBuiltInLesson(active) && name === active.story.name && step === active.step;
@@ -130,7 +131,7 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
 /** Shows the main cluster's live view. A finished lesson is closed; an unfinished one stays open in the background. */
 function returnToMainCluster(): void {
   const { dialog, choose, goTo } = useUiStore.getState();
-  const { active } = useLessonPlayer.getState();
+  const active = activeLesson();
   if (active !== undefined && isLessonFinished(active)) leaveLesson();
   if (useRuns.getState().shown !== MAIN_RUN) {
     showRun(MAIN_RUN);

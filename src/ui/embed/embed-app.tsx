@@ -16,7 +16,11 @@ import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
 import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/sharing/shared-view-state';
-import { startLesson, stepRoute, useIsLessonLoading, useLessonPlayer, useShownLesson } from '../state/lesson-player';
+import { stepRoute } from '../session/active-lesson';
+import { lessonOf, shownLessonOf } from '../session/session';
+import { startLesson } from '../session/start-lesson';
+import { useSession } from '../session/store';
+import { useScreen } from '../session/use-screen';
 import { parseLessonRoute } from '../state/routes';
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
@@ -40,8 +44,8 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   const theme = useAppearance();
   const error = useOpenEmbedContent(hash);
   const run = useRuns(shownRun);
-  const isLoading = useIsLessonLoading();
-  const isLesson = useShownLesson() !== undefined; // its page outlasts its runs, and so keeps its live region
+  const isLoading = useScreen(({ starting }) => starting === 'lesson');
+  const isLesson = useSession(shownLessonOf) !== undefined; // its page outlasts its runs, and so keeps its live region
   const link = <FullPageLink hash={hash} />;
   return (
     <PageContext value={PAGE}>
@@ -75,8 +79,9 @@ function useOpenEmbedContent(hash: string): string | undefined {
 
 /** A link that opens the embedded content in the full app, in a new tab. A lesson opens at its current step. */
 function FullPageLink({ hash }: { readonly hash: string }) {
-  const route = useLessonPlayer(({ active }) => (active === undefined ? hash : stepRoute(active)));
-  const step = useLessonPlayer(({ active }) => active?.step);
+  const lesson = useSession(lessonOf);
+  const route = lesson === undefined ? hash : stepRoute(lesson);
+  const step = lesson?.step;
   useEffect(() => setEmbedPlace({ hash: route, step }), [route, step]);
   return (
     <a

@@ -23,10 +23,9 @@ import { PlaybackControls } from '../features/playback/playback-controls';
 import { SpeedControl } from '../features/playback/speed-control';
 import { SettingsChip } from '../features/settings/settings-chip';
 import { SideColumn, SideTabs } from '../features/side-column/side-column';
+import { useScreen, useShows } from '../session/use-screen';
 import { autoPause, autoResume } from '../state/auto-pause';
-import { useAreSettingsHidden } from '../state/exercise-state';
-import { useGuidedLesson } from '../state/lesson-player';
-import { comparedRunIds, shownRun, useInCourse, useRuns } from '../state/runs';
+import { comparedRunIds, shownRun, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
@@ -49,14 +48,14 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   usePauseOffScreen();
   const [frame, size] = useSize<HTMLDivElement>();
   const run = useRuns(shownRun);
-  const inCourse = useInCourse();
+  const inCourse = useShows('course-card');
   const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
   const isWide = (size?.width ?? window.innerWidth) >= MIN_SPLIT_WIDTH_PX;
   const stage = useUiStore((ui) => ui.stage);
   const isSplit = isWide && !compares && (stage === 'ring' || inCourse);
   const defaultPanel = inCourse ? 'client' : 'inspect';
   const panel = useUiStore(({ phoneTab }) => (isSplit && phoneTab === 'ring' ? defaultPanel : phoneTab));
-  const lesson = useGuidedLesson();
+  const lesson = useScreen(({ guide }) => guide);
   return (
     <div ref={frame} className="embed">
       <AccessibleNodeList />
@@ -167,7 +166,7 @@ function ViewMenu() {
 
 function CompactClusterMenu() {
   const { loadSamples, healAll } = useActions();
-  const areSettingsHidden = useAreSettingsHidden();
+  const areSettingsHidden = !useShows('settings');
   return (
     <Menu trigger={<IconButton icon={EllipsisVertical} label="Cluster menu" framed />} align="start">
       <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>

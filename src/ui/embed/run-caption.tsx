@@ -1,18 +1,18 @@
 // The caption of an embedded run, or of a branch that the visitor has opened from the embed's content.
+
 import { Button } from '../components/button';
 import { useActions } from '../context/lab-context';
 import { SettingsChip } from '../features/settings/settings-chip';
-import { useExercise } from '../state/exercise-state';
-import { returnToLesson } from '../state/lesson-experiment';
-import { useLessonPlayer } from '../state/lesson-player';
+import { activeExercise, activeLesson, returnToLesson } from '../session/commands';
+import { useSession } from '../session/store';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';
 
 /** Returns the id of the run that the embed was made to show. An exercise gets a new run on each restart. */
-const embeddedRunId = ({ runs }: Runs): string | undefined => useExercise.getState().open?.run ?? runs[0]?.id;
+const embeddedRunId = ({ runs }: Runs): string | undefined => activeExercise()?.run ?? runs[0]?.id;
 
 /** Shows the embed's lesson, exercise or run again, and closes the runs that were opened from it. */
 export function returnToEmbeddedRun(): void {
-  const lesson = useLessonPlayer.getState().active;
+  const lesson = activeLesson();
   const kept = [embeddedRunId(useRuns.getState()) ?? '', ...(lesson?.beside ?? [])];
   if (lesson === undefined) showRun(kept[0] ?? '');
   else returnToLesson();
@@ -22,8 +22,7 @@ export function returnToEmbeddedRun(): void {
 export function RunCaption({ run }: { readonly run: OpenRun }) {
   const { playFromStart } = useActions();
   const isContent = useRuns(embeddedRunId) === run.id;
-  const isLesson = useLessonPlayer(({ active }) => active !== undefined);
-  const isExercise = useExercise(({ open }) => open !== undefined);
+  const activity = useSession((session) => session.activity.is);
   return (
     <section aria-label="Run" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3 py-1.5">
       <h2 className="min-w-0 flex-1 basis-40 truncate text-[0.9375rem] font-semibold" title={run.name}>
@@ -34,7 +33,7 @@ export function RunCaption({ run }: { readonly run: OpenRun }) {
         <Button onClick={() => void playFromStart()}>Play from the beginning</Button>
       ) : (
         <Button look="primary" onClick={returnToEmbeddedRun}>
-          Back to the {isLesson ? 'lesson' : isExercise ? 'exercise' : 'run'}
+          Back to the {activity === 'laboratory' ? 'run' : activity}
         </Button>
       )}
       {!run.isSame && <p className="basis-full">{run.mismatch ?? 'This branch diverged from the original run.'}</p>}

@@ -1,8 +1,10 @@
 // What a lesson step shows. It depends only on the step, not on how the student reached it.
+
 import type { LabTime, RequestId } from '../../base/ids';
 import type { LessonPanel, LessonStage } from '../../course/lessons/lesson-schema';
 import type { NarratedShow } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
+import type { DiagramPart } from '../../course/parts';
 import type { Run } from '../../lab/runs/run-file';
 import { withValue } from './client-form';
 import { changeForm } from './clients';
@@ -21,7 +23,7 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
 export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
   readonly stage: LessonStage;
   readonly panels: readonly LessonPanel[];
-  readonly highlight: readonly string[];
+  readonly highlight: readonly DiagramPart[];
 }
 
 /** Returns what the step shows. Omits the step's highlight until the learner responds, so as not to give away the answer. */

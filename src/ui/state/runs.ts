@@ -40,7 +40,6 @@ export interface OpenRun extends PageRun {
   readonly activity: Activity | undefined;
   /** The URL fragment that reopens this run, or '' if there is none. */
   readonly route: string;
-  readonly onClose: (() => void) | undefined;
   /** For a replay from the conflict debugger: what the merge got wrong. */
   readonly mergeConclusion?: string | undefined;
   /** The run as it was opened, without the commands given since. */
@@ -50,6 +49,7 @@ export interface OpenRun extends PageRun {
 interface Opening {
   readonly name: string;
   readonly activity: Activity | undefined;
+  readonly isRerun: boolean;
   /** Replay progress, from 0 to 1. */
   readonly done: number;
   readonly cancel: () => void;
@@ -97,11 +97,12 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
   readonly fork?: Fork;
   readonly route?: string;
   readonly mergeConclusion?: string;
-  readonly onClose?: () => void;
 }
 
 interface OpeningOptions {
   readonly activity?: Activity;
+  /** Whether the open lesson is replacing its own run. The page shows no progress for that. */
+  readonly isRerun?: boolean;
   /** Cancels opening the run when aborted. */
   readonly signal?: AbortSignal;
 }
@@ -152,10 +153,11 @@ type Replay = (run: Run, options: ReplayOptions) => Promise<OpenRun>;
  */
 export async function openRuns(
   name: string,
-  { activity, signal: outerSignal }: OpeningOptions,
+  opening: OpeningOptions,
   prepare: (replay: Replay, signal: AbortSignal) => Promise<ShowOptions>,
 ): Promise<boolean> {
-  const { signal, report, end } = beginOpeningRun(name, activity, outerSignal);
+  const { activity } = opening;
+  const { signal, report, end } = beginOpeningRun(name, opening);
   const willBeReplaced = (run: OpenRun): boolean => activity !== undefined && run.activity !== undefined;
   const opened: OpenRun[] = [];
   let shown: ShowOptions;
@@ -183,20 +185,20 @@ export async function openRuns(
   useRuns.setState(({ runs }) => ({ runs: [...runs, ...opened] }));
   if (first !== undefined) {
     switchToRun(first.id, shown.at === undefined || shown.at >= first.lab.now() ? 'live' : { at: shown.at });
+    shown.onShow?.(first.id); // first, because closing the run of the session's activity would end it
     closeRun(...replaced.map(({ id }) => id));
-    shown.onShow?.(first.id);
   }
   end();
   return true;
 }
 
 /** Sets `opening` to a new run and cancels the previous one. The returned `end` clears it and aborts `signal`. */
-function beginOpeningRun(name: string, activity: Activity | undefined, outerSignal: AbortSignal | undefined) {
+function beginOpeningRun(name: string, { activity, isRerun = false, signal: outerSignal }: OpeningOptions) {
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
   const { signal } = controller;
   const report = (done: number): void => {
-    if (!signal.aborted) useRuns.setState({ opening: { name, activity, done, cancel: end } });
+    if (!signal.aborted) useRuns.setState({ opening: { name, activity, isRerun, done, cancel: end } });
   };
   const end = (): void => {
     controller.abort();
@@ -214,15 +216,7 @@ function beginOpeningRun(name: string, activity: Activity | undefined, outerSign
 
 async function replayRun(
   run: Run,
-  {
-    name = run.name,
-    fork,
-    refusalOf,
-    executor = executorFor(fork),
-    route = '',
-    onClose,
-    mergeConclusion,
-  }: ReplayOptions,
+  { name = run.name, fork, refusalOf, executor = executorFor(fork), route = '', mergeConclusion }: ReplayOptions,
   signal: AbortSignal,
   report: (done: number) => void,
 ): Promise<Omit<OpenRun, 'activity'>> {
@@ -253,7 +247,6 @@ async function replayRun(
     fork,
     skippedCommands,
     route,
-    onClose,
     mergeConclusion,
     source: run,
   };
@@ -266,7 +259,7 @@ export async function reopenRun(
   was: Pick<OpenRun, 'name' | 'fork' | 'route' | 'isSame' | 'mismatch' | 'skippedCommands'>,
   isShown: boolean,
 ): Promise<OpenRun> {
-  const opening = isShown ? beginOpeningRun(was.name, undefined, undefined) : undefined;
+  const opening = isShown ? beginOpeningRun(was.name, {}) : undefined;
   try {
     const signal = opening?.signal ?? new AbortController().signal;
     const replayed = await replayRun(run, { executor }, signal, (done) => opening?.report(done));
@@ -316,7 +309,6 @@ export function closeRun(...ids: readonly string[]): void {
   for (const run of closed) {
     savedStates.delete(run.id);
     void run.close();
-    run.onClose?.();
   }
 }
 
@@ -398,6 +390,3 @@ function swapRunUiState(from: string, to: string): void {
   const initial = { ...INITIAL_STATE, sideTab: savedStates.get(MAIN_RUN)?.sideTab ?? sideTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
-
-/** Whether the displayed run belongs to a lesson or an exercise. */
-export const useInCourse = (): boolean => useRuns((runs) => shownRun(runs)?.activity !== undefined);

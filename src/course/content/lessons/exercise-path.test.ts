@@ -1,14 +1,14 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
-import type { PagePart } from '../../exercises/exercise';
 import { referenceAttempt } from '../../grading/solvability';
 import { requireTask } from '../../grading/task';
+import type { ExercisePart } from '../../parts';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS } from './chapters';
 import { fallbackNote, pathAfterExercise } from './exercise-path';
 
-const TAUGHT_IN: Readonly<Partial<Record<PagePart, number>>> = {
+const TAUGHT_IN: Readonly<Partial<Record<ExercisePart, number>>> = {
   mode: 6,
   context: 8,
   versions: 8,

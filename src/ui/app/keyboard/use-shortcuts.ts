@@ -1,4 +1,5 @@
 // Global keyboard shortcuts. Plain keys are ignored while the user types or when the focused widget handles them.
+
 import { useEffect } from 'react';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { Actions } from '../../actions/actions';
@@ -6,8 +7,9 @@ import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
 import { leavePresentation, lessonShortcutHandler } from '../../features/lessons/lesson-shortcuts';
+import { isLessonFinished } from '../../session/active-lesson';
+import { shownLesson } from '../../session/commands';
 import { focusClientForm } from '../../state/clients';
-import { isLessonFinished, shownLesson } from '../../state/lesson-player';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { leaveField, shouldSpaceActivate, trackFocus } from './focus';
 import { normalizedKey } from './pressed-key';

@@ -1,15 +1,16 @@
 // The card of the displayed lesson or exercise. Each layout decides where it goes and how tall it may grow.
+
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
-import { useIsExercise } from '../../state/exercise-state';
-import { useShownLesson } from '../../state/lesson-player';
+import { shownExerciseOf, shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 
 const LessonCard = prefetchedComponent(async () => (await import('../../features/lessons/lesson-card')).LessonCard);
 const ExerciseCard = lazyComponent(async () => (await import('../../features/exercises/exercise-card')).ExerciseCard);
 
 export function CourseCard({ className }: { readonly className: string }) {
-  const lesson = useShownLesson();
-  const isExercise = useIsExercise();
-  if (lesson === undefined && !isExercise) return null;
+  const lesson = useSession(shownLessonOf);
+  const exercise = useSession(shownExerciseOf);
+  if (lesson === undefined && exercise === undefined) return null;
   return (
     <div className={`@container flex shrink-0 flex-col bg-panel ${className}`}>
       {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} />}

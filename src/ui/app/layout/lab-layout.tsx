@@ -1,17 +1,18 @@
 // The laboratory: one side column, the stage and the player. A phone shows the column or the stage, one at a time.
+
 import { useState } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useViewSelector } from '../../context/lab-context';
-import { useIsFirstScreen } from '../../context/use-first-screen';
 import { QuickForm } from '../../features/client-panel/request-form';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
 import { WelcomeCard } from '../../features/help/welcome-card';
 import { HistoryBanner } from '../../features/playback/history-banner';
 import { Player } from '../../features/playback/player';
 import { SideColumn } from '../../features/side-column/side-column';
-import { useShownExercise } from '../../state/exercise-state';
+import { shownExerciseOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { useBreakpoint } from '../../state/use-screen';
 import { RingDiagram } from '../../views/ring/ring-diagram';
 import { CourseCard } from './course-card';
 import { ResizablePanel } from './resizable-panel';
@@ -26,9 +27,8 @@ const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ?
 
 export function LabLayout() {
   const storageKey = useSizesKey();
-  const isRing = useUiStore((ui) => ui.stage === 'ring');
-  const isTraffic = useUiStore((ui) => ui.stage === 'traffic'); // its time axis needs the width
-  const hasTwoViews = useBreakpoint('double') && !isRing && !isTraffic;
+  const hasTwoViews = useShows('second-ring');
+  const hasSmallRing = useShows('small-ring');
   return (
     // A new `key` remounts the panels, so that they read the sizes saved for that layout.
     <div key={storageKey} className="flex h-full">
@@ -42,7 +42,7 @@ export function LabLayout() {
       >
         <SideColumn>
           <HistoryBanner />
-          {!isRing && !hasTwoViews && <SmallRing />}
+          {hasSmallRing && <SmallRing />}
         </SideColumn>
       </ResizablePanel>
       <div className="flex min-w-[360px] flex-1 flex-col">
@@ -63,16 +63,16 @@ export function LabLayout() {
 
 export function PhoneLayout() {
   const isStage = useUiStore((ui) => ui.phoneTab === 'ring');
-  const isTraffic = useUiStore((ui) => ui.stage === 'traffic');
-  const hasSelection = useUiStore((ui) => ui.selectedRequest !== undefined); // its card needs the ring's room
+  const hasSmallRing = useShows('small-ring');
+  const hasQuickForm = useShows('quick-form');
   const live = useViewSelector((shown) => shown.live);
-  const isFirstScreen = useIsFirstScreen();
+  const hasWelcome = useShows('welcome');
   return (
     <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
       <CourseCard className="max-h-[35%] border-b border-line" />
-      {isStage && isFirstScreen && <WelcomeCard compact />}
+      {isStage && hasWelcome && <WelcomeCard compact />}
       <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
-      {isStage && isTraffic && !hasSelection && (
+      {hasSmallRing && (
         <section
           aria-label="Ring"
           className="h-[min(12rem,21vh)] shrink-0 border-t border-line [container-type:size] low:hidden"
@@ -80,7 +80,7 @@ export function PhoneLayout() {
           <RingDiagram compact />
         </section>
       )}
-      {live ? isStage && !isTraffic && <QuickForm /> : <HistoryBanner />}
+      {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
       <PlayerWithLanes />
     </div>
   );
@@ -103,7 +103,7 @@ export function SmallRing() {
 /** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
 export function PlayerWithLanes() {
   const storageKey = useSizesKey();
-  const exercise = useShownExercise()?.task.exercise;
+  const exercise = useSession(shownExerciseOf)?.task.exercise;
   const remembered = useUiStore((ui) => ui.showsLanes);
   const [inExercise, setInExercise] = useState<boolean>();
   const isOpen =

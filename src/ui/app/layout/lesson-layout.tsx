@@ -1,5 +1,6 @@
 // Layout of a lesson step at any screen size: the text, the diagram and the panels that the step asks for. The text is
 // beside the diagram in a wide window and above it otherwise.
+
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { ClientTabs } from '../../features/client-panel/client-tabs';
@@ -12,7 +13,7 @@ import { EventsTab } from '../../features/side-column/events-tab';
 import { SelectionCards } from '../../features/side-column/side-column';
 import { SelectedRequest } from '../../features/story/request-line';
 import { StoryList } from '../../features/story/story-list';
-import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../state/lesson-player';
+import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../session/active-lesson';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { parseStage, useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';

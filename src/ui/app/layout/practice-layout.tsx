@@ -1,25 +1,27 @@
 // Layout of an exercise or a finished lesson on a desktop or tablet. The task heads the side column, or on a tablet the
 // page. The client and the story start hidden if the task does not need them.
+
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
 import { SideBySide } from '../../features/branching/side-by-side';
 import { HistoryBanner } from '../../features/playback/history-banner';
 import { PlainPlayer } from '../../features/playback/player';
 import { SideColumn } from '../../features/side-column/side-column';
-import { useShownExercise } from '../../state/exercise-state';
+import { shownExerciseOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useScreen, useShows } from '../../session/use-screen';
 import { comparedRunIds, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
-import { useBreakpoint } from '../../state/use-screen';
 import { CourseCard } from './course-card';
 import { PlayerWithLanes, SmallRing } from './lab-layout';
 import { StagePanel } from './stage-panel';
 
 export function PracticeLayout() {
-  const exercise = useShownExercise()?.task.exercise;
+  const exercise = useSession(shownExerciseOf)?.task.exercise;
   const compared = useRuns((runs) => comparedRunIds(runs).length);
-  const hasColumn = useBreakpoint('desk') && compared < 3;
+  const hasColumn = useScreen(({ size }) => size === 'desk') && compared < 3;
   const [hasSide, setSide] = useState(exercise?.show?.panels?.includes('client') ?? true);
-  const isRing = useUiStore((ui) => ui.stage === 'ring');
+  const hasSmallRing = useShows('small-ring');
   // Shortcuts and menus ask for the side column as they do on a phone.
   const isSideWanted = useUiStore((ui) => ui.phoneTab !== 'ring');
   useEffect(() => {
@@ -44,7 +46,7 @@ export function PracticeLayout() {
           </div>
         )}
         {hasColumn && hasSide && <div className="min-h-72 flex-1 basis-0 border-t border-line">{side}</div>}
-        {hasColumn && !isRing && compared === 0 && <SmallRing />}
+        {hasSmallRing && <SmallRing />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <div className="flex min-w-0 flex-1 flex-col">

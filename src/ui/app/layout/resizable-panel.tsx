@@ -1,8 +1,9 @@
 // A panel resizable by dragging or by keyboard. Its size is saved in px, so it does not depend on the window size.
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
 import { readStored, writeStored } from '../../browser/local-storage';
-import { useIsFirstScreen } from '../../context/use-first-screen';
+import { useShows } from '../../session/use-screen';
 
 const sizesSchema = z.record(z.string(), z.number().positive());
 
@@ -73,7 +74,7 @@ export function ResizablePanel({
   };
 
   // Resize handles are among the secondary controls that a first visit leaves out.
-  const isFixed = useIsFirstScreen();
+  const isFixed = !useShows('secondary-controls');
   const border = isFixed ? (
     <div className={`shrink-0 bg-line ${isHorizontal ? 'h-px' : 'w-px'}`} />
   ) : (

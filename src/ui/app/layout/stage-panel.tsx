@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
+import { useScreen } from '../../session/use-screen';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
-import { useScreen } from '../../state/use-screen';
 import { StageView } from '../../views/stage-view';
 
 const UntracedLoadNotice = prefetchedComponent(
@@ -24,7 +24,7 @@ const OwnershipCard = prefetchedComponent(
 /** If `only` is set, the stage always shows that view. */
 export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = useUiStore((ui) => only ?? ui.stage);
-  const isPhone = useScreen() === 'phone'; // its header has the guarantees
+  const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
   const isRing = stage === 'ring';
   return (
     <StageSection stage={stage}>

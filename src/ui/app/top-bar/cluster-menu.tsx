@@ -8,10 +8,10 @@ import { Menu } from '../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useScreen } from '../../session/use-screen';
 import { useLastFault } from '../../state/fault-history';
 import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { type Dialog, useUiStore } from '../../state/ui-store';
-import { useScreen } from '../../state/use-screen';
 import { AppearanceItems } from './appearance-menu';
 
 export function ClusterMenu({ compact = false }: { readonly compact?: boolean }) {
@@ -19,7 +19,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const { loadSamples, healAll, undoLastFault, branchHere } = useActions();
   const choose = useUiStore((ui) => ui.choose);
   const canAct = useCanAct();
-  const isDesk = useScreen() === 'desk';
+  const isDesk = useScreen(({ size }) => size === 'desk');
   const lastFault = useLastFault(lab);
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = (

@@ -7,13 +7,14 @@ import { Logo } from '../../components/logo';
 import { ChapterProgress, chapterOf } from '../../features/lessons/chapter-progress';
 import { LabClock } from '../../features/playback/lab-clock';
 import { SettingsChip } from '../../features/settings/settings-chip';
-import { useShownLesson } from '../../state/lesson-player';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog } from '../../state/ui-store';
 import { AppearanceMenu } from './appearance-menu';
 
 export function LessonBar({ isCompared }: { readonly isCompared: boolean }) {
-  const lesson = useShownLesson();
+  const lesson = useSession(shownLessonOf);
   const chapter = lesson && chapterOf(lesson);
   return (
     <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1 max-sm:gap-x-2 max-sm:px-3">

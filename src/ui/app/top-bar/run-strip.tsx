@@ -6,12 +6,14 @@ import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
-import { useIsExercise } from '../../state/exercise-state';
-import { returnToLesson } from '../../state/lesson-experiment';
-import { type ActiveLesson, LESSON_RERUN, leaveLesson, useLessonPlayer } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../session/active-lesson';
+import { leaveLesson, returnToLesson } from '../../session/commands';
+import { experimentRunOf, lessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { closeRun, comparedRunIds, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
+import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
 
@@ -20,17 +22,16 @@ const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
 
 export function RunStrip() {
   const shown = useRuns(shownRun);
-  const lesson = useLessonPlayer(({ active }) => active);
-  const experimentRun = useLessonPlayer((player) => player.experimentRun);
+  const lesson = useSession(lessonOf);
+  const experimentRun = useSession(experimentRunOf);
   const isLesson = shown !== undefined && shown.id === lesson?.run;
   const isTrial = shown !== undefined && shown.id === experimentRun;
-  const isOpening = useRuns((runs) => runs.opening !== undefined && runs.opening.name !== LESSON_RERUN);
-  const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
-  const isExercise = useIsExercise();
+  const isOpening = useShows('replay-progress');
+  const hasTitle = useShows('run-title');
   return (
     <>
       {lesson !== undefined && !isLesson && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
-      {shown !== undefined && !isLesson && !isTrial && (compares || !isExercise) && <ShownRunStrip run={shown} />}
+      {shown !== undefined && hasTitle && <ShownRunStrip run={shown} />}
       {isOpening && (
         <section aria-label="Opening a run" className={STRIP_CLASS}>
           <ReplayProgress />

@@ -8,13 +8,12 @@ import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
-import { useIsFirstScreen } from '../../context/use-first-screen';
 import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/settings/settings-chip';
-import { useAllows, useAreSettingsHidden, useShownExercise } from '../../state/exercise-state';
+import type { ScreenSize } from '../../session/screen';
+import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
-import { openDialog, parseStage, STAGE_NAMES, STAGES, type Stage, showTab, useUiStore } from '../../state/ui-store';
-import type { Screen } from '../../state/use-screen';
+import { openDialog, parseStage, STAGE_NAMES, type Stage, showTab, useUiStore } from '../../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 import { ClusterMenu } from './cluster-menu';
 
@@ -23,20 +22,18 @@ const QuorumSteppers = prefetchedComponent(
 );
 
 /** Without `hasViews`, the page shows only rings, so there are no tabs. */
-export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly hasViews: boolean }) {
-  const isFirstScreen = useIsFirstScreen();
+export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; readonly hasViews: boolean }) {
+  const isSimplified = !useShows('secondary-controls');
   const isPhone = screen === 'phone';
   const isDesk = screen === 'desk';
-  // A phone has room for the steppers or the guarantees. The steppers go with the full client form.
   const isPhoneStage = useUiStore((ui) => ui.phoneTab === 'ring') && isPhone;
-  const isAllowed = useAllows('quorum');
-  const hasSteppers = !useAreSettingsHidden() && isAllowed && !isFirstScreen && !isPhoneStage;
+  const hasSteppers = useShows('quorum-steppers');
   return (
     <header
       className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}
     >
-      <h1 className={isPhone && !isFirstScreen ? 'sr-only' : ''}>
-        <Logo nameClass={isFirstScreen && !isDesk ? '' : '@max-[76rem]:sr-only'} />
+      <h1 className={isPhone && !isSimplified ? 'sr-only' : ''}>
+        <Logo nameClass={isSimplified && !isDesk ? '' : '@max-[76rem]:sr-only'} />
       </h1>
       {/* A fixed width keeps the tabs in place when the steppers appear. */}
       <div className={`flex min-h-11 min-w-0 items-center gap-1 ${isDesk ? 'w-[min(27rem,32%)]' : 'flex-1'}`}>
@@ -52,7 +49,7 @@ export function TopBar({ screen, hasViews }: { readonly screen: Screen; readonly
         {hasViews && <ViewTabs hasStory={isPhone} />}
       </div>
       <ClusterMenu compact={isPhone} />
-      {isDesk && !isFirstScreen && (
+      {isDesk && !isSimplified && (
         <>
           <Button onClick={() => navigate(COURSE_ROUTE)}>Lessons</Button>
           <Button className="@max-[72rem]:hidden" onClick={() => openDialog('share')}>
@@ -75,8 +72,7 @@ const PHONE_VIEWS_BEFORE_MENU = 4;
 /** `hasStory` adds a tab for the side column, which a phone shows in place of the stage. */
 function ViewTabs({ hasStory }: { readonly hasStory: boolean }) {
   const shown = useUiStore((ui) => (hasStory && ui.phoneTab !== 'ring' ? 'story' : ui.stage));
-  const exercise = useShownExercise()?.task.exercise;
-  const needed = exercise?.needs && ['ring', 'messages', shown, exercise.show?.stage, ...exercise.needs];
+  const stages = useScreen((screen) => screen.stages);
   const { choose } = useUiStore.getState();
   const show = (name: string) => {
     const stage = parseStage(name);
@@ -84,7 +80,6 @@ function ViewTabs({ hasStory }: { readonly hasStory: boolean }) {
     else if (name === 'story') choose({ phoneTab: 'client' });
   };
 
-  const stages = STAGES.filter((stage) => needed?.includes(stage) ?? true);
   const folded = hasStory && stages.length > MAX_PHONE_VIEWS ? stages.slice(PHONE_VIEWS_BEFORE_MENU) : [];
   return (
     <ToggleGroup.Root

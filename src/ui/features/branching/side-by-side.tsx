@@ -1,11 +1,13 @@
 // Shows two or three runs side by side, with a shared playhead and links to where they diverge.
+
 import { useShallow } from 'zustand/react/shallow';
 import { describeEvent } from '../../../trace/text/describe-event';
 import { Button } from '../../components/button';
 import { LabProvider, useLab, useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { summarizeSettings } from '../../format/settings-summary';
-import { useShownLesson } from '../../state/lesson-player';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import { firstDifferingResponseAt, firstTraceDifference } from '../../state/run-differences';
 import { comparedRunIds, labOf, runName, showRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
@@ -18,7 +20,7 @@ export function SideBySide() {
   const leader = useLab();
   const ids = useRuns(useShallow(comparedRunIds));
   const [first = ''] = ids;
-  const isLesson = useShownLesson() !== undefined; // lessons hide the timeline in short windows
+  const isLesson = useSession(shownLessonOf) !== undefined; // lessons hide the timeline in short windows
   return (
     <div className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <HistoryBanner />

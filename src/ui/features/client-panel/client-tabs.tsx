@@ -6,17 +6,16 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { IconButton } from '../../components/icon-button';
-import { useIsFirstScreen } from '../../context/use-first-screen';
+import { useShows } from '../../session/use-screen';
 import { MAX_CLIENTS } from '../../state/client-form';
 import { activateClient, addClient, removeClient, renameClient } from '../../state/clients';
-import { useShowsPart } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
 
 export function ClientTabs({ children }: { readonly children: ReactNode }) {
   const clients = useUiStore((ui) => ui.clients);
   const client = useUiStore((ui) => ui.client);
-  const isFirstScreen = useIsFirstScreen();
-  const [hasForm, hasOthers, hasOptions] = [useShowsPart('requests'), useShowsPart('context'), useShowsPart('extras')];
+  const isSimplified = !useShows('secondary-controls');
+  const [hasForm, hasOthers, hasOptions] = [useShows('requests'), useShows('context'), useShows('extras')];
   const showsOptions = useUiStore((ui) => ui.showsOptions) && hasOptions;
   const Chevron = showsOptions ? ChevronUp : ChevronDown;
   const [naming, setNaming] = useState<'new' | 'old'>();
@@ -56,11 +55,11 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
                 </Tabs.Trigger>
               ))}
             </Tabs.List>
-            {clients.length < MAX_CLIENTS && !isFirstScreen && hasOthers && (
+            {clients.length < MAX_CLIENTS && !isSimplified && hasOthers && (
               <IconButton icon={Plus} label="Add a client" small onClick={addAndNameClient} />
             )}
             <span className="flex-1" />
-            {!isFirstScreen && hasOptions && (
+            {!isSimplified && hasOptions && (
               <Button
                 look="quiet"
                 size="small"

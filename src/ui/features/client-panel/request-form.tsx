@@ -14,9 +14,8 @@ import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
-import { useIsFirstScreen } from '../../context/use-first-screen';
+import { useShows } from '../../session/use-screen';
 import { KEY_INPUT_ID } from '../../state/clients';
-import { useShownExercise, useShowsPart } from '../../state/exercise-state';
 import { useUiStore } from '../../state/ui-store';
 import { partitionSides } from '../../views/ring/scene/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
@@ -36,8 +35,8 @@ const CausalContextLine = prefetchedComponent(async () => (await import('./causa
 export function RequestForm() {
   const client = useClient();
   const canAct = useCanAct();
-  const isFirstScreen = useIsFirstScreen();
-  const [hasDelete, hasContext] = [useShowsPart('delete'), useShowsPart('context')];
+  const isSimplified = !useShows('secondary-controls');
+  const [hasDelete, hasContext] = [useShows('delete'), useShows('context')];
   const { form, read } = client;
   const noKey = form.key === '';
   const submit = (event: FormEvent) => {
@@ -64,7 +63,7 @@ export function RequestForm() {
         <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.get()}>
           Get
         </Button>
-        {!isFirstScreen && (
+        {!isSimplified && (
           <>
             {hasDelete && (
               <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.remove()}>
@@ -77,7 +76,7 @@ export function RequestForm() {
           </>
         )}
       </div>
-      {!isFirstScreen && hasContext && <CausalContextLine client={client} />}
+      {!isSimplified && hasContext && <CausalContextLine client={client} />}
       <RequestOptions client={client} />
     </form>
   );
@@ -92,7 +91,7 @@ export function QuickForm() {
     event.preventDefault();
     if (canSend && read.ok) void client.put();
   };
-  if (!useShowsPart('requests')) return null;
+  if (!useShows('requests')) return null;
   const field = { autoComplete: 'off', spellCheck: false, className: 'h-8 min-w-0 flex-1' };
   return (
     <form
@@ -185,9 +184,9 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
 /** The value type, blind writes and quorums. While these options are closed, it lists those that are in use. */
 function RequestOptions({ client }: ClientProps) {
   const { form, read, edit } = client;
-  const hasOptions = useShowsPart('extras');
+  const hasOptions = useShows('extras');
   const isOpen = useUiStore((ui) => ui.showsOptions) && hasOptions;
-  const needsQuorum = useShownExercise()?.task.exercise.actions.includes('quorum') ?? false;
+  const needsQuorum = useShows('quorum-fields');
   const type = form.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === form.type)?.label}`;
   const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum ? '' : quorumOptionsText(form.quorum)}`;
   if (!isOpen && !needsQuorum && inUse === '') return null;

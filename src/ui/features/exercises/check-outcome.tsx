@@ -1,4 +1,5 @@
 // Shows whether an exercise's goal was met, why, and a link to the relevant point in the run.
+
 import { CircleCheck, CircleX } from 'lucide-react';
 import type { GoalResult } from '../../../course/exercises/exercise';
 import { buildAttemptRun, type StudentWork } from '../../../course/grading/attempt';
@@ -8,7 +9,7 @@ import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
-import type { Check, OpenExercise } from '../../state/exercise-state';
+import type { Check, OpenExercise } from '../../session/open-exercise';
 import { useUiStore } from '../../state/ui-store';
 import { captureStudentWork } from './check-work';
 import { HandInOrReturnLink } from './submission-form';

@@ -1,13 +1,15 @@
 // Checks an exercise against the current trace. If the goal is met, replays the same commands on many seeds to rule out
 // luck.
+
 import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '../../../course/grading/attempt';
 import { isPassed } from '../../../course/grading/grading';
 import { gradeInWorker } from '../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { showError } from '../../browser/toast';
+import { activeExercise, changeExercise } from '../../session/commands';
+import type { Check, OpenExercise } from '../../session/open-exercise';
 import { markExerciseSolved } from '../../state/course-progress';
-import { type Check, changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
 import { labOf, waitUntilNoRunOpening } from '../../state/runs';
 import { saveSolution } from './saved-work';
 
@@ -20,9 +22,9 @@ let grading: AbortController | undefined;
 
 /** Checks whether the open exercise is solved. If a restart is in progress, waits for it and checks the new attempt. */
 export async function checkExercise(): Promise<void> {
-  const link = useExercise.getState().open?.task.link;
+  const link = activeExercise()?.task.link;
   await waitUntilNoRunOpening();
-  const { open } = useExercise.getState();
+  const open = activeExercise();
   const lab = open && labOf(open.run);
   if (open !== undefined && lab !== undefined && open.task.link === link)
     await checkAndGradeAttempt(lab, open).catch(showError);
@@ -31,7 +33,7 @@ export async function checkExercise(): Promise<void> {
 /** Reruns a check that is in the 'waiting' state whenever a request completes. */
 export function recheckAfterResponses(lab: ObservableLab, run: string): void {
   lab.on('events', (events) => {
-    const { open } = useExercise.getState();
+    const open = activeExercise();
     if (open?.run === run && open.check?.is === 'waiting' && events.some(({ kind }) => kind === 'RequestAnswered'))
       void checkAndGradeAttempt(lab, open).catch(showError);
   });

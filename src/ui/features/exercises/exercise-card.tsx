@@ -7,13 +7,17 @@ import { buildAttemptRun, buildSetupRun, countCommands } from '../../../course/g
 import { isPassed } from '../../../course/grading/grading';
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { navigate } from '../../browser/address';
-import { IS_EMBED, mayMoveFocus } from '../../browser/embedding';
+import { mayMoveFocus } from '../../browser/embedding';
 import { showError } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { countText } from '../../format/numbers';
-import { changeExercise, type OpenExercise, type Solution, useShownExercise } from '../../state/exercise-state';
+import { changeExercise } from '../../session/commands';
+import type { OpenExercise, Solution } from '../../session/open-exercise';
+import { shownExerciseOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
 import { assignmentRoute, COURSE_ROUTE } from '../../state/routes';
 import { closeRun, useRuns } from '../../state/runs';
 import { CheckOutcome } from './check-outcome';
@@ -22,7 +26,7 @@ import { restartExercise, saveWork } from './open-exercise';
 import { HandInOrReturnLink } from './submission-form';
 
 export function ExerciseCard() {
-  const open = useShownExercise();
+  const open = useSession(shownExerciseOf);
   return open === undefined ? null : <OpenExerciseCard open={open} />;
 }
 
@@ -72,6 +76,7 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
 }
 
 function CardHeader({ open }: OpenExerciseProps) {
+  const hasLinks = useShows('course-links');
   const { task, run, variant, choice, pendingChoice = choice } = open;
   const { title, par } = task.exercise;
   const lab = useLab();
@@ -91,7 +96,7 @@ function CardHeader({ open }: OpenExerciseProps) {
       <Button look="link" onClick={() => void restartExercise(open, pendingChoice, variant + 1).catch(showError)}>
         Restart
       </Button>
-      {!IS_EMBED && (
+      {hasLinks && (
         <Button look="link" onClick={leaveExercise}>
           Leave
         </Button>

@@ -1,15 +1,19 @@
 // Asks for the student's name and downloads the result file of an exercise or a coding exercise, then leads
 // back to the course.
+
 import type { FormEvent } from 'react';
+import { create } from 'zustand';
 import { pathAfterExercise } from '../../../course/content/lessons/exercise-path';
 import { saveJson } from '../../browser/download';
-import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { toFileName } from '../../format/file-name';
-import { useExercise } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { chapterRoute } from '../../state/routes';
 import { exerciseLinks } from '../lessons/exercise-links';
+
+/** Untrusted text, kept until the page closes. */
+const useStudentName = create<string>()(() => '');
 
 interface HandInFormProps {
   /** The exercise's name. */
@@ -19,7 +23,8 @@ interface HandInFormProps {
 }
 
 export function HandInForm({ name, textOf, note }: HandInFormProps) {
-  const student = useExercise((state) => state.student);
+  const hasLinks = useShows('course-links');
+  const student = useStudentName();
   const save = (event: FormEvent): void => {
     event.preventDefault();
     saveJson(textOf(student), `${toFileName(`${name} ${student}`, name)}.json`);
@@ -35,11 +40,11 @@ export function HandInForm({ name, textOf, note }: HandInFormProps) {
         title="Identifies your result to your teacher"
         value={student}
         maxLength={200}
-        onChange={(typed) => useExercise.setState({ student: typed })}
+        onChange={(typed) => useStudentName.setState(typed)}
         className="h-8 min-w-32 flex-1"
       />
       <Button type="submit">Save result</Button>
-      {!IS_EMBED && <PathLinks name={name} />}
+      {hasLinks && <PathLinks name={name} />}
     </form>
   );
 }

@@ -1,10 +1,13 @@
 // Starts an exercise in its own run, with the exercise's settings and only its allowed actions, and autosaves it.
+
 import { forbiddenReason } from '../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, type StartedTask, type StudentWork } from '../../../course/grading/attempt';
 import type { Task } from '../../../course/grading/task';
 import type { ObservableLab } from '../../../lab/api/lab-api';
+import { activeExercise, changeExercise } from '../../session/commands';
+import type { OpenExercise } from '../../session/open-exercise';
+import { dispatch } from '../../session/store';
 import { selectKeyAndFillForm } from '../../state/clients';
-import { changeExercise, type OpenExercise, useExercise } from '../../state/exercise-state';
 import { labOf, openRuns, showRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { applyAssignedHintPolicy } from '../assignments/hint-policy';
@@ -14,7 +17,7 @@ import { loadAttempt, loadSolution, saveAttempt } from './saved-work';
 /** Switches to the exercise if it is already open; otherwise replays the saved attempt. Settles like `openRun`. */
 export async function openExercise(linked: Task): Promise<boolean> {
   const task = applyAssignedHintPolicy(linked);
-  const { open } = useExercise.getState();
+  const open = activeExercise();
   const lab = open?.task.link === task.link ? labOf(open.run) : undefined;
   if (open === undefined || lab === undefined) return openAttempt(task, () => loadAttempt(task));
   showRun(open.run);
@@ -50,11 +53,10 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
     const { lab } = await replay(buildAttemptRun({ commands: [], until: setup.until, ...work }, setup.seed), {
       route: `#${task.link}`,
       refusalOf: (command) => forbiddenReason(task.exercise.actions, command),
-      onClose: () => useExercise.setState({ open: undefined }),
     });
     await lab.speed('auto');
     await lab.play();
-    const before = useExercise.getState().open; // may include a hint revealed during the restart
+    const before = activeExercise(); // may include a hint revealed during the restart
     const hints = Math.max(attempt?.hints ?? 0, before?.task.link === task.link ? before.hints : 0);
     const onShow = (run: string): void => {
       const open: OpenExercise = {
@@ -69,7 +71,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
         pendingChoice: undefined,
         isNew: true,
       };
-      useExercise.setState({ open });
+      dispatch({ kind: 'ExerciseOpened', exercise: open });
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
       if (task.personal?.key !== undefined) selectKeyAndFillForm(task.personal.key);
       // If no attempt was loaded, do not save yet: that could overwrite a stored attempt that failed to parse.
@@ -85,7 +87,7 @@ function openAttempt(task: Task, load: () => Promise<Attempt | undefined>): Prom
 function autosaveWork(lab: ObservableLab, run: string): void {
   let saved = lab.commandLog().length;
   const save = (): void => {
-    const { open } = useExercise.getState();
+    const open = activeExercise();
     const { length } = lab.commandLog();
     if (open?.run !== run || length === saved) return;
     saved = length;

@@ -7,7 +7,7 @@ import { parseResultFile, type Result, resultFileText } from '../../../course/gr
 import type { Task } from '../../../course/grading/task';
 import { currentHash, entryState, writeEntry } from '../../browser/address';
 import { toast } from '../../browser/toast';
-import type { Solution } from '../../state/exercise-state';
+import type { Solution } from '../../session/open-exercise';
 import {
   attemptSchema,
   readAttempt,

@@ -1,4 +1,5 @@
 // Turns the displayed run into a lesson. Steps come from the run and the user writes the text.
+
 import { useEffect, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { lessonFromRun } from '../../../course/lessons/lesson-from-run';
@@ -10,7 +11,7 @@ import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { Input, Labelled } from '../../components/fields';
 import { toFileName } from '../../format/file-name';
-import { startLesson } from '../../state/lesson-player';
+import { startLesson } from '../../session/start-lesson';
 import { useUiStore } from '../../state/ui-store';
 import { LinkField } from '../sharing/link-field';
 import { lessonLink } from '../sharing/run-names-and-links';

@@ -2,7 +2,8 @@
 
 import { useEffect } from 'react';
 import { Checkbox } from '../../components/fields';
-import { type ActiveLesson, continueLesson, setAutoplay } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../session/active-lesson';
+import { continueLesson, setAutoplay } from '../../session/commands';
 import { useUiStore } from '../../state/ui-store';
 
 /** How long the result of a step stays on screen. */

@@ -9,4 +9,4 @@ export const LESSON_SOURCES: ReadonlyMap<string, string> = new Map([
   ...BUILT_IN_LESSONS.map(({ name }, i) => [name, JSON.stringify(LESSONS[i])] as const),
 ]);
 
-export { readAttempts } from '../../state/lesson-work';
+export { readAttempts } from '../../session/lesson-work';

@@ -1,7 +1,8 @@
 // The learner's progress through the chapters of the core course.
+
 import { CHAPTERS, type Chapter } from '../../../course/content/lessons/chapters';
+import { type ActiveLesson, isBuiltInLesson } from '../../session/active-lesson';
 import { type Progress, useProgress } from '../../state/course-progress';
-import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
 
 /** Returns the chapter that the lesson is, if any. */
 export const chapterOf = (lesson: ActiveLesson): Chapter | undefined =>

@@ -3,28 +3,27 @@
 import { ChevronLeft, Presentation } from 'lucide-react';
 import { type ComponentProps, useState } from 'react';
 import { answerLetter } from '../../../course/lessons/lesson-text';
-import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { GlossaryText, LinkedText } from '../../components/glossary-text';
 import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
-import { currentAttempt } from '../../state/lesson-attempt';
-import { branchFromLesson } from '../../state/lesson-experiment';
+import { type ActiveLesson, hasOpenTask, isLessonFinished, mustAnswer } from '../../session/active-lesson';
 import {
-  type ActiveLesson,
+  branchFromLesson,
   continueLesson,
   goToPreviousStep,
-  hasOpenTask,
-  isLessonFinished,
   leaveToOrigin,
-  mustAnswer,
   replayStep,
   selectAnswer,
+  setPresenting,
   showSolution,
   toggleSlowPlayback,
-  useLessonPlayer,
-} from '../../state/lesson-player';
+} from '../../session/commands';
+import { currentAttempt } from '../../session/lesson-attempt';
+import { isPresentation } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
 import { DEMO_ROUTE, parseBackRoute } from '../../state/routes';
 import { openDialog } from '../../state/ui-store';
 import { useDraft } from '../lesson-editor/draft';
@@ -40,9 +39,11 @@ import { shownVerdict, TaskCard } from './task-card';
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
 
 export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
+  const hasObjective = useShows('lesson-objective');
   const { story, step } = lesson;
   const narration = story.steps[step];
-  const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const isPresenting = useSession(isPresentation);
   const isProblem = narration?.problem !== undefined;
   const chapter = chapterOf(lesson);
   const back = parseBackRoute(lesson.hash);
@@ -64,7 +65,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
         {isDraft && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
-        {!IS_EMBED && (
+        {hasLinks && (
           <TextButton onClick={isPresenting ? leavePresentation : leaveToOrigin}>
             {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
           </TextButton>
@@ -75,7 +76,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         chapter === undefined &&
         lesson.hash !== DEMO_ROUTE &&
         (back === undefined || back.to === 'assignment') &&
-        !IS_EMBED && <LessonObjective story={story} />}
+        hasObjective && <LessonObjective story={story} />}
       {/* The card's only live region. It outlasts the steps, because a region that is mounted with text is not announced. */}
       <div
         aria-live="polite"
@@ -138,7 +139,7 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
 }
 
 function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps, 'hintCount'>) {
-  const isPresenting = useLessonPlayer((player) => player.isPresenting);
+  const isPresenting = useSession(isPresentation);
   const { phase, isLoading } = lesson;
   const isOpen = phase !== 'playing' && hasOpenTask(lesson);
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';
@@ -204,10 +205,11 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
 const HELP_BUTTON = 'max-sm:px-1.5 max-sm:text-xs';
 
 function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps & { readonly onHint: () => void }) {
+  const canPresent = useShows('present-button');
   const { step, phase } = lesson;
   const { task, problem } = narration;
-  const isPresenting = useLessonPlayer((player) => player.isPresenting);
-  const slow = useLessonPlayer((player) => player.slow);
+  const isPresenting = useSession(isPresentation);
+  const slow = useSession((session) => session.isSlow);
   const { branchHere } = useActions();
   const isDemo = lesson.hash === DEMO_ROUTE;
   const hasLinks = !isDemo && !isPresenting && problem === undefined;
@@ -253,12 +255,12 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
         )}
         {(isDemo || (hasLinks && phase !== 'asking')) && <TextButton onClick={replayStep}>Replay</TextButton>}
         {hasLinks && (
-          <span className={IS_EMBED || (phase === 'playing' && task !== undefined) ? 'hidden' : 'max-lg:hidden'}>
+          <span className={!canPresent || (phase === 'playing' && task !== undefined) ? 'hidden' : 'max-lg:hidden'}>
             <IconButton
               icon={Presentation}
               tiny
               label="Present in large type (Esc ends it)"
-              onClick={() => useLessonPlayer.setState({ isPresenting: true })}
+              onClick={() => setPresenting(true)}
             />
           </span>
         )}

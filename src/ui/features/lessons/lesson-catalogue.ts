@@ -6,7 +6,8 @@ import { CHAPTER_NAMES } from '../../../course/content/lessons/chapter-names';
 import type { Lesson } from '../../../course/lessons/lesson';
 import { currentHash } from '../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
-import { type ActiveLesson, isBuiltInLesson, startLesson } from '../../state/lesson-player';
+import { type ActiveLesson, isBuiltInLesson } from '../../session/active-lesson';
+import { startLesson } from '../../session/start-lesson';
 import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../state/routes';
 
 /** Returns the lessons in course order. */

@@ -2,18 +2,13 @@
 
 import { ChevronLeft } from 'lucide-react';
 import { navigate } from '../../browser/address';
-import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
+import { type ActiveLesson, endsInLaboratory, isBuiltInLesson } from '../../session/active-lesson';
+import { goToPreviousStep, leaveToOrigin } from '../../session/commands';
+import { useShows } from '../../session/use-screen';
 import { readEnrolments } from '../../state/enrolments';
-import {
-  type ActiveLesson,
-  endsInLaboratory,
-  goToPreviousStep,
-  isBuiltInLesson,
-  leaveToOrigin,
-} from '../../state/lesson-player';
 import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute, parseBackRoute } from '../../state/routes';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
@@ -23,6 +18,7 @@ import { LessonFooter } from './lesson-footer';
 const LessonSummary = lazyComponent(async () => (await import('./lesson-summary')).LessonSummary);
 
 export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
   const { story } = lesson;
   const { takeaway, ...references } = story;
   const next = lessonAfter(lesson, useLessons() ?? []);
@@ -54,8 +50,8 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
             Continue
           </Button>
         )}
-        {!IS_EMBED && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
-        {next !== undefined && !IS_EMBED && (
+        {hasLinks && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
+        {next !== undefined && hasLinks && (
           <Button look="primary" title={next.title} onClick={() => navigate(lessonRoute(next.name))}>
             {lesson.hash === DEMO_ROUTE ? 'Start the course' : chapterOf(lesson) ? 'Next chapter' : 'Next lesson'}
           </Button>

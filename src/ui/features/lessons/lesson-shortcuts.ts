@@ -3,23 +3,18 @@
 import { answerLetter } from '../../../course/lessons/lesson-text';
 import { navigate } from '../../browser/address';
 import { reportUnlessCancelled } from '../../browser/chunk-retry';
-import {
-  type ActiveLesson,
-  continueLesson,
-  goToPreviousStep,
-  hasOpenTask,
-  isLessonFinished,
-  selectAnswer,
-  useLessonPlayer,
-} from '../../state/lesson-player';
+import { type ActiveLesson, hasOpenTask, isLessonFinished } from '../../session/active-lesson';
+import { continueLesson, goToPreviousStep, selectAnswer, setPresenting, shownLesson } from '../../session/commands';
+import { isPresentation } from '../../session/session';
+import { useSession } from '../../session/store';
 import { lessonRoute } from '../../state/routes';
-import { useRuns } from '../../state/runs';
 import { lessonAfter, loadLessons } from './lesson-catalogue';
 
 /** Returns the key's handler, or undefined if the lesson does not override the key. */
 export function lessonShortcutHandler(key: string): (() => void) | undefined {
-  const { active, isPresenting } = useLessonPlayer.getState();
-  if (active === undefined || active.run !== useRuns.getState().shown) return undefined;
+  const active = shownLesson();
+  const isPresenting = isPresentation(useSession.getState());
+  if (active === undefined) return undefined;
   // An answer key pressed too early or late must not branch the run or open a dialog in front of the class.
   const ignore = isPresenting && /^[a-e]$/i.test(key) ? () => undefined : undefined;
   if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return goToPreviousStep;
@@ -42,7 +37,7 @@ async function openNextLesson(active: ActiveLesson): Promise<void> {
 
 /** Exits presentation mode and returns whether it was active. */
 export function leavePresentation(): boolean {
-  const { isPresenting } = useLessonPlayer.getState();
-  useLessonPlayer.setState({ isPresenting: false });
+  const isPresenting = isPresentation(useSession.getState());
+  setPresenting(false);
   return isPresenting;
 }

@@ -5,13 +5,13 @@ import { lazyComponent } from '../../browser/lazy-component';
 import { useSize } from '../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../context/lab-context';
 import { summarizeSettings } from '../../format/settings-summary';
-import { currentAttempt } from '../../state/lesson-attempt';
-import { type ActiveLesson, visibleComparisonRuns } from '../../state/lesson-player';
+import { type ActiveLesson, visibleComparisonRuns } from '../../session/active-lesson';
+import { currentAttempt } from '../../session/lesson-attempt';
+import { MainDiagram } from '../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../state/runs';
 import { parseStage } from '../../state/ui-store';
 import { LabelScale } from '../../views/common/use-theme';
-import { HiddenParts } from '../../views/common/view-frame';
 import { StageView } from '../../views/stage-view';
 import { DiskShares } from './disk-shares';
 import { MovedKeys } from './moved-keys';
@@ -30,8 +30,6 @@ interface LessonStageProps {
   readonly scene: Scene;
   readonly isNarrow: boolean;
 }
-
-const NO_PARTS: readonly string[] = [];
 
 export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const { run, phase } = lesson;
@@ -84,7 +82,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
             {scene.panels.includes('transfers') && <MovedKeys />}
             {scene.panels.includes('clocks') && <ReplicaClocks />}
             <div className="flex min-h-0 flex-1 flex-col [container-type:size]">
-              <HiddenParts value={scene.hide ?? NO_PARTS}>
+              <MainDiagram value>
                 {stage === 'history' && (
                   <RequestHistory
                     limit={isNarrow ? ([5, 2][beside.length] ?? 1) : 6}
@@ -101,7 +99,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                     <StageView stage={view} />
                   </LabelScale>
                 )}
-              </HiddenParts>
+              </MainDiagram>
             </div>
             {hasHistory && stage !== 'history' && (
               <div className="shrink-0">

@@ -1,22 +1,24 @@
 // The end of a lesson that stays on its last picture: the takeaway, a review question and links to further work.
-import { IS_EMBED } from '../../browser/embedding';
+
 import { Button } from '../../components/button';
 import { useActions } from '../../context/lab-context';
-import { branchFromLesson } from '../../state/lesson-experiment';
-import { type ActiveLesson, isBuiltInLesson } from '../../state/lesson-player';
+import { type ActiveLesson, isBuiltInLesson } from '../../session/active-lesson';
+import { branchFromLesson } from '../../session/commands';
+import { useShows } from '../../session/use-screen';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { exerciseLinks } from './exercise-links';
 import { Review } from './review';
 
 export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
   const { takeaway, ...story } = lesson.story;
   const { branchHere } = useActions();
-  const exercises = IS_EMBED ? [] : exerciseLinks(chapterOf(lesson)?.exercises ?? []).slice(0, 3);
+  const exercises = hasLinks ? exerciseLinks(chapterOf(lesson)?.exercises ?? []).slice(0, 3) : [];
   return (
     <div>
       <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
-      {isBuiltInLesson(lesson) && !IS_EMBED && <Review except={story.name} />}
+      {isBuiltInLesson(lesson) && hasLinks && <Review except={story.name} />}
       <div className="mt-3 flex flex-col items-start gap-1.5 text-ink-2">
         {exercises.map(({ href, title }) => (
           <a key={href} href={href} className="underline decoration-line-strong underline-offset-2 hover:text-ink">

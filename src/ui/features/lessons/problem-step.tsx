@@ -1,19 +1,15 @@
 // A lesson step that poses a generated problem. A wrong answer is explained, and the next try has new numbers.
+
 import { type ReactNode, useMemo } from 'react';
 import { lessonProblem } from '../../../course/lessons/lesson-problem';
 import type { LessonProblem } from '../../../course/lessons/lesson-schema';
 import { getProblemKind } from '../../../course/problems/kinds/index';
 import { answerKey, markAnswers } from '../../../course/problems/marking';
-import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
-import { currentAttempt } from '../../state/lesson-attempt';
-import {
-  type ActiveLesson,
-  completeTask,
-  continueLesson,
-  isBuiltInLesson,
-  setAttempt,
-} from '../../state/lesson-player';
+import { type ActiveLesson, isBuiltInLesson } from '../../session/active-lesson';
+import { completeTask, continueLesson, setAttempt } from '../../session/commands';
+import { currentAttempt } from '../../session/lesson-attempt';
+import { useShows } from '../../session/use-screen';
 import { ProblemBody } from '../problems/problem-sheet';
 
 interface ProblemStepProps {
@@ -24,6 +20,7 @@ interface ProblemStepProps {
 }
 
 export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
+  const hasLinks = useShows('course-links');
   const attempt = currentAttempt(lesson);
   const { round = 0, typed = [], isChecked = false } = attempt.sheet ?? {};
   const problem = useMemo(() => lessonProblem(posed, round), [posed, round]);
@@ -43,7 +40,7 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
         kind={getProblemKind(posed.kind)}
         {...{ problem, typed, isChecked }}
         heading={<p className="text-sm font-semibold text-accent">Your turn</p>}
-        watch={isBuiltInLesson(lesson) && !IS_EMBED ? 'plain' : 'none'}
+        watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
         onType={(changed) => setAttempt({ ...attempt, sheet: { round, typed: changed, isChecked: false } })}
         onCheck={(score) =>
           (score === 1 ? completeTask : setAttempt)({ ...attempt, sheet: { round, typed, isChecked: true } })

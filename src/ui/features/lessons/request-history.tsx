@@ -8,7 +8,9 @@ import { useView } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
 import { quorumName, type Verdict, verdictOf } from '../../selectors/request-summary';
-import { currentScene, useShownLesson } from '../../state/lesson-player';
+import { currentScene } from '../../session/active-lesson';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import { useUiStore } from '../../state/ui-store';
 import { TONE_CLASSES } from '../request-details/tone-classes';
 
@@ -39,7 +41,7 @@ interface RequestHistoryProps {
 export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryProps) {
   const { view } = useView();
   const selected = useUiStore((ui) => ui.selectedRequest);
-  const lesson = useShownLesson();
+  const lesson = useSession(shownLessonOf);
   const step = lesson?.story.steps[lesson.step] ?? lesson?.story.steps.at(-1);
   const from = step?.task?.playFrom ?? step?.from ?? 0;
   const { highlight = [], hide = [] } = lesson ? currentScene(lesson) : {};

@@ -1,13 +1,13 @@
 // Draws each node as a box that holds its keys. A key slides to its new node when the owner changes.
+
 import { group } from 'd3';
-import { useContext } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { keyLocations } from '../../../course/lessons/key-locations';
 import { useSize } from '../../browser/use-size';
 import { useLab, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
+import { useHiddenParts } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { HiddenParts } from '../../views/common/view-frame';
 
 /** Further keys are counted but not drawn. */
 const MAX_KEYS = 40;
@@ -19,7 +19,7 @@ export function StoredKeys() {
   const { config } = useLab();
   const { view } = useView();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  const hidden = useContext(HiddenParts) ?? [];
+  const hidden = useHiddenParts();
   const showsHashes = !hidden.includes('hash');
   const [frame, size] = useSize<HTMLDivElement>();
   const nodes = [...view.nodes.values()].slice(0, MAX_NODES);

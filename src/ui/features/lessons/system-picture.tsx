@@ -1,11 +1,12 @@
 // The whole system in one picture: a client, the ring, and the coordinator opened to show its parts. The parts that
 // the selected request has passed are lit, and each links to the chapters that teach it.
+
 import type { NodeId } from '../../../base/ids';
 import { NODE_PARTS, type NodePart, requestPath, type Topics } from '../../../course/design/request-path';
 import type { RequestView } from '../../../trace/views/views';
-import { IS_EMBED } from '../../browser/embedding';
 import { useSize } from '../../browser/use-size';
 import { useLab, useView } from '../../context/lab-context';
+import { useShows } from '../../session/use-screen';
 import { chapterRoute } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
 import { SystemRing } from './system-ring';
@@ -106,11 +107,12 @@ function Part({ name, path, isLayer }: PartProps) {
 
 /** In a small picture, the whole parent element links to the first chapter. `isBrief` then omits the topic. */
 function ChapterLinks({ topics, isBrief }: { readonly topics: Topics; readonly isBrief: boolean }) {
+  const hasLinks = useShows('course-links');
   return Object.entries(topics).map(([chapter, topic], i) => (
     <a
       key={chapter}
       href={chapterRoute(Number(chapter))}
-      target={IS_EMBED ? '_blank' : undefined}
+      target={hasLinks ? undefined : '_blank'}
       className={`content-center underline decoration-line-strong underline-offset-2 hover:text-ink in-data-roomy:min-h-6 ${i > 0 ? 'not-in-data-roomy:hidden' : 'not-in-data-roomy:after:absolute not-in-data-roomy:after:inset-0'}`}
     >
       <span className={isBrief ? 'not-in-data-roomy:sr-only' : ''}>{topic}, </span>ch.&nbsp;{chapter}

@@ -7,7 +7,7 @@ import type { ControlValue, Move } from '../../../course/lessons/task-schema';
 import type { ClusterView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useView } from '../../context/lab-context';
-import { makeMove } from '../../state/lesson-attempt';
+import { makeMove } from '../../session/lesson-attempt';
 import { isLocked, isTapControl } from './task-controls';
 
 interface Box {

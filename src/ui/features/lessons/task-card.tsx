@@ -1,9 +1,10 @@
 // The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
+
 import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../course/lessons/narrate-task';
-import { currentAttempt } from '../../state/lesson-attempt';
-import type { ActiveLesson } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../session/active-lesson';
+import { currentAttempt } from '../../session/lesson-attempt';
 
 interface TaskCardProps {
   readonly lesson: ActiveLesson;

@@ -1,12 +1,13 @@
 // The controls of a lesson's task, below its diagram. Nodes and links are tapped on the diagram itself.
+
 import { Loader, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../course/lessons/task-schema';
 import { Button } from '../../components/button';
 import { Input, Select } from '../../components/fields';
-import { currentAttempt, makeMove, startOver } from '../../state/lesson-attempt';
-import type { ActiveLesson } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../session/active-lesson';
+import { currentAttempt, makeMove, startOver } from '../../session/lesson-attempt';
 
 const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11';
 const ROW = 'flex flex-wrap items-center justify-center gap-2';

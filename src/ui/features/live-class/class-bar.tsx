@@ -13,7 +13,10 @@ import { currentNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { countText } from '../../format/numbers';
 import { summarizeKey } from '../../selectors/key-summary';
-import { type ActiveLesson, replayStep, useShownLesson } from '../../state/lesson-player';
+import type { ActiveLesson } from '../../session/active-lesson';
+import { replayStep } from '../../session/commands';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import { COURSE_ROUTE } from '../../state/routes';
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
@@ -25,7 +28,7 @@ import { freezeAndDrain, openCart } from './shared-cluster';
 
 export function ClassBar() {
   const { live, dialog } = useClass();
-  const lesson = useShownLesson();
+  const lesson = useSession(shownLessonOf);
   if (live === undefined) return null;
   const { teacher } = live;
   const { room, state, status, problem, students } = teacher;

@@ -3,7 +3,7 @@
 import { RequestQueue } from '../../../classroom/client/request-queue';
 import { TeacherClient } from '../../../classroom/client/teacher-client';
 import { currentUrl } from '../../browser/address';
-import { shownLesson } from '../../state/lesson-player';
+import { shownLesson } from '../../session/commands';
 import { useTeaching } from '../../state/teaching';
 import { type LiveClass, showClassDialog, showErrorOnFailure, useClass } from './class-store';
 import { buildLessonActivity } from './lesson-activity';

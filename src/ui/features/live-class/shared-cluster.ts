@@ -10,7 +10,7 @@ import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { replaceHash } from '../../browser/address';
 import { currentNodes } from '../../context/nodes';
 import { isResponsive } from '../../selectors/node-conditions';
-import { leaveLesson } from '../../state/lesson-player';
+import { leaveLesson } from '../../session/commands';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { partitionSides } from '../../views/ring/scene/partition-sides';

@@ -6,16 +6,14 @@ import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useActions, useLab, useStatus, useView, useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
-import { useShownLesson } from '../../state/lesson-player';
+import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
-import { useStoryStore } from '../../state/story-store';
 
 export function HistoryBanner() {
-  const lesson = useShownLesson();
+  const isShown = useShows('history-banner');
   const live = useViewSelector((shown) => shown.live);
   const isRerun = useIsPlayingRerun(); // the run strip describes it
-  const isWatching = useStoryStore((story) => story.watched !== undefined); // its own bar leads back
-  return live || lesson !== undefined || isRerun || isWatching ? null : <HistoryBannerContent />;
+  return live || isRerun || !isShown ? null : <HistoryBannerContent />;
 }
 
 function HistoryBannerContent() {

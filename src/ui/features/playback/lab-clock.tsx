@@ -1,14 +1,15 @@
 // Shows the displayed lab time, highlighted while viewing history.
+
 import { History } from 'lucide-react';
 import { useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
-import { useShownLesson } from '../../state/lesson-player';
+import { useShows } from '../../session/use-screen';
 
 export function LabClock({ compact }: { readonly compact: boolean }) {
   const view = useView();
-  const lesson = useShownLesson();
+  const hasLabel = useShows('history-label');
   const { at } = view;
-  const live = view.live || lesson !== undefined; // a lesson step is not labelled as history
+  const live = view.live || !hasLabel;
   return (
     <span
       className={`flex items-center ${compact ? 'gap-0.5' : 'gap-[1ch]'} font-mono text-xs whitespace-nowrap ${live ? 'text-ink-2' : 'text-warn'}`}

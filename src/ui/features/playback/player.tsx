@@ -1,11 +1,12 @@
 // The player below the stage: playback buttons, the caption, a scrubber, and the timeline's lanes on request.
+
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
+import { useScreen } from '../../session/use-screen';
 import { useRuns } from '../../state/runs';
 import { useStoryStore } from '../../state/story-store';
-import { useScreen } from '../../state/use-screen';
 import { LabClock } from './lab-clock';
 import { PlaybackControls } from './playback-controls';
 import { SpeedControl } from './speed-control';
@@ -19,7 +20,7 @@ interface PlayerProps {
 }
 
 export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
-  const isPhone = useScreen() === 'phone';
+  const isPhone = useScreen(({ size }) => size === 'phone');
   const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
   const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
   const timeRow = (

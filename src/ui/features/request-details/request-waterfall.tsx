@@ -1,11 +1,12 @@
 // The sequence diagram of one request up to the playhead, spaced by time, with its disk accesses.
-import { useContext, useMemo } from 'react';
+
+import { useMemo } from 'react';
 import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useLab, useView, useViewSource } from '../../context/lab-context';
+import { useHiddenParts } from '../../session/use-screen';
 import { shownIndexOf } from '../../views/common/shown-index';
 import { useTheme } from '../../views/common/use-theme';
-import { HiddenParts } from '../../views/common/view-frame';
 import { SequenceDiagram } from '../../views/messages/sequence-diagram';
 import { requestSequence } from '../../views/messages/sequence-scope';
 import { useStoryEvents } from '../../views/messages/use-story-events';
@@ -20,7 +21,7 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
   const source = useViewSource();
   const end = trace.indexAfter((request.closedAt ?? Number.POSITIVE_INFINITY) + READ_REPAIR_MARGIN_US);
   const events = useStoryEvents(Math.min(shownIndexOf(trace, useView()), end), request.key);
-  const omitsLate = useContext(HiddenParts)?.includes('late');
+  const omitsLate = useHiddenParts().includes('late');
   const sequence = useMemo(
     () => requestSequence(events, source.snapshot().view, request, omitsLate),
     [events, source, request, omitsLate],

@@ -1,9 +1,10 @@
 // Collapsible form section for per-request quorum levels. Its heading shows the chosen levels even when collapsed.
+
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { quorumOptionsText } from '../../../trace/text/shared-text';
 import { lazyComponent } from '../../browser/lazy-component';
-import { useAllows } from '../../state/exercise-state';
+import { useAllows } from '../../session/use-screen';
 import type { LevelFieldsProps } from './level-fields';
 
 const QuorumLevelFields = lazyComponent(async () => (await import('./level-fields')).QuorumLevelFields);

@@ -2,10 +2,9 @@
 
 import { useLab } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
-import { useIsFirstScreen } from '../../context/use-first-screen';
 import { countText } from '../../format/numbers';
 import { summarizeSettings } from '../../format/settings-summary';
-import { useAreSettingsHidden, useShowsPart } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { MAIN_RUN, useRuns } from '../../state/runs';
 import { openDialog } from '../../state/ui-store';
 
@@ -14,9 +13,9 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const lab = useLab();
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const nodes = useNodes();
-  const isHidden = useAreSettingsHidden();
-  const isFirstScreen = useIsFirstScreen();
-  const hasMode = useShowsPart('mode');
+  const isHidden = !useShows('settings');
+  const isSimplified = !useShows('secondary-controls');
+  const hasMode = useShows('mode');
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
@@ -27,12 +26,12 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isFirstScreen ? '' : 'max-sm:hidden'}>{countText(nodes.length, 'node')} · </span>
-        {isFirstScreen ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
+        <span className={isSimplified ? '' : 'max-sm:hidden'}>{countText(nodes.length, 'node')} · </span>
+        {isSimplified ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
         {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
-        {!isFirstScreen && hasMode && ' ·'}
+        {!isSimplified && hasMode && ' ·'}
       </span>{' '}
-      {!isFirstScreen && (
+      {!isSimplified && (
         <b className="shrink-0 font-semibold text-ink">{hasSteppers ? `N${lab.config.n}` : brief.quorum}</b>
       )}
     </button>

@@ -11,14 +11,14 @@ import { Heading } from '../../components/heading';
 import { useLab } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
-import { useAreSettingsHidden } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { openDialog } from '../../state/ui-store';
 import { keyTokensText } from './cluster-form';
 import { describeSetting, settingValue, valueText } from './setting';
 import { settingGroupsFor } from './settings-catalogue';
 
 export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
-  return useAreSettingsHidden() ? (
+  return !useShows('settings') ? (
     <DialogFrame title="Settings of this cluster" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
       The settings are hidden in this exercise. Infer them from how many replicas a coordinator contacts and how many
       responses it waits for.

@@ -4,8 +4,9 @@ import { useState } from 'react';
 import type { Run } from '../../../lab/runs/run-file';
 import { pageUrl } from '../../browser/address';
 import { SegmentedControl } from '../../components/segmented-control';
-import { useShownExercise } from '../../state/exercise-state';
-import { isLessonFinished, useShownLesson } from '../../state/lesson-player';
+import { isLessonFinished } from '../../session/active-lesson';
+import { shownExerciseOf, shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import type { Theme } from '../../state/ui-store';
 import { LinkField } from './link-field';
 import { localhostWarning, type RunLink, runLink } from './run-names-and-links';
@@ -50,8 +51,8 @@ const embedContentForRun = (run: Run): Content => ({
 
 /** Lists embed options for the displayed lesson or exercise. Assignments need storage, which embeds lack. */
 function useEmbeddableCourseContent(): readonly Content[] {
-  const lesson = useShownLesson();
-  const task = useShownExercise()?.task;
+  const lesson = useSession(shownLessonOf);
+  const task = useSession(shownExerciseOf)?.task;
   const embedContent = (label: string, title: string, hash: string): Content => ({
     label,
     title,

@@ -1,9 +1,9 @@
 // The side column: the client form above the story and the event log.
+
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useIsFirstScreen } from '../../context/use-first-screen';
-import { useStoryStore } from '../../state/story-store';
+import { useShows } from '../../session/use-screen';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
 import { RequestForm } from '../client-panel/request-form';
@@ -18,9 +18,8 @@ const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Eve
 
 /** `children` stay in view at the bottom of the column. */
 export function SideColumn({ children }: { readonly children?: ReactNode }) {
-  const isFirstScreen = useIsFirstScreen();
-  const isWatching = useStoryStore((story) => story.watched !== undefined);
-  const isTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const hasWelcome = useShows('welcome');
+  const isFormFolded = !useShows('open-form');
   const isFormWanted = useUiStore((ui) => ui.phoneTab === 'client');
   const form = (
     <ClientTabs>
@@ -31,7 +30,7 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
   return (
     <div className="flex h-full flex-col bg-panel">
       <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
-        {isTraffic || isWatching ? (
+        {isFormFolded ? (
           <details open={isFormWanted} className="shrink-0">
             <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 hover:text-ink">
               Send your own request
@@ -41,9 +40,7 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
         ) : (
           form
         )}
-        <div className="flex flex-1 flex-col border-t border-line">
-          {isFirstScreen ? <WelcomeCard /> : <SideTabs />}
-        </div>
+        <div className="flex flex-1 flex-col border-t border-line">{hasWelcome ? <WelcomeCard /> : <SideTabs />}</div>
       </div>
       {children}
     </div>
@@ -82,9 +79,9 @@ export function SideTabs() {
   );
 }
 
-/** Details of the selected message and node. Storage describes its node itself, and Traffic needs the room. */
+/** Details of the selected message and node. */
 export function SelectionCards() {
-  const hasNodeCard = useUiStore((ui) => ui.stage !== 'storage' && ui.stage !== 'traffic');
+  const hasNodeCard = useShows('node-details');
   return (
     <>
       <MessageCard />

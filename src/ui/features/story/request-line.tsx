@@ -7,7 +7,6 @@ import type { Beat } from '../../../trace/story/beat';
 import { byValue, fateText } from '../../../trace/story/fate-text';
 import { shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
-import { IS_EMBED } from '../../browser/embedding';
 import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
@@ -20,8 +19,8 @@ import { valuePreviewText, vectorClockText } from '../../format/values';
 import { diagnoseMissedQuorum } from '../../selectors/quorum-shortfall';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../selectors/request-summary';
 import { staleReadBeginsAt } from '../../selectors/stale-read-start';
+import { useShows } from '../../session/use-screen';
 import { playRerun } from '../../state/rerun-playback';
-import { useInCourse } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { ReplicaTable } from '../request-details/replica-table';
 import { TONE_CLASSES } from '../request-details/tone-classes';
@@ -232,7 +231,7 @@ function RerunButton({ request }: { readonly request: RequestView }) {
   const { branchWith } = useActions();
   const canAct = useCanAct();
   const written = useViewSelector(({ view }) => missed && view.requests.recent.get(missed.request)?.needed);
-  if (useInCourse() || IS_EMBED || replicasPerDc !== undefined || written === undefined || needed + written > n)
+  if (!useShows('rerun-offer') || replicasPerDc !== undefined || written === undefined || needed + written > n)
     return null;
   const majority = Math.floor(n / 2) + 1;
   const quorums = `R = W = ${majority}`;

@@ -6,6 +6,7 @@ import type { RequestsView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useLab, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { BeatsLine } from './beats-line';
@@ -25,12 +26,12 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const current = useStoryStore((story) => (requestsOnly ? undefined : story.current));
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
-  const isWatching = useStoryStore((story) => story.watched !== undefined);
-  const shown = isWatching ? NO_REQUESTS : view.requests.recent;
+  const hasRequests = useShows('other-requests');
+  const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
   const found = beats.findIndex(({ id }) => id === current?.id);
   // The live list ends at the caption, so that it does not give away the beats that wait to be read.
   const told = live && found !== -1 ? beats.slice(0, found + 1) : beats;
-  const lines = storyLines(told, live || isWatching || beats.length === 0 ? shown : trace.latest().requests.recent);
+  const lines = storyLines(told, live || !hasRequests || beats.length === 0 ? shown : trace.latest().requests.recent);
   const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
   const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
   const selectedIndex = lines.findIndex(({ id }) => id === selected);

@@ -20,7 +20,7 @@ import { NodeName } from '../../components/node-name';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { isResponsive } from '../../selectors/node-conditions';
-import { useAreSettingsHidden } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { withFormLabels } from '../settings/validation-text';
 import { SideCard } from './side-card';
 import { StalenessPanel } from './staleness';
@@ -29,7 +29,7 @@ import { explainQuorum, percentText } from './what-if-text';
 const MAX_KEYS = 2000;
 
 export function WhatIfDialog({ onClose }: { readonly onClose: () => void }) {
-  if (!useAreSettingsHidden()) return <ScenarioEditor onClose={onClose} />;
+  if (useShows('settings')) return <ScenarioEditor onClose={onClose} />;
   return (
     <DialogFrame title="What if …" onClose={onClose}>
       <p className="text-ink-2">This view would reveal the settings, which are hidden in this exercise.</p>

@@ -1,13 +1,11 @@
 // The frame shared by the Traffic, Versions, Gossip, Merkle and Storage views.
+
 import { Loader } from 'lucide-react';
-import { createContext, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
-import { useIsExercise } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import type { Stage } from '../../state/ui-store';
-
-/** The view parts that the current lesson step hides. Undefined if the view is not a lesson's main diagram. */
-export const HiddenParts = createContext<readonly string[] | undefined>(undefined);
 
 interface ViewFrameProps {
   /** Identifies the view for image export. */
@@ -29,7 +27,7 @@ interface ViewFrameProps {
 /** The frame is a CSS query container. It scrolls if the diagram is too tall. */
 export function ViewFrame({ name, headline, detail, controls, action, isLoading, children }: ViewFrameProps) {
   const canAct = useCanAct();
-  const isExercise = useIsExercise(); // exercises hide the action button, which could solve the goal
+  const hasActions = useShows('view-actions');
   return (
     <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
       <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">
@@ -46,7 +44,7 @@ export function ViewFrame({ name, headline, detail, controls, action, isLoading,
             </div>
           )}
         </header>
-        {action !== undefined && !isExercise && (
+        {action !== undefined && hasActions && (
           <div data-controls="">
             <Button look="primary" disabled={!canAct} onClick={action.run}>
               {action.label}

@@ -1,5 +1,6 @@
 // Draws a small cluster as nodes with their membership tables, and the latest round of messages between them.
-import { memo, useContext, useMemo } from 'react';
+
+import { memo, useMemo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
@@ -7,9 +8,9 @@ import { useLab } from '../../context/lab-context';
 import { durationText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { isIsolated } from '../../selectors/node-conditions';
+import { useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useTheme } from '../common/use-theme';
-import { HiddenParts } from '../common/view-frame';
 import type { GossipState } from './gossip-focus';
 import { type Counter, counterBefore, recentRounds, roundToShow } from './gossip-rounds';
 import { type CellState, describeMembership, membershipCellState } from './membership-text';
@@ -22,8 +23,8 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
   const { scale } = useTheme();
   const [frame, size] = useSize<HTMLDivElement>();
   const { view, nodes, settings } = state;
-  const isLesson = useContext(HiddenParts) !== undefined; // a lesson has its own captions, so it follows no beat
-  const beat = useStoryStore(({ current }) => (isLesson ? undefined : current));
+  const followsBeat = useShows('current-beat');
+  const beat = useStoryStore(({ current }) => (followsBeat ? current : undefined));
   const narrated = beat?.messages ?? [];
   const rounds = useMemo(() => recentRounds(trace, index), [trace, index]);
   const round = roundToShow(rounds, narrated);

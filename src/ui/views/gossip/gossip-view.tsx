@@ -1,7 +1,9 @@
 // The gossip view: each node's membership table, drawn beside the node or as a matrix. The matrix comes with a plot of
 // one node's heartbeat and the progress of a suspicion.
-import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
+
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { type NodeId, nodeId } from '../../../base/ids';
+import type { DiagramPart } from '../../../course/parts';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { type Exchange, HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
@@ -17,11 +19,12 @@ import { nodesInView } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
+import { useHiddenParts, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import type { ShownView } from '../../state/view-source';
 import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
-import { HiddenParts, ViewFrame } from '../common/view-frame';
+import { ViewFrame } from '../common/view-frame';
 import { type Focus, type GossipState, MAX_FULLY_MONITORED, resolveFocus, summarizeGossip } from './gossip-focus';
 import { chooseMatrixDetail, GossipMatrix, type MatrixDetail } from './gossip-matrix';
 import { GossipNetwork } from './gossip-network';
@@ -46,9 +49,9 @@ const LOOK_OPTIONS = [
 export function GossipView() {
   const lab = useLab();
   const current = useView();
-  const hidden = useContext(HiddenParts);
+  const hidden = useHiddenParts();
   const [chosenLook, setLook] = useState<Look>('nodes');
-  const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden?.includes('network');
+  const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden.includes('network');
   const look = canDrawNodes ? chosenLook : 'matrix';
   const shown = useThrottledView(look === 'matrix');
   const selectedNode = useUiStore((ui) => ui.selectedNode);
@@ -105,7 +108,7 @@ interface GossipPictureProps {
 
 const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   const { shown, index, subject, observer, onChoose, look, onLook } = props;
-  const isLesson = useContext(HiddenParts) !== undefined;
+  const hasControls = useShows('view-controls');
   const lab = useLab();
   const { view, at } = shown;
   const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
@@ -126,7 +129,7 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
         <Controls nodes={state.nodes} shown={focus.subject} selected={subject} {...{ isQuiet, look, onLook }} />
       }
     >
-      {look === 'nodes' && !isLesson ? (
+      {look === 'nodes' && hasControls ? (
         <GossipNetwork state={state} index={index} />
       ) : (
         <GossipPanels {...{ state, focus, index, isUnreachable, look }} onChoose={chooseFocus} />
@@ -195,8 +198,10 @@ function GossipPanels({ state, focus, index, isUnreachable, look, onChoose }: Pa
   const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
   const exchange = useMemo(() => latestExchange(trace, index), [trace, index]);
   const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
-  const hidden = useContext(HiddenParts) ?? [];
-  const [hasMatrix, hasPlot, hasDetector] = ['matrix', 'plot', 'detector'].map((part) => !hidden.includes(part));
+  const hidden = useHiddenParts();
+  const [hasMatrix, hasPlot, hasDetector] = (['matrix', 'plot', 'detector'] as const).map(
+    (part) => !hidden.includes(part),
+  );
   // Use two columns only if the matrix and another panel are both visible; a lesson can hide any panel.
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
@@ -293,7 +298,7 @@ function MatrixPanel({ grows, ...props }: MatrixPanelProps) {
 
 interface PartProps {
   /** The name by which a lesson highlights or hides this part of the view. */
-  readonly name: string;
+  readonly name: DiagramPart;
   readonly title: ReactNode;
   readonly grows?: boolean;
   readonly children: ReactNode;

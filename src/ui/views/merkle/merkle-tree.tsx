@@ -1,7 +1,8 @@
 // Draws one Merkle tree with both replicas' hashes at each node, above a strip of all buckets.
+
 import { type KeyboardEvent, useContext, useMemo, useState } from 'react';
 import { useSize } from '../../browser/use-size';
-import { HiddenParts } from '../common/view-frame';
+import { MainDiagram } from '../../session/use-screen';
 import {
   CAPTION_HEIGHT,
   countVisibleLevels,
@@ -39,8 +40,8 @@ export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) 
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
   const isNarrow = size !== undefined && size.width < NARROW_WIDTH * rem;
   // A lesson has less height, and its tree must fit without scrolling.
-  const isLesson = useContext(HiddenParts) !== undefined;
-  const compactHeight = rows * (isNarrow && !isLesson ? MIN_ROW.narrow : MIN_ROW.compact);
+  const isLarge = useContext(MainDiagram);
+  const compactHeight = rows * (isNarrow && !isLarge ? MIN_ROW.narrow : MIN_ROW.compact);
   const treeHeight = stripHeight > 0 ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
   const minHeight = treeHeight + stripHeight + 2 * MARGIN;
   const drawing = useMemo(() => {

@@ -1,5 +1,6 @@
 // The Merkle view: compares two replicas of a range at the playhead, or shows a real anti-entropy round.
-import { type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
+
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { MerkleComparison, ReplicaPair } from '../../../lab/inspection/queries';
 import type { MerkleRoundView } from '../../../trace/views/views';
@@ -10,9 +11,10 @@ import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText } from '../../format/numbers';
+import { useHiddenParts, useShows } from '../../session/use-screen';
 import { asUserAction } from '../../state/story-store';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { HiddenParts, ViewFrame } from '../common/view-frame';
+import { ViewFrame } from '../common/view-frame';
 import { BucketKeys } from './bucket-keys';
 import { KeyTransfer } from './key-transfer';
 import { makeReplicasDiffer, replayRound, watchRepair } from './merkle-actions';
@@ -48,8 +50,8 @@ export function MerkleView() {
   }, [live]);
   const shown = useMerkle(choice);
   const { round, survey, comparison, transfer, pending, problem } = shown;
-  const hiddenParts = useContext(HiddenParts);
-  const [hidden, isLesson] = [hiddenParts ?? [], hiddenParts !== undefined];
+  const hidden = useHiddenParts();
+  const hasControls = useShows('view-controls');
   const onlyTotals = hidden.includes('difference-count');
   const scene = useMemo(() => shown.scene && { ...inNameOrder(shown.scene), onlyTotals }, [shown.scene, onlyTotals]);
   const detail = useDetailText(shown);
@@ -103,7 +105,7 @@ export function MerkleView() {
       headline={round ? roundHeadline(round) : comparison && comparisonHeadline(comparison)}
       detail={detail}
       controls={
-        round === undefined && comparison !== undefined && !isLesson ? (
+        round === undefined && comparison !== undefined && hasControls ? (
           <MainAction
             differing={differsAt(scene, 1) ? comparison : survey?.differing[0]}
             isBusy={isBusy}
@@ -152,17 +154,17 @@ function useTaskRunner(): readonly [isBusy: boolean, run: (task: () => Promise<v
 function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkle): string {
   const { config } = useLab();
   const live = useViewSelector((shown) => shown.live);
-  const isLesson = useContext(HiddenParts) !== undefined; // lessons have no picker for the replica pair
+  const hasControls = useShows('view-controls'); // the advice refers to the picker for the replica pair
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined || scene === undefined) return '';
   return [
     `The range stored on ${rangeReplicasText(comparison.range)}, as it is ${live ? 'now' : 'at this moment'}.`,
     !differsAt(scene, 1) && scene.repaired === undefined && 'The root hashes match, so no other hash needs to be sent.',
-    !isLesson && missedWriteText(comparison),
+    hasControls && missedWriteText(comparison),
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
-    !isLesson && otherPairsText(survey, comparison),
+    hasControls && otherPairsText(survey, comparison),
     comparison.counts === undefined && 'The range is too large to list its keys.',
     survey.problems[0],
   ]

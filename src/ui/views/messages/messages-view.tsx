@@ -1,16 +1,17 @@
 // The Messages view: a sequence diagram of the story so far, which scrolls to its latest message.
-import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'react';
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { MessageId } from '../../../base/ids';
 import { shortKey } from '../../../trace/text/short-value';
 import type { RequestView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView, useViewSource } from '../../context/lab-context';
+import { useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
-import { HiddenParts } from '../common/view-frame';
 import { SequenceDiagram } from './sequence-diagram';
 import type { Spacing } from './sequence-layout';
 import { storySequence } from './sequence-scope';
@@ -39,7 +40,7 @@ export function MessagesView() {
     () => [...(beatMessages ?? []), ...(selected ? [selected] : [])],
     [beatMessages, selected],
   );
-  const isLesson = useContext(HiddenParts) !== undefined;
+  const hasControls = useShows('view-controls');
   const follows = useRef(true);
   const drawn = useMemo(() => ({ sequence, spacing, showsDisk, size }), [sequence, spacing, showsDisk, size]);
   useLayoutEffect(() => {
@@ -74,7 +75,7 @@ export function MessagesView() {
         >
           {isEmpty && (
             <p data-diagram="messages" className="grid h-full place-content-center px-6 text-center text-ink-2">
-              No messages yet.{isLesson ? '' : ' Put or get a key to see its messages here.'}
+              No messages yet.{hasControls ? ' Put or get a key to see its messages here.' : ''}
             </p>
           )}
           {!isEmpty && size !== undefined && (

@@ -2,14 +2,16 @@
 
 import type { ClusterView } from '../../../trace/views/views';
 import { useLab } from '../../context/lab-context';
-import { useGuidedLesson, useShownLesson, visibleComparisonRuns } from '../../state/lesson-player';
+import { visibleComparisonRuns } from '../../session/active-lesson';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useScreen, useShows } from '../../session/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
-import { useStoryStore } from '../../state/story-store';
 import { RingCards } from './cards/ring-cards';
 import { RingToolbar } from './controls/ring-toolbar';
 import { RingLabels } from './labels/ring-labels';
 import { annotationsOf, withoutUserText } from './scene/annotations';
-import { type RingFrame, type RingScene, useLessonStepScene } from './scene/use-ring-scene';
+import type { RingFrame, RingScene } from './scene/use-ring-scene';
 import { useStableValue } from './scene/use-stable-value';
 
 interface RingAnnotationsProps {
@@ -22,18 +24,19 @@ interface RingAnnotationsProps {
 export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsProps) {
   const config = useRequestSettings(useLab().config);
   const hidesAvailability = useIsQuestionPending();
-  const isWatching = useStoryStore((story) => story.watched !== undefined);
-  const lesson = useShownLesson();
-  const isGuided = useGuidedLesson() !== undefined;
+  const hasOtherRequests = useShows('other-requests');
+  const hasToolbar = useShows('ring-toolbar');
+  const lesson = useSession(shownLessonOf);
+  const isGuided = useScreen(({ guide }) => guide) !== undefined;
   // The clients' last requests would distract from the keys that a ring change moves.
   const isMovingKeys = (scene.transfers === 'keys' || scene.beat?.topic === 'ring') && scene.request === undefined;
-  const hidden = [...(useLessonStepScene()?.hide ?? []), ...(isMovingKeys ? ['request'] : [])];
+  const hidden = [...useScreen((screen) => screen.hidden), ...(isMovingKeys ? ['request' as const] : [])];
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
     since: lesson?.story.steps[lesson.step]?.from,
     hidden,
     narrated: isGuided ? undefined : scene.request,
-    isAlone: isWatching,
+    isAlone: !hasOtherRequests,
     clientCount: frame.cards?.clientSlots.length ?? 1,
     isStill: isGuided,
   });
@@ -44,7 +47,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
       {scene.heat === undefined && (
         <RingLabels {...{ frame, scene, annotations, hidden, scale, isAlone }} isLesson={lesson !== undefined} />
       )}
-      {scene.controls !== 'none' && !isWatching && <RingToolbar {...{ frame, scene, view }} />}
+      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, view }} />}
       {frame.cards !== undefined && <RingCards {...{ frame, scene, view, annotations, hidden }} area={frame.cards} />}
     </>
   );
@@ -52,7 +55,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
 
 /** Whether the lesson is asking a question or is about to. A partition side's availability could reveal the answer. */
 function useIsQuestionPending(): boolean {
-  const lesson = useShownLesson();
+  const lesson = useSession(shownLessonOf);
   if (lesson === undefined) return false;
   const { step, story, answers } = lesson;
   const isUnanswered = (index: number) => story.steps[index]?.ask !== undefined && !answers.has(index);

@@ -1,5 +1,6 @@
 // The interactive ring diagram: token ownership, node and link status, in-flight messages and the selected key's
 // preference list.
+
 import { useCallback, useEffect, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
@@ -10,8 +11,8 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useSize } from '../../browser/use-size';
 import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
+import { useScreen, useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
-import { useGuidedLesson } from '../../state/lesson-player';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
@@ -21,7 +22,7 @@ import { useRingGestures } from './controls/use-ring-gestures';
 import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './messages/message-sprites';
 import { RingDrawing } from './ring-drawing';
 import { nodeStatus } from './scene/node-status';
-import { type RingFrame, type RingScene, useLessonStepScene, useRingFrame, useRingScene } from './scene/use-ring-scene';
+import { type RingFrame, type RingScene, useRingFrame, useRingScene } from './scene/use-ring-scene';
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
@@ -71,9 +72,9 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const actions = useActions();
   const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
-  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic'); // the plot shows the requests
-  const lesson = useGuidedLesson();
-  const hidden = useLessonStepScene()?.hide ?? [];
+  const hasMessages = useShows('ring-details');
+  const lesson = useScreen(({ guide }) => guide);
+  const hidden = useScreen((screen) => screen.hidden);
   const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
@@ -92,7 +93,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
     if (meaning.kind === 'knife' && meaning.links.length > 0)
       void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
   };
-  const sprites = () => (isBesideTraffic ? [] : clickableMessages(view, pace));
+  const sprites = () => (hasMessages ? clickableMessages(view, pace) : []);
   const gestures = useRingGestures({
     scene: { ...scene, layout, points, paths, sprites, tokens: frame.ring.tokens },
     canDraw: live,
@@ -128,7 +129,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         }}
       />
       <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />
-      {!isBesideTraffic && (
+      {hasMessages && (
         <MessageCanvas
           view={view}
           frame={frame}

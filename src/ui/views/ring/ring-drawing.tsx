@@ -5,6 +5,7 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { nodeColour } from '../../format/node-colours';
+import { useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { NodePatterns } from './band/node-patterns';
@@ -146,7 +147,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const { scale } = useTheme();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
-  const hidden = useLessonStepScene()?.hide ?? [];
+  const hidden = useScreen((screen) => screen.hidden);
   const { active, request } = scene;
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
   const involved = new Set([

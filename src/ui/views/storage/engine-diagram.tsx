@@ -1,9 +1,11 @@
 // Draws one engine: the log and the memtables on top, and a row of SSTables for each level below them.
+
 import { useContext } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
+import type { DiagramPart } from '../../../course/parts';
 import type { StorageView } from '../../../trace/views/views';
 import { bytesText, countText } from '../../format/numbers';
-import { HiddenParts } from '../common/view-frame';
+import { MainDiagram, useHiddenParts } from '../../session/use-screen';
 import { CompactionSummary, compactionLines } from './compaction-summary';
 import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
@@ -86,7 +88,7 @@ function chooseLessonCardLayout(
   picture: StoragePicture,
   room: EngineDiagramProps['room'],
   trailLines: number,
-  hidden: readonly string[],
+  hidden: readonly DiagramPart[],
 ): Layout {
   const { log, memtable, levels, read } = picture;
   const lines = hidden.includes('entries') ? 0 : 8;
@@ -125,12 +127,14 @@ function chooseLessonCardLayout(
 export function EngineDiagram({ node, at, storage, picture, room, onFollow }: EngineDiagramProps) {
   const ref = useEngineAnimation(node, at, picture);
   const merge = isCompactionLatestChange(storage) && picture.read === undefined ? storage.lastMerge : undefined;
-  const hidden = useContext(HiddenParts);
+  const hidden = useHiddenParts();
+  const isMainDiagram = useContext(MainDiagram);
   const trailLines = merge === undefined ? 0 : compactionLines(merge);
-  const layout = hidden
+  const layout = isMainDiagram
     ? chooseLessonCardLayout(picture, room, trailLines, hidden)
     : chooseCardLayout(picture, room, trailLines);
-  const [hasLog, hasMemory] = ['log', 'memtable'].map((part) => hidden?.includes(part) !== true);
+  const hasLog = !hidden.includes('log');
+  const hasMemory = !hidden.includes('memtable');
   const topColumns = layout.lesson?.topColumns ?? (layout.isWide ? 3 : 1);
   const parts = { storage, picture, layout, onFollow };
   const { levels, read } = picture;
@@ -148,14 +152,14 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
         {hasMemory && <Memtables {...parts} />}
       </div>
       <div data-part="disk" className="flex flex-col gap-2 rounded-xl bg-raised p-2 pt-1">
-        <p className={`text-ink-2 ${hidden ? '' : '-mb-1'}`}>
+        <p className={`text-ink-2 ${isMainDiagram ? '' : '-mb-1'}`}>
           <strong className="font-semibold text-ink">Disk</strong>
           {levels.length === 0 ? (
             ' · no SSTables yet'
           ) : (
             <span data-part="legend"> · SSTables are sorted by record type, then key, and never modified</span>
           )}
-          {hidden && read?.steps.some(({ bloom }) => bloom) && ' · the Bloom filters are copied into memory'}
+          {isMainDiagram && read?.steps.some(({ bloom }) => bloom) && ' · the Bloom filters are copied into memory'}
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">

@@ -6,7 +6,7 @@ import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { ValueButton } from '../../components/value-button';
-import { HiddenParts } from '../common/view-frame';
+import { MainDiagram } from '../../session/use-screen';
 import { type Entry, isClientTombstone } from './read-steps';
 import { clientKeyOfRecord, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
@@ -104,7 +104,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const [name, key] = [recordKeyLabel(entry.key), clientKeyOfRecord(entry.key)];
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
   const listed = useContext(ListedEntries);
-  const characters = VALUE_CHARACTERS[useContext(HiddenParts) === undefined ? 'lab' : 'lesson'];
+  const characters = VALUE_CHARACTERS[useContext(MainDiagram) ? 'lesson' : 'lab'];
   const others = (listed.get(entry.key) ?? []).flatMap(({ value }) => value?.siblings.map((one) => one.value) ?? []);
   const keys = name.length > KEY_CHARACTERS ? Array.from(listed.keys(), recordKeyLabel) : [];
   const description = describeRecord(entry);

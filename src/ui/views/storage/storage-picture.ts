@@ -1,5 +1,7 @@
 // What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from inspecting
 // the node's engine. Until that result is available, the cards show only totals from the trace.
+
+import type { DiagramPart } from '../../../course/parts';
 import type {
   Listing,
   RecordSummary,
@@ -111,7 +113,7 @@ export function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefine
  * Returns the picture without the parts named in `hidden`: 'read' (the read's path), 'unsearched' (tables that the read
  * skipped), 'metadata' (the node's internal records) and 'numbers' (file numbers; tables then count from 1, by age).
  */
-export function withoutHiddenParts(picture: StoragePicture, hidden: readonly string[]): StoragePicture {
+export function withoutHiddenParts(picture: StoragePicture, hidden: readonly DiagramPart[]): StoragePicture {
   const { log, memtable, immutable, levels } = picture;
   const read = hidden.includes('read') ? undefined : picture.read;
   const withoutMetadata = <Kind extends Card>(card: Kind): Kind => {

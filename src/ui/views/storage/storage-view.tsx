@@ -1,6 +1,6 @@
 // The Storage view: one node's log, memtables and SSTables with their keys, and one read followed through them.
 
-import { useContext, useId, useMemo, useState } from 'react';
+import { useId, useMemo, useState } from 'react';
 import { groupBy } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
@@ -16,10 +16,10 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { bytesText, countText } from '../../format/numbers';
-import { useIsExercise } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
-import { HiddenParts, ViewFrame } from '../common/view-frame';
+import { ViewFrame } from '../common/view-frame';
 import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
@@ -38,9 +38,9 @@ export function StorageView() {
   const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // the node may have left the cluster
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   // Only the user changes the node. A lesson has no node picker, so there the view follows the requests.
-  const isLesson = useContext(HiddenParts) !== undefined;
+  const hasControls = useShows('view-controls');
   const node = useViewSelector(
-    ({ view }) => selected ?? (isLesson ? pickNodeToShow(view, nodes, selectedKey) : nodes[0]),
+    ({ view }) => selected ?? (hasControls ? nodes[0] : pickNodeToShow(view, nodes, selectedKey)),
   );
   const [ref, size] = useSize<HTMLDivElement>();
   const rem = 16 * useTheme().scale;
@@ -202,7 +202,7 @@ interface FooterProps {
 function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
   const { get, fillMemtables } = useActions();
   const canAct = useCanAct();
-  const isExercise = useIsExercise();
+  const hasActions = useShows('view-actions');
   const [showsDetails, setShowsDetails] = useState(false);
   const stored = storage.isOpen ? pickKeyFromOldestTable(picture) : undefined;
   const sendGet = (key: string) => {
@@ -218,7 +218,7 @@ function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
             Read a key from an SSTable
           </Button>
         )}
-        {canFill && storage.isOpen && (!isExercise || picture.levels.length > 0) && (
+        {canFill && storage.isOpen && (hasActions || picture.levels.length > 0) && (
           <Button
             size="small"
             look={picture.levels.length > 0 ? 'plain' : 'primary'}

@@ -1,12 +1,13 @@
 // Inspects a node's storage engine and pairs the result with the trace's view of it at that time. The old snapshot
 // stays on screen until the next is complete, so everything shown is for the same time, node and key.
+
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { StorageView } from '../../../trace/views/views';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
+import { MainDiagram, useHiddenParts } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { HiddenParts } from '../common/view-frame';
 import { clientKeyOfRecord } from './record-text';
 import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
 import { currentClientRead } from './storage-subject';
@@ -34,7 +35,8 @@ export interface EngineSnapshot {
 export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot | undefined; isBusy: boolean } {
   const lab = useLab();
   const views = useViewSource();
-  const hidden = useContext(HiddenParts);
+  const hidden = useHiddenParts();
+  const isMainDiagram = useContext(MainDiagram);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
   const inspection = useInspection({ kind: 'Engine', node: asked.node, key: `d/${asked.key}` });
@@ -65,9 +67,9 @@ export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot |
     const isTraced = read !== undefined && clientKeyOfRecord(read.key) === asked.key;
     const follows = isTraced ? 'traced' : 'nothing';
     const whole = storage && buildStoragePicture(storage, result, asked.isChosen && result ? 'key' : follows);
-    const picture = whole && hidden ? withoutHiddenParts(whole, hidden) : whole;
+    const picture = whole && isMainDiagram ? withoutHiddenParts(whole, hidden) : whole;
     return { node: asked.node, at, engine: storage && picture && { storage, picture }, problem };
-  }, [inspection, asked, lab, views, hidden]);
+  }, [inspection, asked, lab, views, hidden, isMainDiagram]);
   const [kept, keep] = useState(fresh);
   if (fresh !== undefined && fresh !== kept) keep(fresh);
   return { snapshot: fresh ?? kept, isBusy: fresh === undefined || isBehind };

@@ -5,8 +5,10 @@ import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { Popover } from '../../components/popover';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
-import { useShownLesson } from '../../state/lesson-player';
-import { useInCourse, useRuns } from '../../state/runs';
+import { shownLessonOf } from '../../session/session';
+import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
+import { useRuns } from '../../state/runs';
 import { beginDrawing } from '../common/canvas';
 import { drawLostMarks, drawShape, type Shape } from '../common/message-styles';
 import { useTheme } from '../common/use-theme';
@@ -21,15 +23,16 @@ export function TimelineDiagram() {
   const { live } = useView();
   const { backToNow } = useActions();
   const lab = useLab();
-  const inCourse = useInCourse();
+  const inCourse = useShows('course-card');
   const compares = useRuns((runs) => runs.compares !== false);
   // Lessons and exercises hide the run list to enlarge the node lanes, unless they have runs to compare.
-  const lesson = useShownLesson();
+  const lesson = useSession(shownLessonOf);
   const showsRuns = useRuns(({ runs, shown }) =>
     inCourse
       ? compares || Boolean(lesson?.beside.length) || runs.some(({ fork }) => fork?.run === shown)
       : runs.length > 0,
   );
+  const hasControls = useShows('timeline-controls');
   const { transport } = useStatus();
   const [, forceRender] = useReducer((times: number) => times + 1, 0);
   const isLong = lab.now() > DEFAULT_WINDOW_US;
@@ -45,7 +48,7 @@ export function TimelineDiagram() {
         <h2 className="min-w-0 truncate" title="Drag the playhead to go back">
           <span className="font-medium text-ink">Timeline</span> · drag the playhead to go back
         </h2>
-        {!(control.follows && live) && lesson === undefined && (
+        {!(control.follows && live) && hasControls && (
           <Button
             look="link"
             className="shrink-0 text-xs"
@@ -57,7 +60,7 @@ export function TimelineDiagram() {
             follow live
           </Button>
         )}
-        {isLong && transport !== 'playing' && lesson === undefined && (
+        {isLong && transport !== 'playing' && hasControls && (
           <Button
             look="link"
             className="shrink-0 text-xs"

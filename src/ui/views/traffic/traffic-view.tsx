@@ -1,4 +1,5 @@
 // The Traffic view: what clients saw while the cluster was being broken and repaired.
+
 import { useEffect, useMemo, useState } from 'react';
 import type { LabTime } from '../../../base/ids';
 import {
@@ -13,7 +14,7 @@ import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { TrafficControls } from '../../features/traffic/traffic-controls';
-import { useIsExercise } from '../../state/exercise-state';
+import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { BusyNodes } from './busy-nodes';
@@ -34,7 +35,7 @@ const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ 
 export function TrafficView() {
   const { trace, config } = useLab();
   const { view, at, live } = useView();
-  const isExercise = useIsExercise();
+  const hasActions = useShows('view-actions');
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const [selectedFrom, setSelectedFrom] = useState<LabTime>();
   const [span, setSpan] = useState<'recent' | 'all'>('recent');
@@ -69,7 +70,7 @@ export function TrafficView() {
           </span>
         )
       }
-      controls={isExercise ? undefined : <TrafficControls />}
+      controls={hasActions ? <TrafficControls /> : undefined}
     >
       {config.serviceRate !== null && <BusyNodes nodes={[...view.nodes.values()]} />}
       <TrafficPlot

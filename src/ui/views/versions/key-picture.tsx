@@ -1,6 +1,6 @@
 // Lays out the Versions view: two columns in a wide container, otherwise one scrolling column.
 
-import { useContext, useState } from 'react';
+import { useState } from 'react';
 import type { VersionNode } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
@@ -9,8 +9,8 @@ import { ValueButton } from '../../components/value-button';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
 import { describeTombstone } from '../../selectors/tombstones';
+import { useHiddenParts } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
-import { HiddenParts } from '../common/view-frame';
 import { CauseList, useLastClickedCauseList } from './cause-list';
 import { explainPair, explainStaleRead } from './causes';
 import { ClockComparison } from './clock-comparison';
@@ -36,7 +36,7 @@ export function KeyVersionsLayout({ followed }: { readonly followed: FollowedKey
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
   const [width, height] = [(size?.width ?? 0) / scale, (size?.height ?? 0) / scale];
-  const hidden = useContext(HiddenParts) ?? [];
+  const hidden = useHiddenParts();
   const isWide = width >= TWO_COLUMNS || hidden.includes('details');
   const fitting = Math.min(MAX_ZOOM, width / ROOMY.width, height / ROOMY.height);
   const zoom = Math.max(1, hidden.includes('graph') ? width / LANES_WIDTH : fitting);
@@ -66,7 +66,7 @@ interface PartsProps {
 }
 
 function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, isSideways }: PartsProps) {
-  const hidden = useContext(HiddenParts) ?? [];
+  const hidden = useHiddenParts();
   const [column, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / unit;
   const [pickedIds, setPickedIds] = useState<readonly string[]>([]);

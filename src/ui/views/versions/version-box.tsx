@@ -1,6 +1,6 @@
 // One version in the graph: its label and writer, its vector clock, and its value.
 
-import { type CSSProperties, useContext } from 'react';
+import type { CSSProperties } from 'react';
 import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
 import { MarkedText } from '../../components/marked-text';
@@ -8,7 +8,7 @@ import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
-import { HiddenParts } from '../common/view-frame';
+import { useHiddenParts } from '../../session/use-screen';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
@@ -59,7 +59,7 @@ export function VersionBox({
   characters,
   onPick,
 }: VersionBoxProps) {
-  const hidden = useContext(HiddenParts) ?? [];
+  const hidden = useHiddenParts();
   const isNeutral = hidden.includes('status');
   const isPlain = hidden.includes('label') && hidden.includes('clock');
   const hasValue = version.value !== undefined && (value.text !== version.label || hidden.includes('label'));

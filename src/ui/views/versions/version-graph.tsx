@@ -1,6 +1,7 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
 import { useContext, useLayoutEffect, useState } from 'react';
+import type { DiagramPart } from '../../../course/parts';
 import { versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import { type OtherValues, shortValue, shortValueText } from '../../../trace/text/short-value';
@@ -10,7 +11,7 @@ import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
-import { HiddenParts } from '../common/view-frame';
+import { MainDiagram, useHiddenParts } from '../../session/use-screen';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox, type VersionBoxProps } from './version-box';
@@ -54,7 +55,7 @@ const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
-function planVersionBox({ model: { key, settings } }: VersionGraphProps, hidden: readonly string[]) {
+function planVersionBox({ model: { key, settings } }: VersionGraphProps, hidden: readonly DiagramPart[]) {
   const values = key.versions.size > SHORT.versions ? [] : [...key.versions.values()].map(({ value }) => value);
   const longest = Math.max(0, ...values.map((value) => shortValueText(value, 2 * SHORT.characters, values).length));
   const isShort = longest <= SHORT.characters;
@@ -78,7 +79,7 @@ function layoutShownVersions(
   { model: { key, summary }, compared }: VersionGraphProps,
   room: Room,
   aspect: number,
-  hidden: readonly string[],
+  hidden: readonly DiagramPart[],
 ) {
   const all = [...key.versions.values()];
   if (hidden.includes('ancestry')) {
@@ -96,8 +97,8 @@ function layoutShownVersions(
 export function VersionGraph(props: VersionGraphProps) {
   const { model, wholeValueOf, fills, compared, picked } = props;
   const { key, name, summary } = model;
-  const lessonHides = useContext(HiddenParts);
-  const hides = lessonHides ?? [];
+  const hides = useHiddenParts();
+  const isMainDiagram = useContext(MainDiagram);
   const isSideways = props.isSideways && !hides.includes('ancestry');
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
@@ -111,7 +112,7 @@ export function VersionGraph(props: VersionGraphProps) {
     width / Math.max(1, height),
     hides,
   );
-  const maxZoom = fills ? MAX_ZOOM[lessonHides === undefined ? 'lab' : 'lesson'] : 1;
+  const maxZoom = fills ? MAX_ZOOM[isMainDiagram ? 'lesson' : 'lab'] : 1;
   const zoom = Math.min(maxZoom, zoomToFill(shown, box, width, height, isSideways));
   const unit = props.unit * zoom;
   const grid = gridOf(shown, box, width / zoom, isSideways);

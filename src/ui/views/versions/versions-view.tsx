@@ -3,12 +3,12 @@
 
 import type { NodeId } from '../../../base/ids';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
-import { IS_EMBED } from '../../browser/embedding';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { clockText, durationText } from '../../format/numbers';
+import { useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
@@ -95,13 +95,16 @@ function ResolveButton({ name }: { readonly name: string }) {
 }
 
 function DebugButton({ name, ids }: { readonly name: string; readonly ids: readonly string[] }) {
+  const isShown = useShows('debug-button');
   const lab = useLab();
   const debug = () =>
     withChunkRetry(() => import('../../features/merging/open-siblings')).then(
       ({ debugVersions }) => debugVersions(lab, name, ids),
       reportUnlessCancelled,
     );
-  return IS_EMBED ? null : (
+  if (!isShown) return null;
+
+  return (
     <Button aria-label="Debug this conflict" className="in-[.lesson-stage]:hidden" onClick={() => void debug()}>
       Debug
     </Button>

@@ -1,6 +1,7 @@
 // What a node's card says: its role, state and hints, and its values of the selected key.
 
 import type { NodeId } from '../../../../base/ids';
+import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
 import { type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
@@ -23,10 +24,15 @@ export interface CardNote {
   readonly isOptional?: boolean;
 }
 
+interface CardText extends ShortText {
+  /** Whether the text says how many versions there are, instead of showing them. */
+  readonly isCount?: boolean;
+}
+
 export interface CardValue {
   /** `stored` is neutral: it does not say whether the version is current. */
   readonly status: 'current' | 'sibling' | 'losing' | 'stale' | 'stored' | 'hint';
-  readonly short: ShortText;
+  readonly short: CardText;
   /** A hint that is alone on its line needs no mark, because the note beside it says "hint". */
   readonly isUnmarked?: boolean;
 }
@@ -43,6 +49,7 @@ const MAX_PAIR_CHARACTERS = 16;
 const NOTE_CHARACTERS = 7;
 
 const plain = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
+const asCount = (text: string): CardText => ({ ...plain(text), isCount: true });
 
 /** Returns the versions of `key` in a node's replica and in its hints. */
 export function versionsHeld(view: ClusterView, key: string, node: NodeId) {
@@ -75,13 +82,13 @@ export function cardValues(
     return isPair ? { text: pair, parts: [...plain(`${key} = `).parts, ...short.parts] } : short;
   };
   const room = Math.floor(characters / (lines < 2 && stored.length > 0 && hinted.length > 0 ? 2 : 1));
-  const entries = (versions: readonly VersionNode[]): readonly ShortText[] => {
+  const entries = (versions: readonly VersionNode[]): readonly CardText[] => {
     if (stored.length + hinted.length <= lines || versions.length < 2) return versions.map((one) => shorten(one, room));
     const [a, b] = versions.length > 2 ? [] : versions.map((one) => shorten(one, (room - 3) / 2));
-    if (!a || !b || a.text.length + b.text.length + 3 > room) return [plain(`${versions.length} siblings`)];
+    if (!a || !b || a.text.length + b.text.length + 3 > room) return [asCount(`${versions.length} siblings`)];
     return [{ text: `${a.text} | ${b.text}`, parts: [...a.parts, ...plain(' | ').parts, ...b.parts] }];
   };
-  const replica = isHome && stored.length === 0 ? [plain('no value')] : entries(stored);
+  const replica = isHome && stored.length === 0 ? [asCount('no value')] : entries(stored);
   return [
     ...replica.map((short): CardValue => ({ status: naming === 'value only' ? 'stored' : status, short })),
     ...entries(hinted).map(
@@ -100,7 +107,7 @@ export function cardNotes(
   scene: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
   node: NodeId,
   hint: HintAnnotation | undefined,
-  hidden: readonly string[],
+  hidden: readonly DiagramPart[],
 ): readonly CardNote[] {
   const shown = view.nodes.get(node);
   if (node === departed || shown === undefined)

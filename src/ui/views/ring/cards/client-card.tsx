@@ -31,7 +31,7 @@ export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain
   const room = isRow ? width - Math.min(headingWidth, width / 2) : width;
   const slots = quorum && slotTexts(quorum, tone, room);
   const slotsWidth = slots?.reduce((sum, text) => sum + slotWidth(text), 36) ?? 0;
-  const outcome = cardTextWidth(response, 600) > room ? response.replace(/returns |2 siblings: /, '') : response;
+  const outcome = cardTextWidth(response, 600) > room ? (client.briefResponse ?? response) : response;
   const isSharing = slotsWidth + cardTextWidth(outcome, 600) <= room;
   // With one line for both, the slots matter while the request runs and the outcome afterwards.
   const hasBoth = isSharing || area.lines > 1;

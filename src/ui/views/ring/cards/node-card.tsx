@@ -1,4 +1,5 @@
 // A node's card: its role, state and hints, its values of the selected key, a power button and its menu.
+
 import { Ellipsis, Play, Power } from 'lucide-react';
 import { type MouseEvent, memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
@@ -9,7 +10,7 @@ import { Popover } from '../../../components/popover';
 import { WholeValue } from '../../../components/whole-value';
 import { useActions, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { useAllows } from '../../../state/exercise-state';
+import { useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import type { CardArea } from '../geometry/card-layout';
 import type { Box } from '../geometry/label-placement';
@@ -169,7 +170,7 @@ const STATUSES = {
 };
 
 const statusWord = ({ status, short, isUnmarked }: CardValue): string =>
-  isUnmarked || (/^(\d+ siblings|no value)$/.test(short.text) && status === 'sibling') ? '' : STATUSES[status].word;
+  isUnmarked || (short.isCount && status === 'sibling') ? '' : STATUSES[status].word;
 
 /** The width of a value with its frame and status, in px at the default size. */
 export const valueWidth = (value: CardValue): number =>

@@ -1,6 +1,8 @@
 // The cards of the clients and nodes, and the lines that join them to the ring.
+
 import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import type { DiagramPart } from '../../../../course/parts';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
@@ -21,7 +23,7 @@ interface RingCardsProps {
   readonly scene: RingScene;
   readonly view: ClusterView;
   readonly annotations: Annotations;
-  readonly hidden: readonly string[];
+  readonly hidden: readonly DiagramPart[];
 }
 
 export function RingCards({ frame, area, scene, view, annotations, hidden }: RingCardsProps) {
@@ -76,7 +78,7 @@ const clientSlots = ({ layout, points }: RingFrame, area: CardArea, clients: Ann
   );
 
 /** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
-function fittingValues(view: ClusterView, area: CardArea, scene: RingScene, hidden: readonly string[]) {
+function fittingValues(view: ClusterView, area: CardArea, scene: RingScene, hidden: readonly DiagramPart[]) {
   const { selectedKey, slots, hidesUserText } = scene;
   const width = area.first.width / area.scale;
   const room = area.kind === 'rows' ? Math.min(0.72 * width, Math.max(130, width - 180)) : width - 22;

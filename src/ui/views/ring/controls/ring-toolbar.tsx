@@ -13,9 +13,8 @@ import { TrafficButton } from '../../../features/traffic/traffic-button';
 import { countText } from '../../../format/numbers';
 import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
-import { useAllows, useIsExercise } from '../../../state/exercise-state';
+import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
-import { useShownLesson } from '../../../state/lesson-player';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
@@ -35,14 +34,13 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const [mayCut, mayChangeRing] = [useAllows('cut'), useAllows('ring')];
   const lastFault = useLastFault(lab);
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
-  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic');
-  const isExercise = useIsExercise();
-  const hasTrafficButton = useShownLesson() === undefined && !isExercise && cards !== undefined;
-  const isFull = (cards !== undefined || isBesideTraffic) && scene.controls === 'all';
+  const isOnSmallRing = useShows('small-ring-toolbar');
+  const hasTrafficButton = useShows('traffic-button') && cards !== undefined;
+  const isFull = (cards !== undefined || isOnSmallRing) && scene.controls === 'all';
   const isColumn = cards?.kind !== 'columns';
   const look = isColumn ? ({ size: 'small', className: 'min-h-0! px-1! text-xs' } as const) : {};
   const datacenters = datacenterNames(lab.config);
-  const withoutCard = isBesideTraffic ? [] : hosts.filter((node) => !scene.slots.has(node));
+  const withoutCard = isOnSmallRing ? [] : hosts.filter((node) => !scene.slots.has(node));
   const lastChange = view.ring.changes.at(-1);
   return (
     <>

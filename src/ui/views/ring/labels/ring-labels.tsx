@@ -3,6 +3,7 @@
 
 import { mean } from 'd3';
 import { memo } from 'react';
+import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { Size } from '../../../browser/use-size';
 import { useLab } from '../../../context/lab-context';
@@ -45,7 +46,7 @@ interface RingLabelsProps {
   readonly frame: RingFrame;
   readonly scene: RingScene;
   readonly annotations: Annotations;
-  readonly hidden: readonly string[];
+  readonly hidden: readonly DiagramPart[];
   readonly isLesson: boolean;
   /** False if the ring is one of several that a lesson compares. */
   readonly isAlone: boolean;
@@ -202,7 +203,7 @@ function availabilityLines(summary: SideSummary | undefined, isShort: boolean): 
 }
 
 /** Names each datacenter, or each side of a partition with whether it can read and write. */
-function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden: readonly string[]): Label[] {
+function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden: readonly DiagramPart[]): Label[] {
   const { layout, angles, groups, sides, isAtTokens } = frame;
   const regions = regionsOf(layout, angles, groups, isAtTokens);
   return regions.flatMap(({ group, labelAt, outline }, i) => {

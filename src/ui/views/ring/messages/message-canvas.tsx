@@ -4,13 +4,14 @@ import { useEffect, useMemo, useRef } from 'react';
 import type { ClusterView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useStatus } from '../../../context/lab-context';
+import { useScreen } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
 import type { Box } from '../geometry/label-placement';
 import { pointOnPath } from '../geometry/message-paths';
-import { type RingFrame, type RingScene, useLessonStepScene } from '../scene/use-ring-scene';
+import type { RingFrame, RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
 import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
 import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
@@ -43,7 +44,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const blank = useRef(false);
   const { pace } = useStatus();
   const { config } = useLab();
-  const hidden = useLessonStepScene()?.hide ?? [];
+  const hidden = useScreen((screen) => screen.hidden);
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
 

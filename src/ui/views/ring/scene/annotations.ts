@@ -1,6 +1,8 @@
 // What the ring says in words: a summary of each partition side, each client's last request and stored hints.
+
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
 import {
   type OtherValues,
@@ -27,6 +29,8 @@ export interface ClientAnnotation {
   /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
   readonly isCurrent: boolean;
   readonly response: string;
+  /** The response without the words that introduce its values, for a narrow card. */
+  readonly briefResponse?: string;
   readonly tone: Tone | 'outdated';
   /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
   readonly quorum: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
@@ -52,7 +56,7 @@ interface AnnotationOptions {
   /** Requests that started before this time get no label. */
   readonly since?: number | undefined;
   /** The parts that the lesson step hides. */
-  readonly hidden?: readonly string[];
+  readonly hidden?: readonly DiagramPart[];
   /** The request that the caption describes. It takes precedence over later ones. */
   readonly narrated?: RequestView | undefined;
   /** Only `narrated` gets a card, even if it is a load's request. */
@@ -149,7 +153,7 @@ function clientAnnotationOf(
   view: ClusterView,
   isCurrent: boolean,
   partitionedAt: number,
-  hidden: readonly string[],
+  hidden: readonly DiagramPart[],
 ): ClientAnnotation | undefined {
   const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
   const node = entryNodeOf(request, view);
@@ -169,10 +173,17 @@ function clientAnnotationOf(
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
-  const response = responseText(request, others, isPlain);
+  const briefResponse = responseText(request, others, isPlain);
+  const response = responseLeadIn(request, isPlain) + briefResponse;
   const isStale = outcome === 'ok' && request.missed !== undefined && !hidden.includes('status');
-  if (isStale) return { ...client, response: `stale: ${response}`, tone: 'warn' };
-  return { ...client, response, tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone };
+  if (isStale)
+    return { ...client, response: `stale: ${response}`, briefResponse: `stale: ${briefResponse}`, tone: 'warn' };
+  return {
+    ...client,
+    response,
+    briefResponse,
+    tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone,
+  };
 }
 
 function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
@@ -183,8 +194,13 @@ function responseText(request: RequestView, others: OtherValues, isPlain: boolea
   if (outcome === 'failed') return verdictOf(request).text;
   if (op !== 'get') return 'ok';
   if (countReturnedValues(request) === 0) return 'not found';
-  const values = siblingValuesText(merged === undefined ? siblings : [merged], others);
-  return merged === undefined && siblings.length === 2 && !isPlain ? `2 siblings: ${values}` : `returns ${values}`;
+  return siblingValuesText(merged === undefined ? siblings : [merged], others);
+}
+
+function responseLeadIn(request: RequestView, isPlain: boolean): string {
+  const { op, outcome, siblings = [], merged } = request;
+  if (op !== 'get' || outcome !== 'ok' || countReturnedValues(request) === 0) return '';
+  return merged === undefined && siblings.length === 2 && !isPlain ? '2 siblings: ' : 'returns ';
 }
 
 function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {

@@ -1,7 +1,9 @@
 // Builds the data that the ring diagram draws, from the cluster view, ring geometry and selection.
+
 import { useMemo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { DiagramPart } from '../../../../course/parts';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
@@ -9,13 +11,12 @@ import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import type { Size } from '../../../browser/use-size';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../../context/nodes';
-import { useIsFirstScreen } from '../../../context/use-first-screen';
 import { datacenterNames, nodesOfDatacenter } from '../../../selectors/datacenters';
-import { type ActiveLesson, currentScene, useGuidedLesson, useShownLesson } from '../../../state/lesson-player';
+import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
+import { useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
-import { useTeaching } from '../../../state/teaching';
 import { useUiStore } from '../../../state/ui-store';
 import { type CardArea, layoutStage, nodesWithCards, placeCards } from '../geometry/card-layout';
 import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
@@ -138,7 +139,7 @@ const MAX_NODES_WITHOUT_MENU = 7;
 
 /** What the current lesson step shows. Undefined outside a lesson's steps. */
 export function useLessonStepScene(): Scene | undefined {
-  const lesson = useGuidedLesson();
+  const lesson = useScreen(({ guide }) => guide);
   return lesson && currentScene(lesson);
 }
 
@@ -181,15 +182,15 @@ export function useRingFrame(
       ? []
       : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
-  const isPartHidden = (part: string) => step?.hide?.includes(part) === true;
+  const isPartHidden = (part: DiagramPart) => step?.hide?.includes(part) === true;
   const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
   // A lesson step ends on a still picture, which may compare what two clients received.
   const clientCards = step !== undefined && hasSeveralClients(lab.trace.latest()) ? 2 : 1;
   const hasMenu = datacenters.length > 0 || hosts.length > MAX_NODES_WITHOUT_MENU;
-  const isBesideTraffic = useUiStore((ui) => ui.stage === 'traffic');
+  const keepsToolbar = useShows('small-ring-toolbar');
   const toolbarWidth =
-    hasControls(step) && (!compact || isBesideTraffic) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
+    hasControls(step) && (!compact || keepsToolbar) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
   return useMemo(() => {
     if (size === undefined) return undefined;
     const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
@@ -267,16 +268,15 @@ export function useRingScene(
 ): RingScene | undefined {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-  const lesson = useGuidedLesson();
-  const isLesson = useShownLesson() !== undefined;
-  const hidesUserText = useTeaching(({ hidesStudentText }) => hidesStudentText) && !isLesson;
-  const isFirstScreen = useIsFirstScreen();
+  const lesson = useScreen(({ guide }) => guide);
+  const hidesUserText = !useShows('user-text');
+  const isSimplified = !useShows('secondary-controls');
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const lab = useLab();
   // The story and the dialogs are about the displayed run, not one that is compared with it.
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
   // Beside the traffic plot, the ring shows only the faults.
-  const isPlain = useUiStore((ui) => ui.stage === 'traffic');
+  const isPlain = !useShows('ring-details');
   const beat = useStoryStore(({ current }) => (isShown && !isPlain ? current : undefined));
   const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
@@ -314,7 +314,7 @@ export function useRingScene(
         ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
         : undefined,
     hidesUserText,
-    controls: !hasControls(step) ? 'none' : isFirstScreen || !isShown ? 'power' : 'all',
+    controls: !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all',
     slots: cardSlots(frame, view, selectedNode, key?.replicas),
     quorums: step?.highlight.includes('quorum') ? latestQuorums(view, shownKey) : [],
     selectedKey: key,

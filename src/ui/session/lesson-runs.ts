@@ -1,9 +1,10 @@
 // Reruns a lesson's scenes with the learner's moves, and advances its runs.
-import type { LabTime } from '../../base/ids';
+import { addTime, type LabTime } from '../../base/ids';
 import { type PreparedLesson, startNarrator } from '../../course/lessons/narration-client';
 import type { Move } from '../../course/lessons/task-schema';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import { labOf } from './runs';
+import type { Run } from '../../lab/runs/run-file';
+import { labOf } from '../state/runs';
 
 /** Stays alive between moves, so that a rerun starts at once. */
 let narrator: ReturnType<typeof startNarrator> | undefined;
@@ -20,6 +21,9 @@ export async function withMoves(
   const steps = await narrator.call('attempt', text, step, new Map(story.steps[step]?.moves).set(step, moves));
   return { ...story, steps: story.steps.toSpliced(step, steps.length, ...steps) };
 }
+
+/** Replays only up to `at`. The remaining commands execute as the lesson advances. */
+export const truncateRun = (run: Run, at: LabTime): Run => ({ ...run, until: addTime(at, 1), trace: undefined });
 
 let advanceQueue: Promise<unknown> = Promise.resolve();
 

@@ -1,7 +1,9 @@
 // The learner's moves in a lesson's task. Each move reruns the step's scene with all the moves so far.
+
 import { MAX_MOVES, type Move } from '../../course/lessons/task-schema';
-import { toast, withErrorToast } from '../browser/toast';
-import { type ActiveLesson, type Attempt, runAttempt, shownLesson } from './lesson-player';
+import { toast } from '../browser/toast';
+import type { ActiveLesson, Attempt } from './active-lesson';
+import { runAttempt, shownLesson } from './commands';
 
 const NO_ATTEMPT: Attempt = { moves: [], wasMet: false, wasShown: false };
 
@@ -19,10 +21,10 @@ export function makeMove(move: Move): void {
   const isReplaced = (earlier: Move) => !isAction && Object.keys(earlier).every((name) => Object.hasOwn(move, name));
   const moves = [...attempt.moves.filter((earlier) => !isReplaced(earlier)), move];
   if (moves.length > MAX_MOVES) toast(`An attempt can have at most ${MAX_MOVES} actions. Choose “Start over”.`);
-  else void withErrorToast(() => runAttempt({ ...attempt, moves }));
+  else runAttempt({ ...attempt, moves });
 }
 
 export function startOver(): void {
   const active = shownLesson();
-  if (active !== undefined) void withErrorToast(() => runAttempt({ ...currentAttempt(active), moves: [] }));
+  if (active !== undefined) runAttempt({ ...currentAttempt(active), moves: [] });
 }

@@ -1,0 +1,83 @@
+// The names of the page's parts. Lessons hide and highlight them, exercises list those that they need, and views ask
+// whether they show. Lesson and exercise files contain these names, so never rename one.
+
+/** The parts of a lesson's diagram, by view. A view reads the name, or has it in a `data-part` attribute. */
+export const DIAGRAM_PARTS = {
+  any: ['headline', 'caption', 'beside'],
+  ring: ['key', 'token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'hash', 'remainder', 'preference-list'],
+  ringCards: ['replica', 'stored', 'stale', 'hint', 'status', 'role', 'quorum', 'quorum-name', 'quorum-slots'],
+  ringNetwork: ['request', 'message', 'timer', 'gossip', 'repair-name', 'datacenter', 'side', 'sides', 'side-name'],
+  versions: ['graph', 'ancestry', 'lanes', 'details', 'comparison', 'causes', 'merge', 'next-put', 'wall-clocks'],
+  versionBoxes: ['version', 'label', 'clock', 'timestamp', 'change', 'tombstone'],
+  versionStatuses: ['current', 'sibling', 'superseded', 'losing', 'overruled', 'lost', 'reaped', 'unheld'],
+  gossip: ['network', 'matrix', 'plot', 'detector', 'exchange', 'confirmation'],
+  gossipStates: ['heartbeat', 'silence', 'suspected', 'down'],
+  merkle: ['tree', 'root', 'bucket', 'differing', 'skipped', 'keys', 'cost', 'difference-count'],
+  storage: ['log', 'memtable', 'table', 'bloom', 'false-positive', 'compaction', 'disk', 'legend'],
+  storageDetails: ['entry', 'entries', 'table-entries', 'metadata', 'numbers', 'unsearched'],
+  keys: ['moved'],
+  history: ['read', 'write', 'outcome', 'latency', 'earlier'],
+  waterfall: ['late'],
+  system: ['coordination', 'replication', 'detection', 'conflicts', 'repair', 'storage'],
+} as const;
+
+/** Each is followed by a colon and a node's name or a level's number, as in `node:n1`. */
+export const PART_PREFIXES = ['node', 'from', 'of', 'by', 'row', 'level'] as const;
+
+export type DiagramPart =
+  | (typeof DIAGRAM_PARTS)[keyof typeof DIAGRAM_PARTS][number]
+  | `${(typeof PART_PREFIXES)[number]}:${string}`;
+
+/** The client form, its Delete button, several clients with their contexts, the header's mode, the request options. */
+type OptionalControl = 'requests' | 'delete' | 'context' | 'mode' | 'extras';
+
+/** A control or a view that an exercise can do without. `extras` also brings the guarantee checks. */
+export type ExercisePart = OptionalControl | 'versions' | 'gossip' | 'merkle' | 'storage';
+
+export type FramePart =
+  | 'top-bar'
+  | 'view-tabs'
+  | 'lesson-bar'
+  | 'run-strip'
+  | 'run-title'
+  | 'replay-progress'
+  | 'course-card'
+  | 'course-links'
+  | 'lesson-objective'
+  | 'present-button'
+  | 'welcome'
+  | 'history-banner'
+  | 'history-label'
+  | 'plain-player'
+  | 'narration'
+  | 'announcer';
+
+export type ControlPart =
+  | OptionalControl
+  | 'secondary-controls'
+  | 'settings'
+  | 'quorum-steppers'
+  | 'quorum-fields'
+  | 'guarantees'
+  | 'open-form'
+  | 'quick-form'
+  | 'node-details'
+  | 'view-actions'
+  | 'view-controls'
+  | 'timeline-controls'
+  | 'rerun-offer'
+  | 'debug-button';
+
+export type RingPart =
+  | 'second-ring'
+  | 'small-ring'
+  | 'ring-toolbar'
+  | 'small-ring-toolbar'
+  | 'traffic-button'
+  | 'ring-details'
+  | 'other-requests'
+  | 'current-beat'
+  | 'user-text';
+
+/** A part that `screenOf` shows or leaves out. */
+export type PagePart = FramePart | ControlPart | RingPart;

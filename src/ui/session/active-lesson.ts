@@ -1,0 +1,83 @@
+// The state of an open lesson, and what follows from it.
+
+import type { NarratedStep } from '../../course/lessons/narrate-lesson';
+import type { PreparedLesson } from '../../course/lessons/narration-client';
+import type { Move } from '../../course/lessons/task-schema';
+import type { Run } from '../../lab/runs/run-file';
+import { type Scene, sceneOf } from '../state/lesson-scene';
+
+/** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
+export type Phase = 'asking' | 'playing' | 'finished';
+
+/** The learner's work on a step's task or problem. */
+export interface Attempt {
+  readonly moves: readonly Move[];
+  /** Whether any of the learner's tries at this step has met the goal. */
+  readonly wasMet: boolean;
+  /** Whether the learner asked for the solution before meeting the goal. New numbers reset it. */
+  readonly wasShown: boolean;
+  /** The answers to a problem, by part. `round` counts the tries from 0. */
+  readonly sheet?:
+    | { readonly round: number; readonly typed: readonly string[]; readonly isChecked: boolean }
+    | undefined;
+}
+
+export interface ActiveLesson {
+  /** The lesson file. */
+  readonly text: string;
+  /** An attempt at a task replaces the affected steps. */
+  readonly story: PreparedLesson;
+  /** Id of the lesson's run. `beside` holds the ids of its comparison runs. */
+  readonly run: string;
+  readonly beside: readonly string[];
+  /** The recording that `run` replays. */
+  readonly recording: Run;
+  /** Whether another recording is being prepared. Meanwhile the page keeps showing this one. */
+  readonly isLoading: boolean;
+  /** Index of the current step. Equals the step count once the lesson has finished. */
+  readonly step: number;
+  readonly phase: Phase;
+  /** Index of the chosen answer, by step. */
+  readonly answers: ReadonlyMap<number, number>;
+  readonly attempts: ReadonlyMap<number, Attempt>;
+  /** The URL hash that opens the lesson; empty if it came from a file. */
+  readonly hash: string;
+  /** Whether steps play faster and advance without a click. */
+  readonly autoplay: boolean;
+}
+
+/** Tests the URL hash rather than the name, because a custom lesson may reuse a built-in lesson's name. */
+export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean => hash.startsWith('#lesson=');
+
+/** Returns the URL hash for the lesson's current step. Only built-in lessons have the step number in their URL. */
+export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
+  isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
+
+/** Whether the lesson ends with a “Try it” in the full laboratory, rather than on its last picture. */
+export const endsInLaboratory = ({ story }: ActiveLesson): boolean => story.try !== undefined;
+
+export const isLessonFinished = ({ step, story }: ActiveLesson): boolean => step >= story.steps.length;
+
+export const currentScene = ({ story, step, phase }: ActiveLesson): Scene => sceneOf(story, step, phase === 'asking');
+
+/** Returns the ids of the comparison runs that the current step shows. */
+export const visibleComparisonRuns = (active: ActiveLesson): readonly string[] =>
+  currentScene(active).hide?.includes('beside') ? [] : active.beside;
+
+/** Returns the step whose picture is displayed. Undefined once the lesson has handed over its cluster. */
+export const displayedStep = (active: ActiveLesson): NarratedStep | undefined =>
+  active.story.steps[active.step] ?? (endsInLaboratory(active) ? undefined : active.story.steps.at(-1));
+
+/** Whether the user must pick an answer to continue. Never in presentation mode, where the audience answers aloud. */
+export const mustAnswer = ({ phase, step, answers, story }: ActiveLesson, isPresenting: boolean): boolean =>
+  phase === 'asking' && story.steps[step]?.ask !== undefined && !answers.has(step) && !isPresenting;
+
+/** Whether the current step has a task or a problem whose goal the learner has not met. */
+export const hasOpenTask = ({ story, step, attempts }: ActiveLesson): boolean =>
+  (story.steps[step]?.task ?? story.steps[step]?.problem) !== undefined && attempts.get(step)?.wasMet !== true;
+
+/** The session storage key of the latest built-in lesson's attempts. */
+export const ATTEMPTS_KEY = 'ringside.lesson';
+
+/** Includes the file's length, so that moves are not replayed in a lesson that an update has rewritten. */
+export const attemptsId = ({ hash, text }: Pick<ActiveLesson, 'hash' | 'text'>): string => `${hash} ${text.length}`;

@@ -1,0 +1,136 @@
+// Performs the session's effects on the runs, the playhead, the address and the browser's storage.
+
+import { thrownMessage } from '../../base/lab-error';
+import { lessonTempo } from '../../lab/playback/lesson-tempo';
+import { currentHash } from '../browser/address';
+import { withChunkRetry } from '../browser/chunk-retry';
+import { writeStored } from '../browser/local-storage';
+import { showError, toast } from '../browser/toast';
+import { assignedLessonName, markLessonDone, markTask, recordPrediction } from '../state/course-progress';
+import { showScene } from '../state/lesson-scene';
+import { parseBackRoute } from '../state/routes';
+import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../state/runs';
+import { useUiStore } from '../state/ui-store';
+import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, isBuiltInLesson } from './active-lesson';
+import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
+import type { Effect, Input } from './messages';
+
+type Dispatch = (input: Input) => void;
+type EffectOf<Kind> = Extract<Effect, { kind: Kind }>;
+
+/** Starts the effect at once, and passes any result to `dispatch`. Never throws. */
+export function perform(effect: Effect, dispatch: Dispatch): void {
+  const purpose = effect.kind === 'Advance' ? effect.done : effect;
+
+  execute(effect, dispatch).catch((thrown: unknown) => {
+    if ('change' in purpose) dispatch({ kind: 'Failed', change: purpose.change, message: thrownMessage(thrown) });
+    else showError(thrown);
+  });
+}
+
+async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
+  switch (effect.kind) {
+    case 'Narrate':
+      return narrate(effect, dispatch);
+    case 'StopNarrator':
+      return stopNarrator();
+    case 'Replay':
+      return replayRecording(effect, dispatch);
+    case 'CancelReplay':
+      return cancelReplay();
+    case 'Advance':
+      await advanceRunsTo(effect.lesson, effect.to);
+      return dispatch(effect.done);
+    case 'VerifyTrace':
+      await verifyTrace(effect.lesson);
+      return dispatch({ kind: 'TraceVerified', run: effect.lesson.run });
+
+    case 'Seek':
+      return useUiStore.getState().goTo(effect.position);
+    case 'Skip':
+      return skip(effect);
+    case 'Animate':
+      return animate(effect);
+    case 'ShowScene':
+      return showScene(effect.scene, effect.step.run, effect.step.to);
+    case 'ShowError':
+      return toast.error(effect.message);
+
+    case 'ShowRun':
+      return showRun(effect.run);
+    case 'PlayRun':
+      return playRun(effect.run);
+    case 'CloseRuns':
+      return closeRun(...effect.runs);
+    case 'Compare':
+      return useRuns.setState({ compares: effect.runs });
+    case 'SetAddress':
+      return setRunRoute(effect.run, effect.route);
+
+    case 'SaveAttempts':
+      return saveAttempts(effect.lesson);
+    case 'SaveCompletion':
+      return saveCompletion(effect.lesson);
+    case 'SaveTask':
+      return markTask(effect.name, effect.result);
+    case 'SavePrediction':
+      return recordPrediction(effect.name, effect.step, effect.isCorrect);
+  }
+}
+
+async function narrate({ change, lesson, step, moves }: EffectOf<'Narrate'>, dispatch: Dispatch): Promise<void> {
+  const address = currentHash();
+  const story = await withMoves(lesson, step, moves);
+  dispatch({ kind: 'Narrated', change, story, hasNavigated: currentHash() !== address });
+}
+
+async function replayRecording(effect: EffectOf<'Replay'>, dispatch: Dispatch): Promise<void> {
+  const { change, recording, at, name, route } = effect;
+
+  const isShown = await openRuns(name, { activity: 'lesson', isRerun: true }, async (replay) => {
+    // The in-process executor starts faster than Web Workers and produces the same trace.
+    await replay(truncateRun(recording, at), { name, route, executor: 'in-process' });
+    return { at, onShow: (run) => dispatch({ kind: 'Ready', change, run }) };
+  });
+  if (!isShown) dispatch({ kind: 'Cancelled', change });
+}
+
+function cancelReplay(): void {
+  const { opening } = useRuns.getState();
+  if (opening?.isRerun) opening.cancel();
+}
+
+async function verifyTrace({ run, recording }: ActiveLesson): Promise<void> {
+  const lab = labOf(run);
+  if (lab === undefined || lab.now() !== recording.until) return;
+
+  const { matchesTraceHash } = await withChunkRetry(() => import('../../lab/runs/run-file'));
+  if (!matchesTraceHash(recording, await lab.traceHash()))
+    toast('A browser storage error changed this run, so it may not match the lesson text.');
+}
+
+function skip({ runs, at }: EffectOf<'Skip'>): void {
+  const labs = runs.flatMap((run) => labOf(run) ?? []);
+  if (labs.every((lab) => lab.now() > at)) useUiStore.getState().goTo({ at });
+}
+
+function animate({ run, from, to, slowness, captions }: EffectOf<'Animate'>): void {
+  const events = labOf(run)?.events({ from: from + 1, to }) ?? [];
+  const tempo = lessonTempo(events, from, to, slowness, captions);
+  useUiStore.getState().goTo({ at: from, playing: true, stretch: { from, to, tempo } });
+}
+
+async function playRun(run: string): Promise<void> {
+  await labOf(run)?.speed('auto');
+  await labOf(run)?.play();
+}
+
+function saveAttempts(lesson: ActiveLesson): void {
+  writeStored(ATTEMPTS_KEY, { lesson: attemptsId(lesson), attempts: [...lesson.attempts] }, 'sessionStorage');
+}
+
+function saveCompletion(lesson: ActiveLesson): void {
+  const back = parseBackRoute(lesson.hash);
+  if (isBuiltInLesson(lesson)) markLessonDone(lesson.story.name);
+  else if (back?.to === 'assignment') markLessonDone(assignedLessonName(back.hash, lesson.story.name));
+}

@@ -1,0 +1,19 @@
+// The learner's work on the steps of the latest built-in lesson. It is stored per tab, so that it survives a reload.
+
+import { z } from 'zod';
+import { MAX_MOVES, moveSchema } from '../../course/lessons/task-schema';
+import { readStored } from '../browser/local-storage';
+import { type ActiveLesson, ATTEMPTS_KEY, attemptsId } from './active-lesson';
+
+const attemptSchema = z.object({
+  moves: z.array(moveSchema).max(MAX_MOVES).readonly(),
+  wasMet: z.boolean(),
+  wasShown: z.boolean(),
+  sheet: z.object({ round: z.int().min(0), typed: z.array(z.string()).readonly(), isChecked: z.boolean() }).optional(),
+});
+const storedSchema = z.object({ lesson: z.string(), attempts: z.array(z.tuple([z.int().min(0), attemptSchema])) });
+
+export function readAttempts(lesson: Pick<ActiveLesson, 'hash' | 'text'>): ActiveLesson['attempts'] {
+  const stored = readStored(ATTEMPTS_KEY, storedSchema, 'sessionStorage');
+  return new Map(stored?.lesson === attemptsId(lesson) ? stored.attempts : []);
+}

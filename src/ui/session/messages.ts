@@ -1,0 +1,76 @@
+// The inputs and effects of the session's step function. All are plain data.
+
+import type { LabTime } from '../../base/ids';
+import type { NarratedStep } from '../../course/lessons/narrate-lesson';
+import type { Move } from '../../course/lessons/task-schema';
+import type { Run } from '../../lab/runs/run-file';
+import type { Scene } from '../state/lesson-scene';
+import type { ViewPosition } from '../state/ui-store';
+import type { ActiveLesson, Attempt } from './active-lesson';
+import type { ExerciseChange, OpenExercise } from './open-exercise';
+import type { Session } from './session';
+
+/** Ignored unless the lesson is displayed. */
+export type LearnerAction =
+  | { kind: 'Continue' | 'Previous' | 'ReplayStep' | 'ToggleSlow' | 'ShowSolution' | 'Branch' }
+  | { kind: 'Answer'; choice: number }
+  | { kind: 'RunAttempt'; attempt: Attempt };
+
+/** The result of an effect that prepares the `StepChange` with the id `change`. */
+export type ChangeResult =
+  | { kind: 'Narrated'; change: number; story: ActiveLesson['story']; hasNavigated: boolean }
+  | { kind: 'Ready'; change: number; run: string }
+  | { kind: 'Cancelled'; change: number }
+  | { kind: 'Failed'; change: number; message: string };
+
+export type LessonInput =
+  | LearnerAction
+  | ChangeResult
+  | { kind: 'SetAttempt' | 'CompleteTask'; attempt: Attempt }
+  | { kind: 'SetAutoplay' | 'SetPresenting'; isOn: boolean }
+  | { kind: 'ReturnToLesson' | 'Branched' }
+  | { kind: 'PlayheadMoved'; position: ViewPosition }
+  | { kind: 'StepComputed'; run: string; step: number; from: LabTime }
+  | { kind: 'EndComputed' | 'TraceVerified'; run: string };
+
+export type OpenedLesson = Omit<ActiveLesson, 'phase' | 'answers' | 'isLoading'>;
+
+export type Input =
+  | LessonInput
+  | { kind: 'LessonOpened'; lesson: OpenedLesson }
+  | { kind: 'LeaveLesson' }
+  | { kind: 'ExerciseOpened'; exercise: OpenExercise }
+  | { kind: 'ExerciseChanged'; run: string; change: ExerciseChange }
+  | { kind: 'RunsChanged'; shown: Session['shown']; open: readonly string[]; coding: readonly string[] };
+
+export type Effect =
+  /** Reruns a task with these moves. Results in `Narrated` or `Failed`. */
+  | { kind: 'Narrate'; change: number; lesson: ActiveLesson; step: number; moves: readonly Move[] }
+  | { kind: 'StopNarrator' }
+  /** Displays a recording in place of the lesson's run. Results in `Ready`, `Cancelled` or `Failed`. */
+  | { kind: 'Replay'; change: number; recording: Run; at: LabTime; name: string; route: string }
+  /** A cancelled replay is never displayed. */
+  | { kind: 'CancelReplay' }
+  /** Runs the lesson's clusters up to `to`. Results in `done`. */
+  | { kind: 'Advance'; lesson: ActiveLesson; to: LabTime; done: LessonInput }
+  /** Warns if the run differs from its recording. Results in `TraceVerified`. */
+  | { kind: 'VerifyTrace'; lesson: ActiveLesson }
+  | { kind: 'Seek'; position: ViewPosition }
+  /** Seeks only if the runs have already passed `at`. */
+  | { kind: 'Skip'; runs: readonly string[]; at: LabTime }
+  | { kind: 'Animate'; run: string; from: LabTime; to: LabTime; slowness: number; captions: NarratedStep['captions'] }
+  | { kind: 'ShowScene'; scene: Scene; step: NarratedStep }
+  | { kind: 'ShowRun' | 'PlayRun'; run: string }
+  | { kind: 'CloseRuns'; runs: readonly string[] }
+  | { kind: 'Compare'; runs: readonly string[] | false }
+  | { kind: 'SetAddress'; run: string; route: string }
+  | { kind: 'SaveAttempts' | 'SaveCompletion'; lesson: ActiveLesson }
+  | { kind: 'SaveTask'; name: string; result: 'solved' | 'skipped' }
+  | { kind: 'SavePrediction'; name: string; step: number; isCorrect: boolean }
+  | { kind: 'ShowError'; message: string };
+
+export interface Transition {
+  readonly session: Session;
+  /** To be performed in order, once `session` is current. */
+  readonly effects: readonly Effect[];
+}

@@ -1,0 +1,37 @@
+// The state of an open exercise, which has its own run next to the main cluster.
+
+import type { LabTime } from '../../base/ids';
+import type { GoalResult } from '../../course/exercises/exercise';
+import type { StartedTask, StudentWork } from '../../course/grading/attempt';
+import type { Grade } from '../../course/grading/grading';
+
+/** The result of the most recent check of the student's solution. */
+export type Check =
+  /** The check is waiting for this request, and is repeated when the request completes. */
+  | { readonly is: 'waiting'; readonly op: string; readonly key: string }
+  | { readonly is: 'missed'; readonly finding: GoalResult; readonly work: StudentWork }
+  | { readonly is: 'grading'; readonly finding: GoalResult; readonly tried: number }
+  | { readonly is: 'graded'; readonly finding: GoalResult; readonly grade: Grade; readonly work: StudentWork };
+
+export interface Solution {
+  readonly work: StudentWork;
+  readonly grade: Grade;
+}
+
+export interface OpenExercise extends StartedTask {
+  /** Id of the exercise's run. */
+  readonly run: string;
+  /** Lab time at which the setup ends and the student's commands start. */
+  readonly begins: LabTime;
+  /** Number of hints revealed. */
+  readonly hints: number;
+  readonly check: Check | undefined;
+  /** The best solution saved before this attempt was opened. */
+  readonly solution: Solution | undefined;
+  /** Index of the alternative settings that the student just picked. Set only while the exercise restarts with them. */
+  readonly pendingChoice: number | undefined;
+  /** True until the exercise card first renders. */
+  readonly isNew: boolean;
+}
+
+export type ExerciseChange = Partial<Pick<OpenExercise, 'hints' | 'check' | 'pendingChoice' | 'isNew'>>;

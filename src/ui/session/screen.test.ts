@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { parseTaskLink } from '../../course/grading/task';
+import { screenOf, type Viewport } from './screen';
+import { INITIAL_SESSION } from './session';
+import { SimulatedPage } from './testing/simulated-page';
+
+const DESK: Viewport = {
+  size: 'desk',
+  isDouble: false,
+  isEmbed: false,
+  stage: 'ring',
+  isStageTab: true,
+  isComparing: false,
+  isWatching: false,
+  hasSelectedRequest: false,
+  isUntouched: false,
+  hidesStudentText: false,
+  opening: undefined,
+};
+
+it.each<[Partial<Viewport>, string, object]>([
+  [{ isUntouched: true }, 'laboratory', { welcome: true, guarantees: false }],
+  [{ isDouble: true, stage: 'gossip' }, 'laboratory', { 'second-ring': true, 'small-ring': false }],
+  [{ isDouble: true, stage: 'traffic' }, 'laboratory', { 'second-ring': false, 'small-ring': true }],
+  [{ size: 'phone', stage: 'traffic' }, 'phone', { 'small-ring': true, 'quick-form': false }],
+  [{ isComparing: true }, 'comparison', { 'view-tabs': false, 'plain-player': true }],
+  [{ hidesStudentText: true, isComparing: true }, 'ring-only', { 'user-text': false, announcer: false }],
+])('the main cluster with %o has the %s layout', (viewport, layout, shows) => {
+  expect(screenOf(INITIAL_SESSION, { ...DESK, ...viewport })).toMatchObject({ layout, shows });
+});
+
+it('a lesson hides parts until it hands over its cluster, or while it is presented', () => {
+  const page = new SimulatedPage();
+  page.openLesson(5);
+  page.settle();
+  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'] });
+
+  page.dispatch({ kind: 'Continue' });
+  page.dispatch({ kind: 'Continue' });
+  page.settle();
+  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'practice', hidden: [] });
+
+  page.dispatch({ kind: 'SetPresenting', isOn: true });
+  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'lesson', hidden: ['gossip'], hasLargeType: true });
+});
+
+it('an exercise restricts only its own run', () => {
+  const page = new SimulatedPage();
+  page.openExercise(parseTaskLink('#exercise=bring-it-home&allow=cut&hide=settings'));
+  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'practice', shows: { settings: false } });
+  expect(screenOf(page.session, DESK).actions).toContain('cut');
+  expect(screenOf(page.session, DESK).actions).not.toContain('kill');
+
+  page.show(undefined);
+  expect(screenOf(page.session, DESK)).toMatchObject({ actions: 'all', shows: { settings: true } });
+});

@@ -1,0 +1,210 @@
+// Decides the page's layout, its visible parts and the allowed actions.
+
+import type { Action } from '../../course/exercises/exercise';
+import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from '../../course/parts';
+import { STAGES, type Stage } from '../state/ui-store';
+import { type ActiveLesson, currentScene, endsInLaboratory, isLessonFinished } from './active-lesson';
+import type { OpenExercise } from './open-exercise';
+import {
+  type Activity,
+  experimentRunOf,
+  isPresentation,
+  runsOf,
+  type Session,
+  shownExerciseOf,
+  shownLessonOf,
+} from './session';
+
+export type ScreenSize = 'desk' | 'tablet' | 'phone';
+
+/** The window, and what the user has chosen to see in it. */
+export interface Viewport {
+  readonly size: ScreenSize;
+  /** Wide enough for the full ring beside another view. */
+  readonly isDouble: boolean;
+  readonly isEmbed: boolean;
+  readonly stage: Stage;
+  /** Whether a phone shows the stage rather than the side column. */
+  readonly isStageTab: boolean;
+  readonly isComparing: boolean;
+  /** Whether the user is watching one request of a load. */
+  readonly isWatching: boolean;
+  readonly hasSelectedRequest: boolean;
+  /** True until the user selects something or dismisses the welcome card. */
+  readonly isUntouched: boolean;
+  readonly hidesStudentText: boolean;
+  /** The activity for which a run is being opened. A lesson's reruns do not count. */
+  readonly opening: Activity['is'] | undefined;
+}
+
+type Layout = 'laboratory' | 'phone' | 'comparison' | 'lesson' | 'practice' | 'ring-only';
+
+export interface Screen {
+  readonly layout: Layout;
+  readonly size: ScreenSize;
+  /** The loading page that replaces the layout. */
+  readonly starting: 'lesson' | 'exercise' | undefined;
+  readonly hasLargeType: boolean;
+  readonly shows: Readonly<Record<PagePart, boolean>>;
+  /** The views that have a tab. */
+  readonly stages: readonly Stage[];
+  /** The parts of the diagram that the lesson step hides. */
+  readonly hidden: readonly DiagramPart[];
+  readonly actions: readonly Action[] | 'all';
+  /** The displayed lesson, unless it has handed over its cluster. */
+  readonly guide: ActiveLesson | undefined;
+}
+
+interface Situation extends Viewport {
+  readonly lesson: ActiveLesson | undefined;
+  readonly task: OpenExercise['task'] | undefined;
+  readonly isMainRun: boolean;
+  readonly isCourseRun: boolean;
+  readonly isExperiment: boolean;
+  readonly isPresenting: boolean;
+  /** The simplified screen of a first visit. */
+  readonly isFirstScreen: boolean;
+}
+
+export const NO_PARTS: readonly DiagramPart[] = [];
+
+export function screenOf(session: Session, viewport: Viewport): Screen {
+  const situation = situationOf(session, viewport);
+  const layout = layoutOf(situation);
+  const guide = layout === 'lesson' ? situation.lesson : undefined;
+
+  return {
+    layout,
+    size: viewport.size,
+    starting: startingPageOf(situation),
+    hasLargeType: situation.isPresenting,
+    shows: { ...frameParts(situation, layout), ...controlParts(situation), ...ringParts(situation, layout) },
+    stages: stagesOf(situation),
+    hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
+    actions: situation.task?.exercise.actions ?? 'all',
+    guide,
+  };
+}
+
+/** A lesson's main diagram has no pickers, and the lesson's captions replace the story. */
+export const showsInMainDiagram = ({ shows }: Screen, part: PagePart): boolean =>
+  shows[part] && part !== 'view-controls' && part !== 'current-beat';
+
+function situationOf(session: Session, viewport: Viewport): Situation {
+  const { shown, activity } = session;
+  const lesson = shownLessonOf(session);
+  const isMainRun = shown === undefined;
+
+  return {
+    ...viewport,
+    lesson,
+    task: shownExerciseOf(session)?.task,
+    isMainRun,
+    isCourseRun: !isMainRun && runsOf(activity).includes(shown),
+    isExperiment: !isMainRun && shown === experimentRunOf(session),
+    isPresenting: lesson !== undefined && isPresentation(session),
+    isFirstScreen: isMainRun && viewport.isUntouched && viewport.stage === 'ring',
+  };
+}
+
+function layoutOf({ lesson, task, size, isPresenting, isComparing, hidesStudentText }: Situation): Layout {
+  if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
+  // Only the ring is free of what students typed, and so are lessons, which run their own cluster.
+  if (hidesStudentText && lesson === undefined) return 'ring-only';
+  if ((lesson ?? task) !== undefined && size !== 'phone') return 'practice';
+  if (isComparing) return 'comparison';
+  return size === 'phone' ? 'phone' : 'laboratory';
+}
+
+function startingPageOf({ opening, task }: Situation): Screen['starting'] {
+  if (opening === 'lesson') return opening;
+  return opening === 'exercise' && task === undefined ? opening : undefined; // a restart keeps the exercise in view
+}
+
+function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[] {
+  if (task?.exercise.needs === undefined) return STAGES;
+
+  const shown = size !== 'phone' || isStageTab ? stage : undefined;
+  const needed = ['ring', 'messages', shown, task.exercise.show?.stage, ...task.exercise.needs];
+  return STAGES.filter((each) => needed.includes(each));
+}
+
+function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
+  const { lesson, task, isComparing, isPresenting, isEmbed, isMainRun, isExperiment } = situation;
+
+  return {
+    'top-bar': layout !== 'lesson',
+    'view-tabs': !isComparing && layout !== 'ring-only',
+    'lesson-bar': layout === 'lesson' && !isPresenting,
+    'run-strip': !isPresenting,
+    'run-title': !isMainRun && !isExperiment && lesson === undefined && (isComparing || task === undefined),
+    'replay-progress': situation.opening !== undefined,
+    'course-card': situation.isCourseRun,
+    'course-links': !isEmbed,
+    'lesson-objective': !isEmbed,
+    'present-button': !isEmbed,
+    welcome: situation.isFirstScreen,
+    'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
+    'history-label': lesson === undefined,
+    'plain-player': layout === 'ring-only' || layout === 'comparison',
+    narration: !isComparing,
+    announcer: layout !== 'ring-only' && layout !== 'lesson',
+  };
+}
+
+function controlParts(situation: Situation): Record<ControlPart, boolean> {
+  const { task, stage, isFirstScreen } = situation;
+  const needs = (part: ExercisePart): boolean => task?.exercise.needs?.includes(part) ?? true;
+  const hasSettings = task?.hides.includes('settings') !== true;
+  const isAboutQuorums = task?.exercise.actions.includes('quorum');
+  // A phone has room for the steppers or the guarantees. The steppers go with the full client form.
+  const isPhoneStage = situation.size === 'phone' && situation.isStageTab;
+
+  return {
+    requests: needs('requests'),
+    delete: needs('delete'),
+    context: needs('context'),
+    mode: needs('mode'),
+    extras: needs('extras'),
+    'secondary-controls': !isFirstScreen,
+    settings: hasSettings,
+    'quorum-steppers': hasSettings && isAboutQuorums !== false && !isFirstScreen && !isPhoneStage,
+    'quorum-fields': isAboutQuorums === true,
+    guarantees: needs('extras') && !isFirstScreen,
+    'open-form': stage !== 'traffic' && !situation.isWatching,
+    'quick-form': isPhoneStage && stage !== 'traffic',
+    'node-details': stage !== 'storage' && stage !== 'traffic', // Storage describes its node; Traffic needs the room
+    'view-actions': task === undefined, // they could solve the exercise
+    'view-controls': true,
+    'timeline-controls': situation.lesson === undefined,
+    'debug-button': !situation.isEmbed,
+    'rerun-offer': !situation.isCourseRun && !situation.isEmbed,
+  };
+}
+
+function ringParts(situation: Situation, layout: Layout): Record<RingPart, boolean> {
+  const { stage, isWatching } = situation;
+  const isTraffic = stage === 'traffic';
+  // The time axis of Traffic needs the full width.
+  const hasSecondRing = layout === 'laboratory' && situation.isDouble && stage !== 'ring' && !isTraffic;
+
+  return {
+    'second-ring': hasSecondRing,
+    'small-ring': !hasSecondRing && hasRoomForSmallRing(situation, layout),
+    'ring-toolbar': !isWatching,
+    'small-ring-toolbar': isTraffic,
+    'traffic-button': (situation.lesson ?? situation.task) === undefined,
+    'ring-details': !isTraffic, // messages, keys and suspicions; the plot shows the requests
+    'other-requests': !isWatching,
+    'current-beat': true,
+    'user-text': layout !== 'ring-only',
+  };
+}
+
+function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
+  const { stage, size, isStageTab, hasSelectedRequest, isComparing } = situation;
+
+  if (layout === 'phone') return stage === 'traffic' && isStageTab && !hasSelectedRequest;
+  if (layout === 'practice') return stage !== 'ring' && size === 'desk' && !isComparing;
+  return layout === 'laboratory' && stage !== 'ring';
+}

@@ -1,0 +1,50 @@
+// Reads the viewport from the window and the page's stores.
+
+import { IS_EMBED } from '../browser/embedding';
+import { comparedRunIds, useRuns } from '../state/runs';
+import { useStoryStore } from '../state/story-store';
+import { useTeaching } from '../state/teaching';
+import { useUiStore } from '../state/ui-store';
+import type { ScreenSize, Viewport } from './screen';
+
+/** Undefined in Node, where tests import the views. */
+const atLeast = (width: number, height: number): MediaQueryList | undefined =>
+  globalThis.matchMedia?.(`(min-width: ${width}px) and (min-height: ${height}px)`);
+
+/** Short or zoomed windows also get the phone layout. */
+const DEFAULT_BREAKPOINTS = { desk: atLeast(1200, 560), tablet: atLeast(640, 560), double: atLeast(1700, 560) };
+/** Projector mode needs more room for its larger text, but keeps the desktop layout in a laptop's window. */
+const PROJECTOR_BREAKPOINTS = { desk: atLeast(1280, 600), tablet: atLeast(760, 600), double: atLeast(2000, 600) };
+
+function sizeOf({ desk, tablet }: typeof DEFAULT_BREAKPOINTS): ScreenSize {
+  if (desk?.matches) return 'desk';
+  return tablet?.matches ? 'tablet' : 'phone';
+}
+
+export function readViewport(): Viewport {
+  const ui = useUiStore.getState();
+  const runs = useRuns.getState();
+  const breakpoints = ui.projector ? PROJECTOR_BREAKPOINTS : DEFAULT_BREAKPOINTS;
+  const selection = ui.selectedKey ?? ui.selectedNode ?? ui.selectedMessage ?? ui.explained;
+
+  return {
+    size: sizeOf(breakpoints),
+    isDouble: breakpoints.double?.matches === true,
+    isEmbed: IS_EMBED,
+    stage: ui.stage,
+    isStageTab: ui.phoneTab === 'ring',
+    isComparing: comparedRunIds(runs).length > 0,
+    isWatching: useStoryStore.getState().watched !== undefined,
+    hasSelectedRequest: ui.selectedRequest !== undefined,
+    isUntouched: !ui.promptDismissed && selection === undefined,
+    hidesStudentText: useTeaching.getState().hidesStudentText,
+    opening: runs.opening?.isRerun === false ? (runs.opening.activity ?? 'laboratory') : undefined,
+  };
+}
+
+/** Calls `listener` whenever the viewport may have changed, until the page closes. */
+export function watchViewport(listener: () => void): void {
+  for (const store of [useUiStore, useRuns, useStoryStore, useTeaching]) store.subscribe(listener);
+  for (const query of [...Object.values(DEFAULT_BREAKPOINTS), ...Object.values(PROJECTOR_BREAKPOINTS)])
+    query?.addEventListener('change', listener);
+}
