@@ -30,6 +30,12 @@ const restoring = new WeakMap<ObservableLab, Promise<void>>();
 /** Returns a promise for the end of the lab's history replay, or undefined if none is running. It never rejects. */
 export const pendingHistory = (lab: ObservableLab): Promise<void> | undefined => restoring.get(lab);
 
+const withoutContexts = new WeakSet<ObservableLab>();
+
+/** Like `pendingHistory`, but undefined once the journal shows that no client has a context to restore. */
+export const pendingContexts = (lab: ObservableLab): Promise<void> | undefined =>
+  withoutContexts.has(lab) ? undefined : restoring.get(lab);
+
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
   // An unreadable journal is reported elsewhere, so it needs no warning here.
@@ -66,6 +72,10 @@ async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;
   if (sessions.length < 2)
     return `Its journal is no longer available; a new one was started from the data on disk. ${DATA_IS_SAFE}`;
+
+  const earlierCommands = sessions.slice(0, -1).flatMap(({ commands }) => commands);
+  if (earlierCommands.every(({ command }) => command.kind !== 'Request')) withoutContexts.add(lab);
+
   let restored: { readonly session: number; readonly log: TraceLog } | undefined;
   const addSessionEvents = async ({ session, events, before: start }: HistoryBatch): Promise<void> => {
     const before = restored;

@@ -13,7 +13,7 @@ import type {
   OperationResult,
   PlainValue,
 } from '../../lab/api/lab-api';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
+import { pendingContexts } from '../../lab/browser-session/restore-history';
 import type { branchOf, RerunQuorums } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -130,7 +130,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
     const sendAndUpdateForm = async () => {
       const by = client === undefined ? lab : lab.client(client);
-      const restoring = op === 'get' ? undefined : pendingHistory(lab);
+      const restoring = op === 'get' ? undefined : pendingContexts(lab);
       if (restoring !== undefined) await waitForContexts(restoring);
       const result = await work(by);
       if (client !== undefined) {
