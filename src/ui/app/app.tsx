@@ -12,7 +12,7 @@ import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
-import { DropHandler } from '../features/file-import/drop-handler';
+import { DropHandler } from '../features/laboratory/file-import/drop-handler';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
@@ -26,16 +26,20 @@ import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
 
 const Toaster = prefetchedComponent(async () => (await import('../components/toaster')).Toaster);
-const CoursePage = lazyComponent(async () => (await import('../features/course/course-page')).CoursePage);
-const CodingPage = lazyComponent(async () => (await import('../features/coding/coding-page')).CodingPage);
+const CoursePage = lazyComponent(async () => (await import('../features/course/overview/course-page')).CoursePage);
+const CodingPage = lazyComponent(async () => (await import('../features/course/coding/coding-page')).CodingPage);
 const AssignmentPage = lazyComponent(
-  async () => (await import('../features/assignments/assignment-page')).AssignmentPage,
+  async () => (await import('../features/teaching/assignments/assignment-page')).AssignmentPage,
 );
-const BuilderPage = lazyComponent(async () => (await import('../features/assignments/builder-page')).BuilderPage);
-const GradingPage = lazyComponent(async () => (await import('../features/gradebook/grading-page')).GradingPage);
-const ProblemPage = lazyComponent(async () => (await import('../features/problems/problem-page')).ProblemPage);
-const ConflictPage = lazyComponent(async () => (await import('../features/merging/conflict-page')).ConflictPage);
-const HandoutPage = lazyComponent(async () => (await import('../features/course/handout-page')).HandoutPage);
+const BuilderPage = lazyComponent(
+  async () => (await import('../features/teaching/assignments/builder-page')).BuilderPage,
+);
+const GradingPage = lazyComponent(
+  async () => (await import('../features/teaching/gradebook/grading-page')).GradingPage,
+);
+const ProblemPage = lazyComponent(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
+const ConflictPage = lazyComponent(async () => (await import('../features/debugger/conflict-page')).ConflictPage);
+const HandoutPage = lazyComponent(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
 
 export function App() {
   const theme = useAppearance();
@@ -167,7 +171,7 @@ function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErro
 }
 
 function openLiveClass(key?: string): void {
-  withChunkRetry(() => import('../features/live-class/class-session')).then(
+  withChunkRetry(() => import('../features/teaching/live-class/class-session')).then(
     (session) => session.connectToClass(key),
     reportUnlessCancelled,
   );

@@ -3,30 +3,32 @@
 import { useEffect } from 'react';
 import { lazyComponent } from '../browser/lazy-component';
 import { useViewSelector } from '../context/lab-context';
-import { BranchDialog } from '../features/branching/branch-dialog';
-import { CommandPalette } from '../features/command-palette/command-palette';
-import { ClockAndDiskDialog } from '../features/faults/clock-and-disk-dialog';
-import { CutLinkDialog } from '../features/faults/cut-link-dialog';
-import { PartitionDialog } from '../features/faults/partition-dialog';
-import { GlossaryDialog } from '../features/help/glossary-dialog';
-import { HelpDialog } from '../features/help/help-dialog';
-import { SaveImageDialog } from '../features/image-export/save-image-dialog';
-import { LessonEditorDialog } from '../features/lesson-editor/lesson-editor-dialog';
-import { AddNodeDialog } from '../features/membership/add-node-dialog';
-import { RemoveNodeDialog } from '../features/membership/remove-node-dialog';
-import { ResolveDialog } from '../features/merging/resolve-dialog';
-import { PlacementDialog } from '../features/placement/placement-dialog';
-import { RequestDialog } from '../features/request-details/request-dialog';
-import { SavedRunsDialog } from '../features/saved-runs/saved-runs-dialog';
-import { FindSeedDialog } from '../features/seed-search/find-seed-dialog';
-import { NewClusterDialog } from '../features/settings/new-cluster-dialog';
-import { SettingsDialog } from '../features/settings/settings-dialog';
-import { SwitchExecutorDialog } from '../features/settings/switch-executor-dialog';
-import { ShareDialog } from '../features/sharing/share-dialog';
-import { WhatIfDialog } from '../features/what-if/what-if-dialog';
+import { ResolveDialog } from '../features/debugger/resolve-dialog';
+import { BranchDialog } from '../features/laboratory/branching/branch-dialog';
+import { CommandPalette } from '../features/laboratory/command-palette/command-palette';
+import { ClockAndDiskDialog } from '../features/laboratory/faults/clock-and-disk-dialog';
+import { CutLinkDialog } from '../features/laboratory/faults/cut-link-dialog';
+import { PartitionDialog } from '../features/laboratory/faults/partition-dialog';
+import { GlossaryDialog } from '../features/laboratory/help/glossary-dialog';
+import { HelpDialog } from '../features/laboratory/help/help-dialog';
+import { SaveImageDialog } from '../features/laboratory/image-export/save-image-dialog';
+import { AddNodeDialog } from '../features/laboratory/membership/add-node-dialog';
+import { RemoveNodeDialog } from '../features/laboratory/membership/remove-node-dialog';
+import { PlacementDialog } from '../features/laboratory/placement/placement-dialog';
+import { RequestDialog } from '../features/laboratory/request-details/request-dialog';
+import { SavedRunsDialog } from '../features/laboratory/saved-runs/saved-runs-dialog';
+import { FindSeedDialog } from '../features/laboratory/seed-search/find-seed-dialog';
+import { NewClusterDialog } from '../features/laboratory/settings/new-cluster-dialog';
+import { SettingsDialog } from '../features/laboratory/settings/settings-dialog';
+import { SwitchExecutorDialog } from '../features/laboratory/settings/switch-executor-dialog';
+import { ShareDialog } from '../features/laboratory/sharing/share-dialog';
+import { WhatIfDialog } from '../features/laboratory/what-if/what-if-dialog';
+import { LessonEditorDialog } from '../features/teaching/lesson-editor/lesson-editor-dialog';
 import { type Dialog, useUiStore } from '../state/ui-store';
 
-const ImportDialog = lazyComponent(async () => (await import('../features/file-import/import-dialog')).ImportDialog);
+const ImportDialog = lazyComponent(
+  async () => (await import('../features/laboratory/file-import/import-dialog')).ImportDialog,
+);
 
 /** The dialogs that need no selected node. */
 const DIALOGS = {

@@ -7,7 +7,7 @@ import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
-import { PlainPlayer } from '../features/playback/player';
+import { PlainPlayer } from '../features/laboratory/playback/player';
 import { useScreen } from '../session/use-screen';
 import { parseDialogRoute } from '../state/routes';
 import { comparedRunIds, useRuns } from '../state/runs';
@@ -24,11 +24,11 @@ import { TopBar } from './top-bar/top-bar';
 
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
-const Narration = prefetchedComponent(async () => (await import('../features/story/narration')).Narration);
+const Narration = prefetchedComponent(async () => (await import('../features/laboratory/story/narration')).Narration);
 const LessonLayout = prefetchedComponent(async () => (await import('./layout/lesson-layout')).LessonLayout);
 const PracticeLayout = prefetchedComponent(async () => (await import('./layout/practice-layout')).PracticeLayout);
 const ComparisonLayout = prefetchedComponent(async () => (await import('./layout/comparison-layout')).ComparisonLayout);
-const ClassBar = lazyComponent(async () => (await import('../features/live-class/class-bar')).ClassBar);
+const ClassBar = lazyComponent(async () => (await import('../features/teaching/live-class/class-bar')).ClassBar);
 
 export function LabPage() {
   useRemovePlaceholder();

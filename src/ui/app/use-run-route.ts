@@ -6,8 +6,8 @@ import { currentHash, onHashChange, redirect } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
-import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
-import { openSharedRun } from '../features/sharing/shared-view-state';
+import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue';
+import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
 import { activeLesson, leaveLesson, returnToLesson } from '../session/commands';
 import { startLesson } from '../session/start-lesson';
@@ -95,7 +95,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   else if (builtIn !== undefined) return startBuiltInLesson(builtIn);
   else if (/[#&]exercise=/.test(hash)) {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
-      () => Promise.all([import('../../course/grading/task'), import('../features/exercises/open-exercise')]),
+      () => Promise.all([import('../../course/grading/task'), import('../features/course/exercises/open-exercise')]),
       { signal },
     );
     const task = parseTaskLink(hash);

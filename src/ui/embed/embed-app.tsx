@@ -14,8 +14,8 @@ import { ChunkError } from '../components/chunk-error';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
-import { startBuiltInLesson } from '../features/lessons/lesson-catalogue';
-import { openSharedRun } from '../features/sharing/shared-view-state';
+import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue';
+import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { stepRoute } from '../session/active-lesson';
 import { lessonOf, shownLessonOf } from '../session/session';
 import { startLesson } from '../session/start-lesson';
@@ -104,7 +104,7 @@ async function openContent(hash: string): Promise<unknown> {
   const run = decodeRunLink(hash);
   if (run !== undefined) return openSharedRun(openRun, run);
   const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(() =>
-    Promise.all([import('../../course/grading/task'), import('../features/exercises/open-exercise')]),
+    Promise.all([import('../../course/grading/task'), import('../features/course/exercises/open-exercise')]),
   );
   const task = parseTaskLink(hash);
   if (task === undefined)

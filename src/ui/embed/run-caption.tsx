@@ -2,7 +2,7 @@
 
 import { Button } from '../components/button';
 import { useActions } from '../context/lab-context';
-import { SettingsChip } from '../features/settings/settings-chip';
+import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { activeExercise, activeLesson, returnToLesson } from '../session/commands';
 import { useSession } from '../session/store';
 import { closeRun, type OpenRun, type Runs, showRun, useRuns } from '../state/runs';

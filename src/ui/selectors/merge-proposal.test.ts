@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { changesText } from '../features/merging/sibling-text';
+import { changesText } from '../features/debugger/sibling-text';
 import { alternativeProposal, describeProposal, findResurrected, proposeMerge, safeMergeValue } from './merge-proposal';
 
 const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({

@@ -6,7 +6,7 @@ import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useActions, useLab } from '../../context/lab-context';
 import { currentNodes } from '../../context/nodes';
-import { leavePresentation, lessonShortcutHandler } from '../../features/lessons/lesson-shortcuts';
+import { leavePresentation, lessonShortcutHandler } from '../../features/course/lessons/lesson-shortcuts';
 import { isLessonFinished } from '../../session/active-lesson';
 import { shownLesson } from '../../session/commands';
 import { focusClientForm } from '../../state/clients';

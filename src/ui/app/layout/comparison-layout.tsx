@@ -1,5 +1,5 @@
 // Layout for runs shown side by side, below the card of any open lesson or exercise.
-import { SideBySide } from '../../features/branching/side-by-side';
+import { SideBySide } from '../../features/laboratory/branching/side-by-side';
 import { CourseCard } from './course-card';
 
 export function ComparisonLayout() {

@@ -4,8 +4,12 @@ import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component
 import { shownExerciseOf, shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 
-const LessonCard = prefetchedComponent(async () => (await import('../../features/lessons/lesson-card')).LessonCard);
-const ExerciseCard = lazyComponent(async () => (await import('../../features/exercises/exercise-card')).ExerciseCard);
+const LessonCard = prefetchedComponent(
+  async () => (await import('../../features/course/lessons/lesson-card')).LessonCard,
+);
+const ExerciseCard = lazyComponent(
+  async () => (await import('../../features/course/exercises/exercise-card')).ExerciseCard,
+);
 
 export function CourseCard({ className }: { readonly className: string }) {
   const lesson = useSession(shownLessonOf);

@@ -3,16 +3,16 @@
 
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
-import { ClientTabs } from '../../features/client-panel/client-tabs';
-import { RequestForm } from '../../features/client-panel/request-form';
-import { LessonCaption } from '../../features/lessons/lesson-caption';
-import { LessonStage } from '../../features/lessons/lesson-stage';
-import { RequestHistory } from '../../features/lessons/request-history';
-import { isTapControl, TaskControls } from '../../features/lessons/task-controls';
-import { EventsTab } from '../../features/side-column/events-tab';
-import { SelectionCards } from '../../features/side-column/side-column';
-import { SelectedRequest } from '../../features/story/request-line';
-import { StoryList } from '../../features/story/story-list';
+import { LessonCaption } from '../../features/course/lessons/lesson-caption';
+import { LessonStage } from '../../features/course/lessons/lesson-stage';
+import { RequestHistory } from '../../features/course/lessons/request-history';
+import { isTapControl, TaskControls } from '../../features/course/lessons/task-controls';
+import { ClientTabs } from '../../features/laboratory/client-panel/client-tabs';
+import { RequestForm } from '../../features/laboratory/client-panel/request-form';
+import { EventsTab } from '../../features/laboratory/side-column/events-tab';
+import { SelectionCards } from '../../features/laboratory/side-column/side-column';
+import { SelectedRequest } from '../../features/laboratory/story/request-line';
+import { StoryList } from '../../features/laboratory/story/story-list';
 import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../session/active-lesson';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { parseStage, useUiStore } from '../../state/ui-store';

@@ -3,10 +3,10 @@
 
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
-import { SideBySide } from '../../features/branching/side-by-side';
-import { HistoryBanner } from '../../features/playback/history-banner';
-import { PlainPlayer } from '../../features/playback/player';
-import { SideColumn } from '../../features/side-column/side-column';
+import { SideBySide } from '../../features/laboratory/branching/side-by-side';
+import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
+import { PlainPlayer } from '../../features/laboratory/playback/player';
+import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';

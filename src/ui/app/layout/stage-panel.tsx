@@ -2,23 +2,25 @@
 
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
+import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { useScreen } from '../../session/use-screen';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
 
 const UntracedLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/traffic/load-notices')).UntracedLoadNotice,
+  async () => (await import('../../features/laboratory/traffic/load-notices')).UntracedLoadNotice,
 );
 const SlowLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/traffic/load-notices')).SlowLoadNotice,
+  async () => (await import('../../features/laboratory/traffic/load-notices')).SlowLoadNotice,
 );
-const WatchBar = prefetchedComponent(async () => (await import('../../features/traffic/watch-bar')).WatchBar);
+const WatchBar = prefetchedComponent(
+  async () => (await import('../../features/laboratory/traffic/watch-bar')).WatchBar,
+);
 const RingChangeCard = prefetchedComponent(
-  async () => (await import('../../features/membership/ring-change-card')).RingChangeCard,
+  async () => (await import('../../features/laboratory/membership/ring-change-card')).RingChangeCard,
 );
 const OwnershipCard = prefetchedComponent(
-  async () => (await import('../../features/placement/ownership-card')).OwnershipCard,
+  async () => (await import('../../features/laboratory/placement/ownership-card')).OwnershipCard,
 );
 
 /** If `only` is set, the stage always shows that view. */

@@ -8,8 +8,8 @@ import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
-import { GuaranteeSlot } from '../../features/guarantees/guarantee-slot';
-import { SettingsChip } from '../../features/settings/settings-chip';
+import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
+import { SettingsChip } from '../../features/laboratory/settings/settings-chip';
 import type { ScreenSize } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
@@ -18,7 +18,7 @@ import { HelpMenu } from './appearance-menu';
 import { ClusterMenu } from './cluster-menu';
 
 const QuorumSteppers = prefetchedComponent(
-  async () => (await import('../../features/request-quorum/quorum-steppers')).QuorumSteppers,
+  async () => (await import('../../features/laboratory/request-quorum/quorum-steppers')).QuorumSteppers,
 );
 
 /** Without `hasViews`, the page shows only rings, so there are no tabs. */

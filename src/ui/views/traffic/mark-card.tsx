@@ -5,7 +5,7 @@ import { beatsOfRequest, diagnoseMark } from '../../../trace/story/single-reques
 import type { TrafficMark } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
-import { watchRequest } from '../../features/traffic/watch-request';
+import { watchRequest } from '../../features/laboratory/traffic/watch-request';
 import { markTitle } from '../../format/traffic-marks';
 
 export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readonly onClose: () => void }) {

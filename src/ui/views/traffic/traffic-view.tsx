@@ -13,7 +13,7 @@ import {
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
-import { TrafficControls } from '../../features/traffic/traffic-controls';
+import { TrafficControls } from '../../features/laboratory/traffic/traffic-controls';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';

@@ -98,7 +98,7 @@ function DebugButton({ name, ids }: { readonly name: string; readonly ids: reado
   const isShown = useShows('debug-button');
   const lab = useLab();
   const debug = () =>
-    withChunkRetry(() => import('../../features/merging/open-siblings')).then(
+    withChunkRetry(() => import('../../features/debugger/open-siblings')).then(
       ({ debugVersions }) => debugVersions(lab, name, ids),
       reportUnlessCancelled,
     );

@@ -9,7 +9,7 @@ import { Menu } from '../../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { TrafficButton } from '../../../features/traffic/traffic-button';
+import { TrafficButton } from '../../../features/laboratory/traffic/traffic-button';
 import { countText } from '../../../format/numbers';
 import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
 import { describeRingChange } from '../../../selectors/ring-change-summary';

@@ -1,0 +1,101 @@
+// The result of checking a student's code: details of the failing run, or the solution's explanation.
+
+import { Fragment } from 'react';
+import { errorText, valueText } from '../../../../course/coding/call-text';
+import type { CodingExercise } from '../../../../course/coding/coding-exercise';
+import { SEEDS } from '../../../../course/coding/fault-runs';
+import type { CheckedCall, Failure } from '../../../../course/coding/trial';
+import { commandText } from '../../../../lab/runs/command-text';
+import { Button } from '../../../components/button';
+import { clockText, countText } from '../../../format/numbers';
+import type { CheckedCode } from './use-code-check';
+
+interface CheckResultProps {
+  readonly exercise: CodingExercise;
+  readonly result: CheckedCode;
+  readonly isOutdated: boolean;
+  /** Undefined if the run is already open. */
+  readonly onOpenRun: (() => void) | undefined;
+}
+
+export function CheckResult({
+  exercise,
+  result: { isPassed, examples, failure },
+  isOutdated,
+  onOpenRun,
+}: CheckResultProps) {
+  const error = examples.find((example) => example.error !== undefined)?.error;
+  return (
+    <div className="space-y-1.5">
+      {isOutdated && <p className="text-ink-2">The code has changed since this check.</p>}
+      <p className="wrap-anywhere">
+        <strong className={`font-semibold ${isPassed ? 'text-ok' : 'text-warn'}`}>
+          {isPassed ? 'Solved.' : 'Not solved yet.'}
+        </strong>{' '}
+        {examples.filter(({ isCorrect }) => isCorrect).length} of {exercise.examples.length} examples
+        {isPassed && ` and all ${SEEDS.length} fault runs`} passed. {error !== undefined && errorText(error)}
+        {failure !== undefined && ' A fault run failed:'}
+      </p>
+      {isPassed && <p>{exercise.explanation}</p>}
+      {failure !== undefined && <FailureDetails exercise={exercise} failure={failure} />}
+      {(isPassed || failure !== undefined) && onOpenRun !== undefined && (
+        <Button onClick={onOpenRun}>{isPassed ? 'Open a run with your function' : 'Open the failing run'}</Button>
+      )}
+    </div>
+  );
+}
+
+function FailureDetails({ exercise, failure }: { readonly exercise: CodingExercise; readonly failure: Failure }) {
+  const { consequence, call, wrongCalls, node, at, run } = failure;
+  return (
+    <>
+      <p className="wrap-anywhere">
+        <strong className="font-semibold">{consequence.kind}.</strong> {consequence.text}
+      </p>
+      <p>
+        {wrongCalls === 1 ? 'The wrong decision' : `The first of ${wrongCalls} wrong decisions`} was on {node} at{' '}
+        {clockText(at)}:
+      </p>
+      <FunctionCallDetails parameters={exercise.parameters} call={call} />
+      <details className="text-ink-2">
+        <summary className="cursor-pointer">{countText(run.commands.length, 'command')} in this run</summary>
+        <ol>
+          {run.commands.map((logged) => (
+            <li key={logged.at}>
+              {clockText(logged.at)}: {commandText(logged.command)}
+            </li>
+          ))}
+        </ol>
+      </details>
+    </>
+  );
+}
+
+interface CallDetailsProps {
+  readonly parameters: readonly string[];
+  readonly call: Pick<CheckedCall, 'args' | 'expected'> & Partial<CheckedCall>;
+}
+
+/** Shows one call of the student's function: the arguments, the expected result and any wrong result or error. */
+export function FunctionCallDetails({
+  parameters,
+  call: { args, expected, output, error, isCorrect, logs = [] },
+}: CallDetailsProps) {
+  const detailRow = (label: string, text: string, className = '') => (
+    <Fragment key={label}>
+      <dt className="text-ink-2">{label}</dt>
+      <dd className={`whitespace-pre-wrap wrap-anywhere ${className}`}>{text}</dd>
+    </Fragment>
+  );
+  return (
+    <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-0.5 font-mono text-xs">
+      {parameters.map((name, i) => detailRow(name, valueText(args[i]).replaceAll('}, {', '},\n {')))}
+      {detailRow('Expected', valueText(expected), 'font-semibold')}
+      {isCorrect === false &&
+        output !== undefined &&
+        detailRow('Returned', valueText(output), 'font-semibold text-bad')}
+      {error !== undefined && detailRow('Error', errorText(error), 'text-bad')}
+      {logs.length > 0 && detailRow('Console', logs.join('\n'))}
+    </dl>
+  );
+}

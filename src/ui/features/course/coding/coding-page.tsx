@@ -1,0 +1,51 @@
+// The coding exercise page, at `#code=<name>`. The `hide` parameter (`hints` or `last-hint`) removes hints. If
+// `back=<fragment>` names an assignment, that assignment's hint policy overrides `hide`.
+import type { ReactNode } from 'react';
+import { findCodingExercise } from '../../../../course/content/coding/index';
+import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
+import { Logo } from '../../../components/logo';
+import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
+import { hiddenHintsFor } from '../../teaching/assignments/hint-policy';
+import { CodingWorkspace } from './coding-workspace';
+
+interface CodingPageProps {
+  readonly hash: string;
+  /** The lab's dialogs. They are rendered only while a run is open beside the editor, because they act on that run. */
+  readonly dialogs: ReactNode;
+}
+
+export function CodingPage({ hash, dialogs }: CodingPageProps) {
+  useRemovePlaceholder();
+  const fields = new URLSearchParams(hash.slice(1));
+  const name = fields.get('code') ?? '';
+  const back = fields.get('back');
+  const hide = back === null ? fields.get('hide') : hiddenHintsFor(back);
+  const exercise = findCodingExercise(name);
+  return (
+    <div className="flex h-full flex-col bg-panel">
+      <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
+        <a href={CLUSTER_ROUTE} title="To the cluster">
+          <Logo />
+        </a>
+        <a href={back === null ? COURSE_ROUTE : `#${back}`} className="font-medium text-ink-2 hover:text-ink">
+          Back to the {back === null ? 'course' : 'assignment'}
+        </a>
+      </header>
+      <main className="min-h-0 flex-1">
+        {exercise === undefined ? (
+          <p role="alert" className="p-5">
+            There is no coding exercise “{name}”. Choose one from the course.
+          </p>
+        ) : (
+          <CodingWorkspace
+            key={name}
+            exercise={exercise}
+            hints={hide === 'hints' ? [] : exercise.hints.slice(0, hide === 'last-hint' ? -1 : undefined)}
+            isAssigned={back !== null}
+            dialogs={dialogs}
+          />
+        )}
+      </main>
+    </div>
+  );
+}

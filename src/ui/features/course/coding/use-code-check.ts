@@ -1,0 +1,85 @@
+// Checks a student's code and opens a run that uses it. Leaving the page cancels the check and closes the run.
+
+import { useEffect, useRef, useState } from 'react';
+import { thrownMessage } from '../../../../base/lab-error';
+import type { CheckStage, CodeCheck } from '../../../../course/coding/check';
+import type { CodingExercise } from '../../../../course/coding/coding-exercise';
+import { buildCodingRun } from '../../../../course/coding/fault-runs';
+import { checkCodeInWorker } from '../../../../course/grading/grading-client';
+import { navigate } from '../../../browser/address';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { showError } from '../../../browser/toast';
+import { CLUSTER_ROUTE } from '../../../state/routes';
+import { closeRun, openRun } from '../../../state/runs';
+import { openSharedRun } from '../../laboratory/sharing/shared-view-state';
+
+export interface CheckedCode extends CodeCheck {
+  readonly source: string;
+}
+
+/** The last result by exercise name, shown again when the student returns to an exercise. */
+const lastResults = new Map<string, CheckedCode>();
+
+export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string) => Promise<void>) {
+  const [result, setResult] = useState(lastResults.get(exercise.name));
+  const [stage, setStage] = useState<CheckStage | 'opening'>();
+  const [error, setError] = useState<string>();
+  const running = useRef<AbortController>(undefined);
+  /** The id of the run that belongs to `result`, once it is open. */
+  const [run, setRun] = useState<string>();
+  useEffect(() => () => running.current?.abort(), []);
+  useEffect(() => (run === undefined ? undefined : () => closeRun(run)), [run]);
+
+  const startExclusiveTask = (task: (signal: AbortSignal) => Promise<void>): void => {
+    if (running.current !== undefined) return;
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setError(undefined);
+    void task(signal)
+      .catch((thrown) => signal.aborted || setError(thrownMessage(thrown)))
+      .finally(() => {
+        running.current = undefined;
+        setStage(undefined);
+      });
+  };
+  /** The failing run, positioned at the wrong call. If no run failed, the exercise's run with seed 1. */
+  const runToDisplay = ({ source, failure }: CheckedCode) => failure?.run ?? buildCodingRun(exercise, source);
+  const openCheckedRun = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
+    setStage('opening');
+    await openSharedRun(
+      (shared, options) => openRun(shared, { ...options, activity: 'coding', signal, onShow: setRun }),
+      runToDisplay(checked),
+    );
+  };
+  const check = async (source: string, signal: AbortSignal): Promise<void> => {
+    setStage('examples');
+    setResult(undefined);
+    setRun(undefined);
+    const found = await withChunkRetry(() => checkCodeInWorker(exercise.name, source, signal, setStage), { signal });
+    if (found === undefined) return;
+    if (found.isPassed) await onPassed(source);
+    const checked = { ...found, source };
+    lastResults.set(exercise.name, checked);
+    setResult(checked);
+    // Open the failing run automatically, unless an example failed or the code threw: the editor shows those better.
+    if (
+      !found.isPassed &&
+      found.examples.every(({ isCorrect }) => isCorrect) &&
+      found.failure?.call.error === undefined
+    )
+      await openCheckedRun(checked, signal);
+  };
+  return {
+    result,
+    run,
+    stage,
+    error,
+    check: (source: string) => startExclusiveTask((signal) => check(source, signal)),
+    openRun: (checked: CheckedCode) => startExclusiveTask((signal) => openCheckedRun(checked, signal)),
+    openInLab: (checked: CheckedCode) => {
+      navigate(CLUSTER_ROUTE);
+      openSharedRun(openRun, runToDisplay(checked)).catch(showError);
+    },
+    stop: () => running.current?.abort(),
+  };
+}

@@ -1,0 +1,31 @@
+// The sentence for the movement that a lesson step is showing.
+import { captionsToRead, type TimedCaption } from '../../../../lab/playback/lesson-tempo';
+import { useViewSelector } from '../../../context/lab-context';
+import { useUiStore } from '../../../state/ui-store';
+
+const TONES: Readonly<Record<TimedCaption['tone'], string>> = {
+  neutral: '',
+  failure: 'text-bad',
+  waiting: 'text-warn',
+  success: 'text-ok',
+};
+
+export function LessonCaption({ captions }: { readonly captions: readonly TimedCaption[] }) {
+  const from = useUiStore(({ viewPosition }) => (viewPosition === 'live' ? undefined : viewPosition.stretch?.from));
+  // When the movement ends, the step's own text takes over, and only a caption of the last instant remains.
+  const caption = useViewSelector(({ at }) =>
+    from === undefined
+      ? captions.findLast((each) => each.at === at)
+      : captionsToRead(captions, from).findLast((each) => each.at <= at),
+  );
+  return (
+    <p
+      aria-live="polite"
+      aria-atomic
+      data-caption={caption?.kind ?? ''}
+      className={`flex h-[min(3.5rem,8vh)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] ${TONES[caption?.tone ?? 'neutral']}`}
+    >
+      {caption?.text}
+    </p>
+  );
+}

@@ -1,0 +1,281 @@
+// The lesson card: step number, narration or question, and navigation.
+
+import { ChevronLeft, Presentation } from 'lucide-react';
+import { type ComponentProps, useState } from 'react';
+import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { lazyComponent } from '../../../browser/lazy-component';
+import { Button } from '../../../components/button';
+import { GlossaryText, LinkedText } from '../../../components/glossary-text';
+import { IconButton } from '../../../components/icon-button';
+import { useActions } from '../../../context/lab-context';
+import { type ActiveLesson, hasOpenTask, isLessonFinished, mustAnswer } from '../../../session/active-lesson';
+import {
+  branchFromLesson,
+  continueLesson,
+  goToPreviousStep,
+  leaveToOrigin,
+  replayStep,
+  selectAnswer,
+  setPresenting,
+  showSolution,
+  toggleSlowPlayback,
+} from '../../../session/commands';
+import { currentAttempt } from '../../../session/lesson-attempt';
+import { isPresentation } from '../../../session/session';
+import { useSession } from '../../../session/store';
+import { useShows } from '../../../session/use-screen';
+import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
+import { openDialog } from '../../../state/ui-store';
+import { useDraft } from '../../teaching/lesson-editor/draft';
+import { AutoplaySwitch } from './autoplay-switch';
+import { chapterOf } from './chapter-progress';
+import { LessonEnd } from './lesson-end';
+import { LessonFooter } from './lesson-footer';
+import { LessonObjective } from './lesson-objective';
+import { leavePresentation } from './lesson-shortcuts';
+import { AnswerChoices, AnswerFeedback } from './question';
+import { shownVerdict, TaskCard } from './task-card';
+
+const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
+
+export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
+  const hasObjective = useShows('lesson-objective');
+  const { story, step } = lesson;
+  const narration = story.steps[step];
+  const isPresenting = useSession(isPresentation);
+  const isProblem = narration?.problem !== undefined;
+  const chapter = chapterOf(lesson);
+  const back = parseBackRoute(lesson.hash);
+  const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
+  const [hints, setHints] = useState({ of: '', count: 0 });
+  const place = `${story.name}/${step}`;
+  const hintCount = hints.of === place ? hints.count : 0;
+  return (
+    <section
+      aria-label="Lesson"
+      data-lesson-done={isLessonFinished(lesson)}
+      className={`flex min-h-0 flex-col overflow-auto px-4 pt-3 outline-none max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+    >
+      <header className="flex items-center gap-x-3">
+        <span className="shrink-0 rounded-md bg-accent px-1.5 py-0.5 text-xs font-semibold text-accent-ink">
+          {isLessonFinished(lesson) ? 'done' : `${step + 1} / ${story.steps.length}`}
+        </span>
+        <h2 className="min-w-0 flex-1 leading-tight font-semibold">
+          {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
+        </h2>
+        {isDraft && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
+        {hasLinks && (
+          <TextButton onClick={isPresenting ? leavePresentation : leaveToOrigin}>
+            {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
+          </TextButton>
+        )}
+      </header>
+      {step === 0 &&
+        story.version >= 2 &&
+        chapter === undefined &&
+        lesson.hash !== DEMO_ROUTE &&
+        (back === undefined || back.to === 'assignment') &&
+        hasObjective && <LessonObjective story={story} />}
+      {/* The card's only live region. It outlasts the steps, because a region that is mounted with text is not announced. */}
+      <div
+        aria-live="polite"
+        className={
+          isProblem
+            ? '-mx-4 mt-2 flex min-h-40 flex-1 flex-col border-y border-line max-sm:-mx-3'
+            : narration && 'mt-2 shrink-0 space-y-2 in-[.course-column]:mt-3 in-[.course-column]:min-h-48'
+        }
+      >
+        {narration !== undefined && <StepContent key={step} {...{ lesson, narration, hintCount }} />}
+      </div>
+      {narration === undefined ? (
+        <LessonEnd lesson={lesson} />
+      ) : (
+        <StepFooter
+          {...{ lesson, narration, hintCount }}
+          onHint={() => setHints({ of: place, count: hintCount + 1 })}
+        />
+      )}
+    </section>
+  );
+}
+
+const TextButton = (props: ComponentProps<typeof Button>) => <Button look="link" className="text-xs" {...props} />;
+
+const STEP_TEXT =
+  'text-[0.9375rem] leading-snug @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[1.0625rem]';
+
+interface StepContentProps {
+  readonly lesson: ActiveLesson;
+  readonly narration: ActiveLesson['story']['steps'][number];
+  /** The number of the task's hints that are shown. */
+  readonly hintCount: number;
+}
+
+function StepText({ narration: { say, more, show, spans } }: Pick<StepContentProps, 'narration'>) {
+  const [isExpanded, setExpanded] = useState(false);
+  return (
+    <>
+      <p>
+        {spans === undefined ? <GlossaryText text={say} /> : <LinkedText spans={spans.say} />}
+        {more !== undefined && !isExpanded && (
+          <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => setExpanded(true)}>
+            more
+          </Button>
+        )}
+        {show?.view === 'placement' && (
+          <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => openDialog('placement')}>
+            compare placement strategies
+          </Button>
+        )}
+      </p>
+      {isExpanded && more !== undefined && (
+        <p className="mt-1 text-ink-2">
+          {spans === undefined ? <GlossaryText text={more} /> : <LinkedText spans={spans.more} />}
+        </p>
+      )}
+    </>
+  );
+}
+
+function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps, 'hintCount'>) {
+  const isPresenting = useSession(isPresentation);
+  const { phase, isLoading } = lesson;
+  const isOpen = phase !== 'playing' && hasOpenTask(lesson);
+  const skipLabel = task === undefined ? 'Skip' : 'Show the result';
+  return (
+    <Button
+      look={task !== undefined && phase === 'playing' ? 'plain' : 'primary'}
+      disabled={mustAnswer(lesson, isPresenting) || isOpen}
+      aria-busy={isLoading}
+      onClick={continueLesson}
+      title="→"
+    >
+      {phase === 'playing'
+        ? skipLabel
+        : phase === 'asking' && ask !== undefined
+          ? (ask.go ?? 'See what happens')
+          : 'Next'}
+    </Button>
+  );
+}
+
+function StepContent({ lesson, narration, hintCount }: StepContentProps) {
+  const { step, phase, answers } = lesson;
+  const { ask, task, problem } = narration;
+  const chosen = answers.get(step);
+  const text = <StepText narration={narration} />;
+  if (problem !== undefined)
+    return (
+      <ProblemStep lesson={lesson} posed={problem}>
+        {text}
+      </ProblemStep>
+    );
+  if (task !== undefined)
+    return (
+      <div className={STEP_TEXT}>
+        <TaskCard {...{ lesson, task, hintCount }}>{text}</TaskCard>
+      </div>
+    );
+  const isAnswered = phase === 'finished';
+  return (
+    <>
+      {ask !== undefined && (
+        <p className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}>
+          {ask.question}
+        </p>
+      )}
+      {ask !== undefined && !isAnswered ? (
+        <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} onChoose={selectAnswer} />
+      ) : (
+        <div className={STEP_TEXT}>
+          {ask !== undefined && chosen !== undefined && (
+            <p className="text-[0.875em] font-semibold">
+              You chose {answerLetter(chosen)}: {ask.answers[chosen]}
+            </p>
+          )}
+          {ask !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}
+          {text}
+        </div>
+      )}
+    </>
+  );
+}
+
+const HELP_BUTTON = 'max-sm:px-1.5 max-sm:text-xs';
+
+function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps & { readonly onHint: () => void }) {
+  const canPresent = useShows('present-button');
+  const { step, phase } = lesson;
+  const { task, problem } = narration;
+  const isPresenting = useSession(isPresentation);
+  const slow = useSession((session) => session.isSlow);
+  const { branchHere } = useActions();
+  const isDemo = lesson.hash === DEMO_ROUTE;
+  const hasLinks = !isDemo && !isPresenting && problem === undefined;
+  const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
+  return (
+    <LessonFooter>
+      {needsHelp && (
+        <div className="flex items-center gap-2 text-sm max-sm:mr-auto max-sm:gap-1.5 in-[.course-column]:order-last in-[.course-column]:basis-full">
+          {hintCount < task.hints.length && (
+            <Button className={HELP_BUTTON} onClick={onHint}>
+              Give a tip
+            </Button>
+          )}
+          <Button className={HELP_BUTTON} disabled={lesson.isLoading} onClick={showSolution}>
+            Show me
+          </Button>
+          {task.isChecked && !currentAttempt(lesson).wasMet && (
+            <Button
+              look="link"
+              className="ml-auto max-sm:text-xs max-sm:disabled:hidden"
+              disabled={phase === 'playing'}
+              onClick={continueLesson}
+            >
+              Skip the task
+            </Button>
+          )}
+        </div>
+      )}
+      <div className={`mr-auto flex items-center gap-2.5 ${needsHelp ? 'max-sm:hidden' : ''}`}>
+        {isDemo && <AutoplaySwitch lesson={lesson} />}
+        {hasLinks && (
+          <TextButton
+            title="Experiment on a copy of the cluster, then return to this step."
+            onClick={() => void branchFromLesson(branchHere)}
+          >
+            Try it here
+          </TextButton>
+        )}
+        {hasLinks && phase !== 'asking' && (
+          <TextButton className="text-xs max-sm:hidden" aria-pressed={slow} onClick={toggleSlowPlayback}>
+            {slow ? 'Faster' : 'Slower'}
+          </TextButton>
+        )}
+        {(isDemo || (hasLinks && phase !== 'asking')) && <TextButton onClick={replayStep}>Replay</TextButton>}
+        {hasLinks && (
+          <span className={!canPresent || (phase === 'playing' && task !== undefined) ? 'hidden' : 'max-lg:hidden'}>
+            <IconButton
+              icon={Presentation}
+              tiny
+              label="Present in large type (Esc ends it)"
+              onClick={() => setPresenting(true)}
+            />
+          </span>
+        )}
+        {problem !== undefined && hasOpenTask(lesson) && !currentAttempt(lesson).sheet?.isChecked && (
+          <span className="text-ink-2 md:hidden">Scroll down to answer.</span>
+        )}
+      </div>
+      <IconButton
+        icon={ChevronLeft}
+        framed
+        label="Previous step (←)"
+        disabled={step === 0}
+        onClick={goToPreviousStep}
+      />
+      <MainButton lesson={lesson} narration={narration} />
+    </LessonFooter>
+  );
+}

@@ -1,0 +1,53 @@
+// Loads the built-in lessons on first use.
+
+import { useEffect, useState } from 'react';
+import { LabError } from '../../../../base/lab-error';
+import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
+import type { Lesson } from '../../../../course/lessons/lesson';
+import { currentHash } from '../../../browser/address';
+import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
+import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
+import { startLesson } from '../../../session/start-lesson';
+import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../../state/routes';
+
+/** Returns the lessons in course order. */
+export const loadLessons = async (): Promise<readonly Lesson[]> =>
+  (await withChunkRetry(() => import('./built-in-lessons'))).BUILT_IN_LESSONS;
+
+/** Returns the next chapter after a chapter or the demo, otherwise the next lesson. Undefined if there is none. */
+export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): Lesson | undefined {
+  const path: readonly string[] = ['demo', ...CHAPTER_NAMES];
+  const names = path.includes(active.story.name) ? path : lessons.map(({ name }) => name);
+  const index = isBuiltInLesson(active) ? names.indexOf(active.story.name) : -1;
+  return index === -1 ? undefined : lessons.find(({ name }) => name === names[index + 1]);
+}
+
+/** Returns a lesson's JSON source, or undefined for an unknown name. */
+export const loadLessonSource = async (name: string): Promise<string | undefined> =>
+  (await withChunkRetry(() => import('./built-in-lessons'))).LESSON_SOURCES.get(name);
+
+/** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */
+export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<boolean> {
+  const address = currentHash();
+  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => import('./built-in-lessons'));
+  const text = LESSON_SOURCES.get(name);
+  if (currentHash() !== address) return false;
+  if (text === undefined)
+    throw new LabError('no-such-lesson', `There is no lesson “${name}”. Choose one from the course.`);
+  const hash = lessonRoute(name);
+  // An address with a step, as after a reload, resumes the work. Any other starts afresh.
+  const attempts = step === undefined ? undefined : readAttempts({ hash, text });
+  return startLesson(text, { step, hash, attempts, autoplay: hash === DEMO_ROUTE });
+}
+
+/** Returns undefined while the lessons load, and an empty list if loading fails. */
+export function useLessons(): readonly Lesson[] | undefined {
+  const [lessons, setLessons] = useState<readonly Lesson[]>();
+  useEffect(() => {
+    loadLessons().then(setLessons, (thrown: unknown) => {
+      setLessons([]);
+      reportUnlessCancelled(thrown);
+    });
+  }, []);
+  return lessons;
+}

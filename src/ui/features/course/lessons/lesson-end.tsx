@@ -1,0 +1,62 @@
+// The final lesson card: the takeaway, and either an experiment to try or a review and links to further work.
+
+import { ChevronLeft } from 'lucide-react';
+import { navigate } from '../../../browser/address';
+import { lazyComponent } from '../../../browser/lazy-component';
+import { Button } from '../../../components/button';
+import { IconButton } from '../../../components/icon-button';
+import { type ActiveLesson, endsInLaboratory, isBuiltInLesson } from '../../../session/active-lesson';
+import { goToPreviousStep, leaveToOrigin } from '../../../session/commands';
+import { useShows } from '../../../session/use-screen';
+import { readEnrolments } from '../../../state/enrolments';
+import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute, parseBackRoute } from '../../../state/routes';
+import { chapterOf } from './chapter-progress';
+import { ClosingNotes } from './closing-notes';
+import { lessonAfter, useLessons } from './lesson-catalogue';
+import { LessonFooter } from './lesson-footer';
+
+const LessonSummary = lazyComponent(async () => (await import('./lesson-summary')).LessonSummary);
+
+export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
+  const { story } = lesson;
+  const { takeaway, ...references } = story;
+  const next = lessonAfter(lesson, useLessons() ?? []);
+  const back = parseBackRoute(lesson.hash);
+  const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
+  return (
+    <>
+      {endsInLaboratory(lesson) ? (
+        <>
+          <ClosingNotes summary={{ takeaway }} />
+          <p className="mt-1.5 leading-snug">
+            <strong className="font-semibold">Try it:</strong> {story.try}{' '}
+            <span className="text-ink-2">
+              You now control {story.beside.length > 0 ? `the cluster “${story.here ?? story.title}”` : 'this cluster'}.
+            </span>
+          </p>
+          <ClosingNotes summary={references} />
+        </>
+      ) : (
+        <LessonSummary lesson={lesson} />
+      )}
+      <LessonFooter>
+        <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
+        {assignment !== undefined && (
+          <Button onClick={() => navigate(assignmentRoute(assignment.id))}>Back to the assignment</Button>
+        )}
+        {back !== undefined && (
+          <Button look="primary" onClick={leaveToOrigin}>
+            Continue
+          </Button>
+        )}
+        {hasLinks && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
+        {next !== undefined && hasLinks && (
+          <Button look="primary" title={next.title} onClick={() => navigate(lessonRoute(next.name))}>
+            {lesson.hash === DEMO_ROUTE ? 'Start the course' : chapterOf(lesson) ? 'Next chapter' : 'Next lesson'}
+          </Button>
+        )}
+      </LessonFooter>
+    </>
+  );
+}

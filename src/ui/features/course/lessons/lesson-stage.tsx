@@ -1,0 +1,149 @@
+// Draws a lesson step's diagram once for each compared cluster, and highlights the parts that the text mentions.
+
+import { useState } from 'react';
+import { lazyComponent } from '../../../browser/lazy-component';
+import { useSize } from '../../../browser/use-size';
+import { LabProvider, useLab, useViewSelector } from '../../../context/lab-context';
+import { summarizeSettings } from '../../../format/settings-summary';
+import { type ActiveLesson, visibleComparisonRuns } from '../../../session/active-lesson';
+import { currentAttempt } from '../../../session/lesson-attempt';
+import { MainDiagram } from '../../../session/use-screen';
+import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
+import { labOf, runName, useRuns } from '../../../state/runs';
+import { parseStage } from '../../../state/ui-store';
+import { LabelScale } from '../../../views/common/use-theme';
+import { StageView } from '../../../views/stage-view';
+import { DiskShares } from './disk-shares';
+import { MovedKeys } from './moved-keys';
+import { ReplicaClocks } from './replica-clocks';
+import { RequestHistory } from './request-history';
+import { LessonWaterfall } from './request-timing';
+import { StoredKeys } from './stored-keys';
+import { TapTargets } from './tap-targets';
+import { isTapControl } from './task-controls';
+
+const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
+const DayBoard = lazyComponent(async () => (await import('./day-board')).DayBoard);
+
+interface LessonStageProps {
+  readonly lesson: ActiveLesson;
+  readonly scene: Scene;
+  readonly isNarrow: boolean;
+}
+
+export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
+  const { run, phase } = lesson;
+  const beside = visibleComparisonRuns(lesson);
+  const task = lesson.story.steps[lesson.step]?.task;
+  const leader = useLab();
+  const isCompared = beside.length > 0;
+  const hasStarted = useViewSelector(
+    ({ view }) => scene.request !== undefined && view.requests.recent.has(scene.request),
+  );
+  // Override the step's view in two cases: a phone too narrow for three clusters shows only the request history, and a
+  // waterfall whose request has not started shows the ring.
+  const isCrowded = isNarrow && beside.length > 1 && scene.panels.includes('history');
+  const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
+  const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
+  const view = parseStage(stage);
+  const [frame, size] = useSize<HTMLElement>();
+  const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
+  // Scale the ring's labels to the available space. They can be larger if the token ranges are hidden.
+  const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
+  const hasHistory =
+    (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
+  const firstRun = useFirstRunOfStep(lesson);
+  // These views stay mounted when a move replaces the run, so they keep their picture until the next one is ready.
+  const outlastsMoves = !isCompared && ['merkle', 'storage', 'shares'].includes(stage);
+  return (
+    <section
+      ref={frame}
+      aria-label={LESSON_STAGE_NAMES[stage]}
+      data-stage={stage}
+      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
+    >
+      <style>{highlightAndHideCss(scene)}</style>
+      {task?.controls.some(isTapControl) && (
+        <TapTargets
+          key={lesson.step}
+          task={task}
+          latest={currentAttempt(lesson).moves.at(-1)}
+          isPlaying={phase === 'playing'}
+        />
+      )}
+      {[run, ...beside].map((id) => {
+        const lab = labOf(id);
+        const cluster = (
+          <div
+            key={outlastsMoves ? firstRun : id}
+            className={`flex min-w-0 flex-1 flex-col ${isCompared && isNarrow && stage !== 'history' ? 'min-h-64' : 'min-h-0'}`}
+          >
+            {isCompared && <ClusterTitle id={id} />}
+            {scene.panels.includes('transfers') && <MovedKeys />}
+            {scene.panels.includes('clocks') && <ReplicaClocks />}
+            <div className="flex min-h-0 flex-1 flex-col [container-type:size]">
+              <MainDiagram value>
+                {stage === 'history' && (
+                  <RequestHistory
+                    limit={isNarrow ? ([5, 2][beside.length] ?? 1) : 6}
+                    look={isNarrow ? 'list' : 'lanes'}
+                  />
+                )}
+                {stage === 'waterfall' && <LessonWaterfall hasEarlier={scene.highlight.includes('earlier')} />}
+                {stage === 'keys' && <StoredKeys />}
+                {stage === 'shares' && <DiskShares sizes={scene.sizes} />}
+                {stage === 'system' && <SystemPicture />}
+                {stage === 'day' && <DayBoard lesson={lesson} isNarrow={isNarrow} />}
+                {view !== undefined && (
+                  <LabelScale value={stage === 'ring' ? ringScale : 0}>
+                    <StageView stage={view} />
+                  </LabelScale>
+                )}
+              </MainDiagram>
+            </div>
+            {hasHistory && stage !== 'history' && (
+              <div className="shrink-0">
+                <RequestHistory limit={1} />
+              </div>
+            )}
+          </div>
+        );
+        return lab === undefined || lab === leader ? (
+          lab && cluster
+        ) : (
+          <LabProvider key={id} lab={lab} leader={leader}>
+            {cluster}
+          </LabProvider>
+        );
+      })}
+    </section>
+  );
+}
+
+/** Returns an id that changes when another step opens another run, but not when a move replaces the run. */
+function useFirstRunOfStep({ step, run }: ActiveLesson): string {
+  const [last, setLast] = useState({ step, run, first: run });
+  const first = step !== last.step && run !== last.run ? run : last.first;
+  if (step !== last.step || run !== last.run) setLast({ step, run, first });
+  return first;
+}
+
+function ClusterTitle({ id }: { readonly id: string }) {
+  const name = useRuns((runs) => runName(runs, id));
+  const { quorum } = summarizeSettings(useLab().config);
+  return (
+    <h2 className="shrink-0 truncate px-3.5 pt-2 text-base font-semibold">
+      {name} <span className="ml-1 text-xs font-normal text-ink-2">{quorum}</span>
+    </h2>
+  );
+}
+
+/** Returns CSS rules that highlight or hide the elements whose `data-part` attribute the scene lists. */
+function highlightAndHideCss({ highlight, hide = [] }: Scene): string {
+  const partSelector = (parts: readonly string[]) =>
+    `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;
+  return `.lesson-stage :is(${partSelector(highlight)}, svg ${partSelector(highlight)} *):is(circle, line, path, rect) { filter: var(--highlight-glow) }
+    .lesson-stage ${partSelector(highlight)}:not(svg *, span) { outline: var(--highlight-outline); outline-offset: 2px; z-index: 1; border-radius: 0.375rem }
+    .lesson-stage span${partSelector(highlight)} { background: var(--highlight-marker); border-radius: 0.25rem }
+    .lesson-stage ${partSelector(hide)} { display: none }`;
+}

@@ -1,0 +1,40 @@
+// The end of a lesson that stays on its last picture: the takeaway, a review question and links to further work.
+
+import { Button } from '../../../components/button';
+import { useActions } from '../../../context/lab-context';
+import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
+import { branchFromLesson } from '../../../session/commands';
+import { useShows } from '../../../session/use-screen';
+import { chapterOf } from './chapter-progress';
+import { ClosingNotes } from './closing-notes';
+import { exerciseLinks } from './exercise-links';
+import { Review } from './review';
+
+export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
+  const hasLinks = useShows('course-links');
+  const { takeaway, ...story } = lesson.story;
+  const { branchHere } = useActions();
+  const exercises = hasLinks ? exerciseLinks(chapterOf(lesson)?.exercises ?? []).slice(0, 3) : [];
+  return (
+    <div>
+      <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
+      {isBuiltInLesson(lesson) && hasLinks && <Review except={story.name} />}
+      <div className="mt-3 flex flex-col items-start gap-1.5 text-ink-2">
+        {exercises.map(({ href, title }) => (
+          <a key={href} href={href} className="underline decoration-line-strong underline-offset-2 hover:text-ink">
+            Exercise: {title}
+          </a>
+        ))}
+        <Button look="link" onClick={() => void branchFromLesson(branchHere)}>
+          Open this cluster in the full laboratory
+        </Button>
+        {(story.differences ?? story.reading) !== undefined && (
+          <details>
+            <summary className="cursor-pointer hover:text-ink">Other systems and further reading</summary>
+            <ClosingNotes summary={story} />
+          </details>
+        )}
+      </div>
+    </div>
+  );
+}

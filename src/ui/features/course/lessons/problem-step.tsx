@@ -1,0 +1,75 @@
+// A lesson step that poses a generated problem. A wrong answer is explained, and the next try has new numbers.
+
+import { type ReactNode, useMemo } from 'react';
+import { lessonProblem } from '../../../../course/lessons/lesson-problem';
+import type { LessonProblem } from '../../../../course/lessons/lesson-schema';
+import { getProblemKind } from '../../../../course/problems/kinds/index';
+import { answerKey, markAnswers } from '../../../../course/problems/marking';
+import { Button } from '../../../components/button';
+import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
+import { completeTask, continueLesson, setAttempt } from '../../../session/commands';
+import { currentAttempt } from '../../../session/lesson-attempt';
+import { useShows } from '../../../session/use-screen';
+import { ProblemBody } from '../problems/problem-sheet';
+
+interface ProblemStepProps {
+  readonly lesson: ActiveLesson;
+  readonly posed: LessonProblem;
+  /** The step's text, which follows a right answer. */
+  readonly children: ReactNode;
+}
+
+export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
+  const hasLinks = useShows('course-links');
+  const attempt = currentAttempt(lesson);
+  const { round = 0, typed = [], isChecked = false } = attempt.sheet ?? {};
+  const problem = useMemo(() => lessonProblem(posed, round), [posed, round]);
+  const isRight = isChecked && markAnswers(problem, typed).score === 1;
+  const state = !isChecked ? 'open' : !isRight ? 'missed' : attempt.wasShown ? 'shown' : 'solved';
+  const showAnswer = (): void =>
+    completeTask({ ...attempt, wasShown: true, sheet: { round, typed: answerKey(problem), isChecked: true } });
+  const renew = (): void =>
+    setAttempt({ ...attempt, wasShown: false, sheet: { round: round + 1, typed: [], isChecked: false } });
+  return (
+    <div
+      key={round}
+      data-task={state}
+      className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]"
+    >
+      <ProblemBody
+        kind={getProblemKind(posed.kind)}
+        {...{ problem, typed, isChecked }}
+        heading={<p className="text-sm font-semibold text-accent">Your turn</p>}
+        watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
+        onType={(changed) => setAttempt({ ...attempt, sheet: { round, typed: changed, isChecked: false } })}
+        onCheck={(score) =>
+          (score === 1 ? completeTask : setAttempt)({ ...attempt, sheet: { round, typed, isChecked: true } })
+        }
+        next={
+          <>
+            {isRight && (
+              <div className="order-first basis-full space-y-1 pb-1 text-[0.9375rem] leading-snug">
+                {state === 'shown' && <p className="font-semibold">This is the solution. Now solve one yourself.</p>}
+                {children}
+              </div>
+            )}
+            <Button look={state === 'solved' ? 'plain' : 'primary'} className="order-first" onClick={renew}>
+              {state === 'solved' ? 'New numbers' : 'Try with new numbers'}
+            </Button>
+          </>
+        }
+      >
+        {!isChecked && (
+          <Button look="link" onClick={showAnswer}>
+            Show me
+          </Button>
+        )}
+        {!attempt.wasMet && (
+          <Button look="link" onClick={continueLesson}>
+            Skip the task
+          </Button>
+        )}
+      </ProblemBody>
+    </div>
+  );
+}

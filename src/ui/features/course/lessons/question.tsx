@@ -1,0 +1,62 @@
+// A lesson's prediction question: the answer choices, then feedback based on the trace.
+
+import { Check, X } from 'lucide-react';
+import { ToggleGroup } from 'radix-ui';
+import { answerLetter } from '../../../../course/lessons/lesson-text';
+import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
+
+interface AnswersProps {
+  readonly ask: NarratedQuestion;
+  readonly chosen: number | undefined;
+  /** Disables the choices once the step is playing. */
+  readonly isOver: boolean;
+  readonly onChoose: (answer: number) => void;
+}
+
+export function AnswerChoices({ ask: { question, answers }, chosen, isOver, onChoose }: AnswersProps) {
+  return (
+    <ToggleGroup.Root
+      type="single"
+      aria-label={question}
+      disabled={isOver}
+      value={chosen === undefined ? '' : String(chosen)}
+      onValueChange={(value) => value !== '' && onChoose(Number(value))}
+      className="flex min-w-0 flex-1 flex-wrap gap-2"
+    >
+      {answers.map((each, i) => (
+        <ToggleGroup.Item
+          key={each}
+          value={String(i)}
+          title={`Press ${answerLetter(i)} or ${i + 1}`}
+          className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=on]:border-accent data-[state=on]:bg-raised data-[state=on]:ring-1 data-[state=on]:ring-accent max-sm:min-h-11 max-sm:px-4"
+        >
+          {answerLetter(i)}. {each}
+        </ToggleGroup.Item>
+      ))}
+    </ToggleGroup.Root>
+  );
+}
+
+/** Shows the correct answer and its explanation, and grades the user's choice if there was one. */
+export function AnswerFeedback({ ask, chosen }: Pick<AnswersProps, 'ask' | 'chosen'>) {
+  const { answers, right, because, whys } = ask;
+  const isRight = chosen === right;
+  const Mark = isRight ? Check : X;
+  return (
+    <p className="mb-2 text-[0.875em]">
+      {chosen !== undefined && (
+        <strong className={`font-semibold ${isRight ? 'text-ok' : 'text-bad'}`}>
+          <Mark aria-hidden size="1em" className="mr-1 inline" />
+          {isRight ? 'Correct.' : 'Incorrect.'}{' '}
+        </strong>
+      )}
+      {!isRight && chosen !== undefined && whys[chosen] !== undefined && `${whys[chosen]} `}
+      {!isRight && (
+        <strong className="font-semibold">
+          The answer is {answerLetter(right)}: {answers[right]}.{' '}
+        </strong>
+      )}
+      <span className="text-ink-2">{because}</span>
+    </p>
+  );
+}

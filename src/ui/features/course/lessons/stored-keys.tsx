@@ -1,0 +1,78 @@
+// Draws each node as a box that holds its keys. A key slides to its new node when the owner changes.
+
+import { group } from 'd3';
+import type { NodeId } from '../../../../base/ids';
+import { keyLocations } from '../../../../course/lessons/key-locations';
+import { useSize } from '../../../browser/use-size';
+import { useLab, useView } from '../../../context/lab-context';
+import { countText } from '../../../format/numbers';
+import { useHiddenParts } from '../../../session/use-screen';
+import { useUiStore } from '../../../state/ui-store';
+
+/** Further keys are counted but not drawn. */
+const MAX_KEYS = 40;
+const MAX_NODES = 8;
+const GAP_PX = 8;
+const HEADER_PX = 62;
+
+export function StoredKeys() {
+  const { config } = useLab();
+  const { view } = useView();
+  const selectedKey = useUiStore((ui) => ui.selectedKey);
+  const hidden = useHiddenParts();
+  const showsHashes = !hidden.includes('hash');
+  const [frame, size] = useSize<HTMLDivElement>();
+  const nodes = [...view.nodes.values()].slice(0, MAX_NODES);
+  const keys = keyLocations(view, config);
+  const byNode = group(keys, ({ node }) => node);
+  const drawn = keys.slice(0, MAX_KEYS);
+  const rows = Math.max(4, ...[...group(drawn, ({ node }) => node).values()].map(({ length }) => length));
+  const { width = 0, height = 0 } = size ?? {};
+  const column = Math.min(190, (width - GAP_PX) / nodes.length);
+  const row = Math.max(18, Math.min(46, (height - HEADER_PX - 4 * GAP_PX) / rows));
+  const boxHeight = HEADER_PX + rows * row + GAP_PX;
+  const top = Math.max(GAP_PX, (height - boxHeight) / 2);
+  const leftOf = (node: NodeId) =>
+    (width + GAP_PX - column * nodes.length) / 2 + column * nodes.findIndex((each) => each.node === node);
+  const isWide = column > 120;
+  return (
+    <div ref={frame} data-diagram="keys" className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
+      {size !== undefined &&
+        nodes.map(({ node, state }) => (
+          <div
+            key={node}
+            data-node={node}
+            data-part={`node:${node}`}
+            style={{ left: leftOf(node) + 3, top, width: column - GAP_PX - 6, height: boxHeight }}
+            className={`absolute rounded-xl border-2 pt-1.5 text-center ${state === 'live' ? 'border-line-strong bg-panel' : 'border-bad bg-bad-soft'}`}
+          >
+            <strong className="block text-xl font-semibold">{node}</strong>
+            <span className={state === 'live' ? 'text-ink-2' : 'font-semibold text-bad'}>
+              {state === 'live' ? countText(byNode.get(node)?.length ?? 0, 'key') : 'down'}
+            </span>
+          </div>
+        ))}
+      {size !== undefined &&
+        drawn.map(({ key, hash, node, hasMoved }) => {
+          const place = byNode.get(node)?.findIndex((each) => each.key === key) ?? 0;
+          const isDown = view.nodes.get(node)?.state !== 'live';
+          return (
+            <div
+              key={key}
+              data-key={key}
+              data-part={key === selectedKey ? 'key' : undefined}
+              style={{
+                transform: `translate(${leftOf(node) + (isWide ? 12 : 7)}px, ${top + HEADER_PX + place * row}px)`,
+                width: column - GAP_PX - (isWide ? 24 : 14),
+                height: row - 5,
+              }}
+              className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && !hidden.includes('moved') ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
+            >
+              <span className="font-medium">{key}</span>
+              {showsHashes && <span className="font-mono opacity-80">{hash}</span>}
+            </div>
+          );
+        })}
+    </div>
+  );
+}

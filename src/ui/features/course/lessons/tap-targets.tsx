@@ -1,0 +1,146 @@
+// Buttons on the nodes and links of a lesson's diagram. They follow the diagram's `data-node` elements, so they work on
+// every view that draws nodes. In any other view they form a row at the bottom.
+import { Link2, Scissors } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
+import type { ControlValue, Move } from '../../../../course/lessons/task-schema';
+import type { ClusterView } from '../../../../trace/views/views';
+import { Button } from '../../../components/button';
+import { useView } from '../../../context/lab-context';
+import { makeMove } from '../../../session/lesson-attempt';
+import { isLocked, isTapControl } from './task-controls';
+
+interface Box {
+  /** The centre, relative to the overlay. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly isRound: boolean;
+}
+
+interface TapTarget {
+  readonly control: NarratedControl;
+  readonly value: ControlValue;
+  readonly label: string;
+  readonly box: Box | undefined;
+  readonly isCut?: boolean;
+}
+
+const LINK_BUTTON_PX = 36;
+
+interface TapTargetsProps {
+  readonly task: NarratedTask;
+  /** The learner's latest move, which may not have run yet. */
+  readonly latest: Move | undefined;
+  /** Fades the buttons, so that messages can be read beneath them. */
+  readonly isPlaying: boolean;
+}
+
+export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
+  const [overlay, boxes] = useNodeBoxes();
+  const { view } = useView();
+  const targets = task.controls
+    .filter((control) => isTapControl(control) && !isLocked(control, task))
+    .flatMap((control) =>
+      control.type === 'cut' ? linkTargets(control, view, boxes) : nodeTargets(control, view, boxes),
+    );
+  const invites = task.moves.length === 0;
+  return (
+    <div
+      ref={overlay}
+      className={`pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2 border-0 ${isPlaying ? 'opacity-35' : ''}`}
+    >
+      {targets.map(({ control, value, label, box, isCut }) => {
+        const key = `${control.name} ${value}`;
+        const tap = () => makeMove({ [control.name]: value });
+        const Icon = isCut ? Link2 : Scissors;
+        return box === undefined ? (
+          <Button key={key} className="pointer-events-auto mb-2" onClick={tap}>
+            {label}
+          </Button>
+        ) : (
+          <button
+            key={key}
+            type="button"
+            aria-label={label}
+            title={label}
+            onClick={tap}
+            data-latest={control.type === 'node' && latest?.[control.name] === value ? '' : undefined}
+            style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
+            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'not-focus-visible:mask-b-from-70% not-focus-visible:mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
+          >
+            {isCut !== undefined && <Icon aria-hidden size="1rem" />}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+const permittedNodes = ({ options }: NarratedControl, { nodes }: ClusterView) =>
+  [...nodes.values()].filter(({ node }) => options.length === 0 || options.some(({ value }) => value === node));
+
+const nodeTargets = (control: NarratedControl, view: ClusterView, boxes: NodeBoxes): readonly TapTarget[] =>
+  permittedNodes(control, view).map(({ node, state }) => {
+    const verb = control.type === 'node' ? 'Choose' : state === 'live' ? 'Crash' : 'Restart';
+    const box = boxes[node];
+    const margin = box?.isRound ? 16 : 9;
+    const padded = box && { ...box, width: box.width + margin, height: box.height + margin };
+    return { control, value: node, label: `${verb} ${node}`, box: padded };
+  });
+
+function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBoxes): readonly TapTarget[] {
+  const nodes = permittedNodes(control, view).map(({ node }) => node);
+  const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
+  const boxAlong = ([a, b]: readonly [string, string], t: number): Box | undefined => {
+    const [from, to] = [boxes[a], boxes[b]];
+    const size = { width: LINK_BUTTON_PX, height: LINK_BUTTON_PX, isRound: true };
+    return from && to && { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t, ...size };
+  };
+  const isNear = (one?: Box, other?: Box) =>
+    one && other && Math.hypot(one.x - other.x, one.y - other.y) < LINK_BUTTON_PX;
+  return pairs.map((pair) => {
+    const [a, b] = pair;
+    // A button where two links cross could belong to either.
+    const crosses = pairs.some((other) => other !== pair && isNear(boxAlong(pair, 0.5), boxAlong(other, 0.5)));
+    const isCut = view.links.cut.has(`${a}>${b}`);
+    const label = `${isCut ? 'Heal' : 'Cut'} the link between ${a} and ${b}`;
+    return { control, value: [a, b], label, box: boxAlong(pair, crosses ? 0.3 : 0.5), isCut };
+  });
+}
+
+type NodeBoxes = Readonly<Record<string, Box>>;
+
+/** Measures the nodes in the overlay's parent whenever they may have moved. */
+function useNodeBoxes() {
+  const overlay = useRef<HTMLDivElement>(null);
+  const [boxes, setBoxes] = useState<NodeBoxes>({});
+  useEffect(() => {
+    const stage = overlay.current?.parentElement;
+    if (!stage) return undefined;
+    const measure = () => {
+      const origin = stage.getBoundingClientRect();
+      const entries = [...stage.querySelectorAll('[data-node]')].map((node) => {
+        const disc = node.querySelector('[data-disc]') ?? node.querySelector('circle');
+        const { x, y, width, height } = (disc ?? node).getBoundingClientRect();
+        const centre = { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
+        return [node.getAttribute('data-node'), { ...centre, width, height, isRound: disc !== null }];
+      });
+      // A rerun replaces the diagram. Keep the buttons meanwhile, so that they do not lose the focus.
+      if (entries.length === 0) return;
+      const next: NodeBoxes = Object.fromEntries(entries);
+      setBoxes((previous) => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next));
+    };
+    const [mutations, resizes] = [new MutationObserver(measure), new ResizeObserver(measure)];
+    mutations.observe(stage, { subtree: true, childList: true, attributes: true });
+    resizes.observe(stage);
+    for (const type of ['transitionend', 'scroll']) stage.addEventListener(type, measure, true);
+    return () => {
+      mutations.disconnect();
+      resizes.disconnect();
+      for (const type of ['transitionend', 'scroll']) stage.removeEventListener(type, measure, true);
+    };
+  }, []);
+  return [overlay, boxes] as const;
+}

@@ -1,0 +1,67 @@
+// The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
+
+import { Check } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { NarratedTask } from '../../../../course/lessons/narrate-task';
+import type { ActiveLesson } from '../../../session/active-lesson';
+import { currentAttempt } from '../../../session/lesson-attempt';
+
+interface TaskCardProps {
+  readonly lesson: ActiveLesson;
+  readonly task: NarratedTask;
+  readonly hintCount: number;
+  /** The step's text, which is shown once the goal is met. */
+  readonly children: ReactNode;
+}
+
+export const shownVerdict = ({ phase, isLoading }: ActiveLesson, task: NarratedTask) =>
+  phase === 'finished' && !isLoading ? task.verdict : undefined;
+
+export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
+  const { prompt, hints, isChecked } = task;
+  const { wasShown } = currentAttempt(lesson);
+  const verdict = shownVerdict(lesson, task);
+  const state = verdict === undefined ? 'open' : !verdict.isMet ? 'missed' : wasShown ? 'shown' : 'solved';
+  const feedback = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const card = feedback.current?.closest('section');
+    if (verdict !== undefined || hintCount > 0) card?.scrollTo({ top: verdict?.isMet ? 0 : card.scrollHeight });
+  }, [verdict, hintCount]);
+  return (
+    <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
+      <p
+        className={
+          verdict?.isMet
+            ? 'text-[0.875em] text-ink-2 max-sm:hidden'
+            : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
+        }
+      >
+        {isChecked && (
+          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline max-sm:text-[1em]">
+            Your turn{' '}
+          </span>
+        )}
+        {prompt}
+      </p>
+      <div ref={feedback}>
+        {verdict?.isMet === false && (
+          <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em] max-sm:px-2 max-sm:py-1">
+            <strong className="font-semibold text-warn">Not yet.</strong> {verdict.text}
+          </p>
+        )}
+        {verdict?.isMet && isChecked && (
+          <p className={`mb-1 font-semibold ${wasShown ? '' : 'text-ok'}`}>
+            {!wasShown && <Check aria-hidden size="1em" className="mr-1 inline" />}
+            {wasShown ? 'This is a solution.' : 'Solved.'}
+          </p>
+        )}
+        {verdict?.isMet && children}
+      </div>
+      {hints.slice(0, verdict?.isMet ? 0 : hintCount).map((hint) => (
+        <p key={hint} className="text-[0.9em] text-ink-2">
+          Tip: {hint}
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,168 @@
+// The course page: the path through the chapters, then other starting points and the teachers' links.
+
+import { useEffect, useState } from 'react';
+import { decodeText } from '../../../../base/text/decode-text';
+import { CODING_EXERCISES } from '../../../../course/content/coding';
+import { CHAPTERS } from '../../../../course/content/lessons/chapters';
+import { saveJson } from '../../../browser/download';
+import { lazyComponent } from '../../../browser/lazy-component';
+import { withErrorToast } from '../../../browser/toast';
+import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
+import { Button } from '../../../components/button';
+import { FileButton } from '../../../components/fields';
+import { Logo } from '../../../components/logo';
+import { countText } from '../../../format/numbers';
+import {
+  importProgress,
+  markExerciseSolved,
+  missedPredictions,
+  serializeProgress,
+  syncProgressAcrossTabs,
+  useProgress,
+} from '../../../state/course-progress';
+import { readEnrolments } from '../../../state/enrolments';
+import {
+  assignmentRoute,
+  BUILDER_ROUTE,
+  CLUSTER_ROUTE,
+  COURSE_ROUTE,
+  chapterRoute,
+  DEMO_ROUTE,
+  GRADING_ROUTE,
+} from '../../../state/routes';
+import { openDialog } from '../../../state/ui-store';
+import { readSavedCode, readSolutions } from '../../../state/work-store';
+import { Review } from '../lessons/review';
+import { CoursePath } from './course-path';
+
+export function CoursePage() {
+  useRemovePlaceholder();
+  useEffect(syncProgressAcrossTabs, []);
+  // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
+  useEffect(() => {
+    void readSolutions().then((solutions) => {
+      for (const solution of solutions) markExerciseSolved(solution.name, solution);
+    });
+    for (const { name } of CODING_EXERCISES)
+      void readSavedCode(name).then(
+        (code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }),
+      );
+  }, []);
+  const done = useProgress((progress) => progress.lessons);
+  const next = CHAPTERS.find(({ name }) => !done.includes(name));
+  const doneCount = CHAPTERS.filter(({ name }) => done.includes(name)).length;
+  return (
+    <div className="h-full overflow-auto bg-stage">
+      <header className="flex min-h-13 flex-wrap items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
+        <a href={CLUSTER_ROUTE} title="To the cluster">
+          <Logo />
+        </a>
+        <a href={COURSE_ROUTE} aria-current="page" className="font-medium text-ink-2">
+          lessons
+        </a>
+        <ProgressFileControls done={doneCount} of={CHAPTERS.length} />
+      </header>
+      <main className="mx-auto max-w-6xl px-5 pt-8 pb-12">
+        <h1 className="text-2xl font-semibold tracking-tight">How a distributed key-value store works</h1>
+        <p className="mt-1 text-[0.9375rem] text-ink-2">
+          A shop outgrows its server. In thirteen chapters, a little over an hour in all, you break its store and fix
+          it. Each chapter runs a real cluster in your browser, and no data leaves your machine.
+        </p>
+        <StudentAssignments />
+        <ReviewOffer />
+        <CoursePath next={next}>
+          {next === undefined ? (
+            <p className="font-semibold">
+              You have finished all the chapters. Their exercises and further topics are below.
+            </p>
+          ) : (
+            <a
+              href={chapterRoute(next.number)}
+              className="rounded-lg bg-accent px-5 py-2.5 text-base font-semibold text-accent-ink hover:brightness-110"
+            >
+              {doneCount === 0 ? 'Start' : 'Continue'} with chapter {next.number}
+            </a>
+          )}
+        </CoursePath>
+        <nav aria-label="Explore" className={`mt-8 ${NAV_CLASS}`}>
+          <span>Explore:</span>
+          {navLink(DEMO_ROUTE, 'Watch the demo')}
+          {navLink(CLUSTER_ROUTE, 'Try it yourself')}
+          {navLink(CLUSTER_ROUTE, 'Open a run', () => openDialog('runs'))}
+        </nav>
+        <TeacherLinks />
+      </main>
+    </div>
+  );
+}
+
+const AssignDialog = lazyComponent(async () => (await import('../exercises/assign-dialog')).AssignDialog);
+
+const NAV_CLASS = 'flex flex-wrap items-baseline gap-x-3 text-ink-2';
+
+const navLink = (href: string, text: string, onClick?: () => void) => (
+  <a
+    key={href + text}
+    href={href}
+    onClick={onClick}
+    className="rounded-sm py-1 underline underline-offset-2 hover:text-ink"
+  >
+    {text}
+  </a>
+);
+
+function ReviewOffer() {
+  const count = useProgress((progress) => missedPredictions(progress).length);
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen) return <Review onClose={() => setOpen(false)} />;
+  if (count === 0) return null;
+  return (
+    <Button className="mt-3" onClick={() => setOpen(true)}>
+      Review {countText(count, 'question')} that you missed
+    </Button>
+  );
+}
+
+function StudentAssignments() {
+  const enrolments = readEnrolments();
+  if (enrolments.length === 0) return null;
+  return (
+    <nav aria-label="Assignments" className={`mt-3 ${NAV_CLASS}`}>
+      {enrolments.map(({ id, title }) => navLink(assignmentRoute(id), `Assignment: ${title}`))}
+    </nav>
+  );
+}
+
+function TeacherLinks() {
+  const [isAssigning, setAssigning] = useState(false);
+  return (
+    <nav aria-label="For teachers" className={NAV_CLASS}>
+      <span>For teachers:</span>
+      <Button look="link" className="py-1 decoration-current" onClick={() => setAssigning(true)}>
+        Assign an exercise…
+      </Button>
+      {isAssigning && <AssignDialog onClose={() => setAssigning(false)} />}
+      {navLink(BUILDER_ROUTE, 'Build an assignment')}
+      {navLink(GRADING_ROUTE, 'Grade submissions')}
+    </nav>
+  );
+}
+
+function ProgressFileControls({ done, of }: { readonly done: number; readonly of: number }) {
+  const save = () => saveJson(serializeProgress(useProgress.getState()), 'ringside-progress.json');
+  const importFile = ([file]: readonly [File, ...File[]]) =>
+    void withErrorToast(async () => importProgress(decodeText(new Uint8Array(await file.arrayBuffer()))));
+  return (
+    <p className="ml-auto flex gap-3 text-ink-2">
+      <span className="font-medium">
+        {done} of {of} chapters done
+      </span>
+      <Button look="link" onClick={save}>
+        Export progress
+      </Button>
+      <FileButton look="link" label="Progress file" accept=".json,application/json,text/plain" onFiles={importFile}>
+        Import
+      </FileButton>
+    </p>
+  );
+}

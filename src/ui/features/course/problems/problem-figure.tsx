@@ -1,0 +1,122 @@
+// Draws the givens of a problem.
+import { assertUnreachable } from '../../../../base/assert';
+import type { Figure, TreeFigure } from '../../../../course/problems/problem';
+import { NumberedRing } from './numbered-ring';
+
+interface ProblemFigureProps {
+  readonly figure: Figure;
+  /** Whether the figure may give the answer away. */
+  readonly isSolved: boolean;
+  /** The boxes of a tree that show their hashes. */
+  readonly opened: readonly string[];
+  readonly onTap?: ((name: string) => void) | undefined;
+}
+
+export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
+  switch (figure.kind) {
+    case 'ring':
+      return <NumberedRing figure={figure} isSolved={props.isSolved} onTap={props.onTap} />;
+    case 'tree':
+      return <Tree figure={figure} {...props} />;
+    case 'replicas':
+      return (
+        <p role="img" aria-label={`${figure.count} replicas`} className="flex flex-wrap justify-center gap-3">
+          {[...'ABCDEFGHIJKL'.slice(0, figure.count)].map((name, i) => (
+            <span key={name} className="flex flex-col items-center font-medium">
+              <span className="mb-1 grid size-12 place-items-center rounded-full border-2 border-ink-2 bg-panel text-lg font-semibold">
+                {name}
+              </span>
+              {props.isSolved && <span className={i < figure.w ? 'text-accent' : 'invisible'}>write</span>}
+              {props.isSolved && <span className={i >= figure.count - figure.r ? 'text-ok' : 'invisible'}>read</span>}
+            </span>
+          ))}
+        </p>
+      );
+    case 'tables':
+      return (
+        <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl print:text-sm">
+          {figure.tables.map(({ title, columns, rows }) => (
+            <table key={title} className="text-left tabular-nums">
+              <caption className="pb-1.5 text-left font-semibold">{title}</caption>
+              <thead>
+                <tr className="text-xs text-ink-2 md:text-sm">
+                  {columns.map((column) => (
+                    <th key={column} className="border border-line bg-panel px-1.5 py-1.5 font-medium md:px-4">
+                      {column}
+                    </th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {rows.map((row) => (
+                  <tr key={row[0]}>
+                    {columns.map((column, i) => (
+                      <td key={column} className="border border-line bg-panel px-1.5 py-1.5 md:px-4">
+                        {row[i]}
+                      </td>
+                    ))}
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          ))}
+        </div>
+      );
+    default:
+      return assertUnreachable(figure);
+  }
+}
+
+/** Returns the centre of the box with this heap number, as percentages. */
+function centreOf(box: number, levels: number) {
+  const level = Math.floor(Math.log2(box));
+  return { x: `${(100 * (box - 2 ** level + 0.5)) / 2 ** level}%`, y: `${(100 * (level + 0.5)) / levels}%` };
+}
+
+function Tree({ figure: { boxes }, isSolved, opened, onTap }: ProblemFigureProps & { readonly figure: TreeFigure }) {
+  const levels = Math.log2(boxes.length + 1);
+  return (
+    <div className="w-full max-w-3xl">
+      <div className="relative h-80 md:h-96 print:h-72">
+        <svg aria-hidden className="size-full stroke-line-strong">
+          {boxes.slice(1).map(({ name }, i) => {
+            const [from, to] = [centreOf((i + 2) >> 1, levels), centreOf(i + 2, levels)];
+            return <line key={name} x1={from.x} y1={from.y} x2={to.x} y2={to.y} strokeWidth={2} />;
+          })}
+        </svg>
+        {boxes.map(({ name, hashes }, i) => {
+          const { x, y } = centreOf(i + 1, levels);
+          const isOpen = opened.includes(name);
+          const showsHashes = isOpen || isSolved;
+          return (
+            <button
+              key={name}
+              type="button"
+              disabled={onTap === undefined}
+              aria-pressed={isOpen}
+              aria-label={`Box ${name}${showsHashes ? `: A ${hashes[0]}, B ${hashes[1]}` : ''}`}
+              onClick={() => onTap?.(name)}
+              style={{ left: x, top: y }}
+              className={`absolute flex h-16 w-[11.5%] -translate-1/2 flex-col items-center justify-center rounded-lg border-2 leading-tight ${isOpen ? 'border-accent bg-panel' : 'border-line-strong bg-raised'}`}
+            >
+              <span className="font-semibold">{name}</span>
+              {showsHashes &&
+                (['A', 'B'] as const).map((node, side) => (
+                  <span
+                    key={node}
+                    className={`font-mono text-xs md:text-sm ${isSolved && hashes[0] !== hashes[1] ? 'font-bold text-warn' : ''}`}
+                  >
+                    <span className="text-ink-2 max-sm:hidden">{node} </span>
+                    {hashes[side]}
+                  </span>
+                ))}
+            </button>
+          );
+        })}
+      </div>
+      {onTap !== undefined && (
+        <p className="text-center text-ink-2">Open a box to compare its hashes. The open boxes are your answer.</p>
+      )}
+    </div>
+  );
+}

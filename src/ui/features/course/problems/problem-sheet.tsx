@@ -1,0 +1,191 @@
+// A problem's question, figure and answer fields, and its feedback once the student has committed.
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { demonstrationOf } from '../../../../course/lessons/problem-demonstration';
+import { readAnswer, unbroken } from '../../../../course/problems/answers';
+import { markAnswers } from '../../../../course/problems/marking';
+import type { Figure, Problem, ProblemKind } from '../../../../course/problems/problem';
+import { textAfterTap } from '../../../../course/problems/taps';
+import { encodeLessonLink } from '../../../../lab/runs/run-link';
+import { currentHash, navigate } from '../../../browser/address';
+import { withErrorToast } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { Logo } from '../../../components/logo';
+import { CLUSTER_ROUTE, withBackRoute } from '../../../state/routes';
+import { AnswerField } from './answer-field';
+import { MarkedAnswer } from './marked-answer';
+import { ProblemFigure } from './problem-figure';
+
+interface ProblemBodyProps {
+  readonly kind: ProblemKind;
+  readonly problem: Problem;
+  /** Precedes the question. */
+  readonly heading?: ReactNode;
+  /** The look of the button that plays the answer on a cluster. Default: primary. */
+  readonly watch?: 'plain' | 'none';
+  /** The answers, by part. */
+  readonly typed: readonly string[];
+  readonly isChecked: boolean;
+  readonly onType: (typed: readonly string[]) => void;
+  /** Called only if every answer is readable. */
+  readonly onCheck: (score: number) => void;
+  /** Buttons that follow the feedback. */
+  readonly next: ReactNode;
+  /** The footer. */
+  readonly children: ReactNode;
+}
+
+interface ProblemSheetProps extends ProblemBodyProps {
+  /** The page that lists the problem. */
+  readonly origin: { readonly label: string; readonly hash: string };
+  readonly status: string;
+}
+
+export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
+  const { kind } = props;
+  return (
+    <div data-problem={kind.name} className="flex h-full flex-col bg-bg">
+      <header className="flex min-h-12 shrink-0 items-center gap-x-4 border-b border-line px-4 py-1.5">
+        <a href={CLUSTER_ROUTE} title="To the cluster">
+          <Logo />
+        </a>
+        <p className="min-w-0 flex-1 text-ink-2">
+          <a href={origin.hash} className="underline decoration-line-strong underline-offset-2">
+            {origin.label}
+          </a>{' '}
+          · {kind.title}
+        </p>
+        <p className="shrink-0 text-ink-2">{status}</p>
+      </header>
+      <main className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]">
+        <ProblemBody {...props} />
+      </main>
+    </div>
+  );
+}
+
+/** On a phone that is tall enough, keeps the figure in view while the answer fields scroll. */
+const PINNED_CLASS = 'top-0 z-10 max-md:[@container(min-height:34rem)]:sticky';
+const MAX_PINNED_ROWS = 5;
+
+const isCompact = (figure: Figure): boolean =>
+  figure.kind === 'ring' ||
+  (figure.kind === 'tables' && figure.tables.every(({ rows }) => rows.length <= MAX_PINNED_ROWS));
+
+/** REQUIRES: a parent that scrolls and is a size container. */
+export function ProblemBody(props: ProblemBodyProps) {
+  const { problem, heading, typed, isChecked, onType, children } = props;
+  const { question, rules, figure, parts } = problem;
+  const [active, setActive] = useState(0);
+  const type = (index: number, text: string): void =>
+    onType(parts.map((_, i) => (i === index ? text : (typed[i] ?? ''))));
+  // A tap on the figure goes to the field that was used last, or else to the first that takes names.
+  const tapped =
+    figure.kind === 'tree' ? 0 : parts.findIndex(({ format }, i) => i >= active && format.type !== 'choice');
+  const tap = (name: string): void => {
+    const format = parts[tapped]?.format;
+    if (format !== undefined) type(tapped, textAfterTap(format, typed[tapped] ?? '', name));
+  };
+  const isPinned = !isChecked && parts.length > 1 && isCompact(figure);
+  const first = parts[0] && readAnswer(parts[0].format, typed[0] ?? '');
+  return (
+    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
+      <div className="px-5 pt-4 pb-3">
+        {heading}
+        <h1 className="text-xl leading-snug font-semibold">{question}</h1>
+        {rules.map((rule) => (
+          <p key={rule} className="mt-1.5 leading-snug text-ink-2">
+            {rule}
+          </p>
+        ))}
+      </div>
+      <div className={`border-line bg-stage max-md:border-y md:row-span-2 md:border-l ${isPinned ? PINNED_CLASS : ''}`}>
+        <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh]">
+          <ProblemFigure
+            figure={figure}
+            isSolved={isChecked}
+            opened={first && 'values' in first ? first.values : []}
+            onTap={isChecked ? undefined : tap}
+          />
+        </div>
+      </div>
+      <div
+        className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 ${isPinned ? 'max-md:[&_input]:scroll-mt-88' : ''}`}
+      >
+        {isChecked ? <Feedback {...props} /> : <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
+        <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>
+      </div>
+    </div>
+  );
+}
+
+interface AnswerFormProps extends ProblemBodyProps {
+  readonly onTypePart: (index: number, text: string) => void;
+  readonly onActive: (index: number) => void;
+}
+
+function AnswerForm({ problem, typed, onCheck, onTypePart, onActive }: AnswerFormProps) {
+  const [showsErrors, setShowsErrors] = useState(false);
+  const errors = problem.parts.map(({ format }, i) => {
+    const reading = readAnswer(format, typed[i] ?? '');
+    return 'error' in reading ? reading.error : undefined;
+  });
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const unreadable = errors.findIndex((error) => error !== undefined);
+    setShowsErrors(unreadable !== -1);
+    if (unreadable === -1) onCheck(markAnswers(problem, typed).score);
+    else event.currentTarget.querySelectorAll('[data-answer]')[unreadable]?.querySelector('input')?.focus();
+  };
+  return (
+    <form onSubmit={submit} className="space-y-3">
+      {problem.parts.map((part, i) => (
+        <AnswerField
+          key={part.label}
+          part={part}
+          text={typed[i] ?? ''}
+          error={showsErrors ? errors[i] : undefined}
+          hasButtons={i > 0 || problem.figure.kind !== 'tree'}
+          onChange={(text) => {
+            onActive(i);
+            onTypePart(i, text);
+          }}
+          onFocus={() => onActive(i)}
+        />
+      ))}
+      <Button look="primary" type="submit" className="min-h-9 px-5">
+        Check
+      </Button>
+    </form>
+  );
+}
+
+function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps) {
+  const { parts, mistake } = markAnswers(problem, typed);
+  const verdict = useRef<HTMLParagraphElement>(null);
+  useEffect(() => verdict.current?.focus(), []);
+  const watch = async (): Promise<void> =>
+    navigate(withBackRoute(`#${encodeLessonLink(JSON.stringify(demonstrationOf(kind, problem)))}`, currentHash()));
+  const verdictText = (text: string, className: string) => (
+    <p ref={verdict} role="status" tabIndex={-1} className={`scroll-my-16 text-[0.9375rem] outline-none ${className}`}>
+      {text}
+    </p>
+  );
+  return (
+    <section aria-label="Feedback" className="space-y-3">
+      {problem.parts.map((part, i) => (
+        <MarkedAnswer key={part.label} part={part} given={parts[i]?.given ?? []} isRight={parts[i]?.score === 1}>
+          {mistake?.part === i && verdictText(unbroken(mistake.text), 'mt-2')}
+        </MarkedAnswer>
+      ))}
+      {mistake === undefined && verdictText('Correct.', 'font-semibold text-ok')}
+      <div className="flex flex-wrap gap-2 pt-1">
+        {look !== 'none' && (
+          <Button look={look ?? 'primary'} onClick={() => void withErrorToast(watch)}>
+            Watch the cluster do it
+          </Button>
+        )}
+        {next}
+      </div>
+    </section>
+  );
+}

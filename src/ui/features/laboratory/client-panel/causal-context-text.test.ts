@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { create } from '../../../../lab/node-lab';
+import { lastResponseOf } from '../../../../trace/projections/client-contexts';
+import { describeCausalContext } from './causal-context-text';
+
+describe('causal context text', () => {
+  it('describes the context that a client holds, now or at an earlier time (rule 9)', async () => {
+    const lab = await create({}, { seed: 3 });
+    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const contextText = (client: string, at?: number) =>
+      describeCausalContext({
+        client,
+        known: lastResponseOf(lab.view('requests', at), client, 'cart'),
+        blind: false,
+        consistency: 'ap',
+        conflicts: 'siblings',
+        reloaded: false,
+      });
+    expect(contextText('phone')).toBe(
+      'phone has no context for this key: a put is blind and keeps existing values as siblings',
+    );
+    const { at } = await phone.put('cart', 'a', { via: 'n1' });
+    await laptop.get('cart');
+    await laptop.put('cart', 'b', { blind: true });
+    await phone.put('cart', 'c');
+    await phone.get('cart');
+    expect(contextText('phone')).toMatch(
+      /^phone has the context of 2 siblings \(.+\) from its last get: a put replaces both$/,
+    );
+    expect(contextText('phone', at)).toMatch(/^phone has context n\d:1 from its last put$/);
+    const known = lastResponseOf(lab.view('requests'), 'phone', 'cart')?.context;
+    const { request } = await phone.put('cart', 'd');
+    expect(lab.view('requests').recent.get(request)?.given).toEqual(known);
+    await lab.close();
+  });
+
+  it('explains blind puts (also in cp mode) and contexts that were lost on reload', () => {
+    const input = {
+      client: 'phone',
+      known: undefined,
+      blind: false,
+      consistency: 'cp',
+      conflicts: 'siblings',
+      reloaded: true,
+    } as const;
+    expect(describeCausalContext(input)).toBe(
+      'phone has no context for this key since the reload: a put is blind and overwrites the current value',
+    );
+    expect(describeCausalContext({ ...input, blind: true })).toBe(
+      'a blind put omits the context of phone and overwrites the current value',
+    );
+    expect(describeCausalContext({ ...input, consistency: 'ap', conflicts: 'last-write-wins' })).toContain(
+      'a put is blind and overwrites any value with an older timestamp',
+    );
+  });
+});

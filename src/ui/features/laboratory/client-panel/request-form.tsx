@@ -1,0 +1,221 @@
+// The active client's form: key, value, put/get/delete buttons and causal context.
+
+import { ChevronDown } from 'lucide-react';
+import type { FormEvent } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { quorumOptionsText } from '../../../../trace/text/shared-text';
+import { prefetchedComponent } from '../../../browser/lazy-component';
+import { Button } from '../../../components/button';
+import { Checkbox, Input, TextArea } from '../../../components/fields';
+import { Menu } from '../../../components/menu';
+import { MenuItem } from '../../../components/menu-item';
+import { NodeName } from '../../../components/node-name';
+import { SegmentedControl } from '../../../components/segmented-control';
+import { useLab, useView } from '../../../context/lab-context';
+import { nodesInView } from '../../../context/nodes';
+import { useCanAct } from '../../../context/page-context';
+import { useShows } from '../../../session/use-screen';
+import { KEY_INPUT_ID } from '../../../state/clients';
+import { useUiStore } from '../../../state/ui-store';
+import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
+import { useClient } from './use-client';
+
+const TYPES = [
+  { value: 'auto', label: 'auto', title: 'Stored as JSON if it parses and round-trips unchanged, otherwise as text' },
+  { value: 'string', label: 'text' },
+  { value: 'json', label: 'JSON' },
+  { value: 'bytes', label: 'bytes', title: 'Pairs of hex digits' },
+] as const;
+
+const BLIND_TOOLTIP = 'A blind put or delete is sent without a causal context, as if the client had never read the key';
+
+const CausalContextLine = prefetchedComponent(async () => (await import('./causal-context-line')).CausalContextLine);
+
+export function RequestForm() {
+  const client = useClient();
+  const canAct = useCanAct();
+  const isSimplified = !useShows('secondary-controls');
+  const [hasDelete, hasContext] = [useShows('delete'), useShows('context')];
+  const { form, read } = client;
+  const noKey = form.key === '';
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (canAct && !noKey && read.ok) void client.put();
+  };
+  return (
+    <form onSubmit={submit} aria-label="Client" className="space-y-1.5 px-3.5 pt-1.5 pb-2">
+      <Input
+        id={KEY_INPUT_ID}
+        aria-label="Key"
+        placeholder="key"
+        value={form.key}
+        onChange={(typed) => client.edit({ key: typed })}
+        autoComplete="off"
+        spellCheck={false}
+      />
+      {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
+      <ValueField client={client} />
+      <div className="flex flex-wrap items-center gap-1.5">
+        <Button look="primary" size="narrow" type="submit" disabled={!canAct || noKey || !read.ok}>
+          Put
+        </Button>
+        <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.get()}>
+          Get
+        </Button>
+        {!isSimplified && (
+          <>
+            {hasDelete && (
+              <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.remove()}>
+                Delete
+              </Button>
+            )}
+            <span className="ml-auto inline-flex">
+              <ViaMenu via={form.via} onChange={(via) => client.edit({ via })} />
+            </span>
+          </>
+        )}
+      </div>
+      {!isSimplified && hasContext && <CausalContextLine client={client} />}
+      <RequestOptions client={client} />
+    </form>
+  );
+}
+
+/** The form in one row, which a phone shows below the stage. */
+export function QuickForm() {
+  const client = useClient();
+  const { form, read, edit } = client;
+  const canSend = useCanAct() && form.key !== '';
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (canSend && read.ok) void client.put();
+  };
+  if (!useShows('requests')) return null;
+  const field = { autoComplete: 'off', spellCheck: false, className: 'h-8 min-w-0 flex-1' };
+  return (
+    <form
+      onSubmit={submit}
+      aria-label="Client"
+      className="flex shrink-0 items-center gap-1 border-t border-line px-2 py-1"
+    >
+      <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={(key) => edit({ key })} />
+      <Input
+        {...field}
+        aria-label="Value"
+        aria-invalid={!read.ok}
+        value={form.text}
+        onChange={(text) => edit({ text })}
+      />
+      <Button look="primary" size="narrow" type="submit" disabled={!canSend || !read.ok}>
+        Put
+      </Button>
+      <Button size="narrow" disabled={!canSend} onClick={() => void client.get()}>
+        Get
+      </Button>
+    </form>
+  );
+}
+
+interface ClientProps {
+  readonly client: ReturnType<typeof useClient>;
+}
+
+function ValueField({ client: { form, read, edit } }: ClientProps) {
+  return (
+    <div className="space-y-1">
+      <TextArea
+        aria-label="Value"
+        aria-invalid={!read.ok}
+        placeholder="value"
+        rows={1}
+        value={form.text}
+        onChange={(text) => edit({ text })}
+        title="Press Ctrl Enter (⌘ Enter) to put this value"
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+          event.preventDefault();
+          event.currentTarget.form?.requestSubmit();
+        }}
+        spellCheck={false}
+        className="block max-h-32 min-h-8 resize-y py-1.5 field-sizing-content"
+      />
+      {read.ok && read.note !== undefined && <p className="text-xs break-words text-ink-2">{read.note}</p>}
+      {!read.ok && <p className="text-xs break-words text-bad">{read.problem}</p>}
+    </div>
+  );
+}
+
+function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
+  return (
+    <Menu
+      trigger={
+        <Button size="narrow" className="max-w-26 text-ink-2" title="Node that receives the request">
+          <span className="truncate">via {via}</span>
+          <ChevronDown aria-hidden size="0.875rem" className="shrink-0" />
+        </Button>
+      }
+    >
+      <MenuItem checked={via === 'auto'} onSelect={() => onChange('auto')}>
+        auto: a live node in the preference list
+      </MenuItem>
+      <ViaNodeMenuItems via={via} onChange={onChange} />
+    </Menu>
+  );
+}
+
+function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
+  const lab = useLab();
+  const { view } = useView();
+  const nodes = nodesInView(view, lab);
+  const sides = partitionSides(nodes, view);
+  const sideOf = (node: NodeId) => sides.find((side) => side.nodes.includes(node))?.name;
+  return nodes.map((node) => {
+    const isDown = (view.nodes.get(node)?.state ?? 'live') !== 'live';
+    const hint = [sideOf(node), isDown && 'down'].filter(Boolean).join(' · ');
+    return (
+      <MenuItem key={node} checked={via === node} onSelect={() => onChange(node)} {...(hint === '' ? {} : { hint })}>
+        <NodeName node={node} />
+      </MenuItem>
+    );
+  });
+}
+
+/** The value type, blind writes and quorums. While these options are closed, it lists those that are in use. */
+function RequestOptions({ client }: ClientProps) {
+  const { form, read, edit } = client;
+  const hasOptions = useShows('extras');
+  const isOpen = useUiStore((ui) => ui.showsOptions) && hasOptions;
+  const needsQuorum = useShows('quorum-fields');
+  const type = form.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === form.type)?.label}`;
+  const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum ? '' : quorumOptionsText(form.quorum)}`;
+  if (!isOpen && !needsQuorum && inUse === '') return null;
+  return (
+    <div className="space-y-2 text-xs">
+      {!isOpen && inUse !== '' && <p>Options{inUse}</p>}
+      {isOpen && (
+        <>
+          <div className="flex items-center gap-2">
+            <SegmentedControl
+              small
+              label="Stored as"
+              value={form.type}
+              options={TYPES}
+              onChange={(chosen) => edit({ type: chosen })}
+            />
+            {read.ok && <span className="min-w-0 flex-1 truncate text-ink-2">{read.as}</span>}
+          </div>
+          <Checkbox
+            className="min-h-6 gap-1.5 text-ink-2"
+            title={BLIND_TOOLTIP}
+            checked={form.blind}
+            onChange={(blind) => edit({ blind })}
+          >
+            Write blind, without a context
+          </Checkbox>
+        </>
+      )}
+      {(isOpen || needsQuorum) && <QuorumDisclosure quorum={form.quorum} onChange={(quorum) => edit({ quorum })} />}
+    </div>
+  );
+}

@@ -1,0 +1,266 @@
+// Builds the command palette's groups for the current cluster state.
+
+import { EXERCISES } from '../../../../course/content/exercises';
+import { lessonKeywords } from '../../../../course/lessons/lesson-text';
+import type { Speed } from '../../../../lab/api/lab-api';
+import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
+import { MAX_FILLED_BYTES } from '../../../actions/sample-data';
+import { navigate } from '../../../browser/address';
+import { TERMS } from '../../../components/glossary/terms';
+import { speedText } from '../../../format/numbers';
+import { truncateMiddle } from '../../../format/truncate';
+import { summarizeKey } from '../../../selectors/key-summary';
+import { DEFAULT_FORM, MAX_CLIENTS } from '../../../state/client-form';
+import { activateClient, addClient, focusClientForm } from '../../../state/clients';
+import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
+import { useRuns } from '../../../state/runs';
+import type { StepMode } from '../../../state/step-modes';
+import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../../state/ui-store';
+import { clientRequestHandlers } from '../client-panel/use-client';
+import { nodeItems } from './node-items';
+import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
+
+const MAX_KEYS = 50;
+const MAX_CHARACTERS = 24;
+
+const SPEEDS: readonly Speed[] = [0.01, 0.1, 0.25, 1, 10, 100, 'auto', 'max'];
+const STEP_MODES: readonly (readonly [stride: StepMode, each: string])[] = [
+  ['event', 'event'],
+  ['message', 'delivered or lost message'],
+  ['key', 'event on the selected key'],
+  ['decision', 'protocol decision'],
+  ['fault', 'fault'],
+];
+
+const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
+
+export const paletteGroups = (context: PaletteContext) =>
+  [
+    { title: 'Client', items: clientItems(context) },
+    { title: 'Time', items: playbackItems(context) },
+    { title: 'Cluster', items: clusterItems(context) },
+    { title: 'Selected message', items: messageItems(context) },
+    { title: 'Nodes', items: nodeItems(context) },
+    { title: 'Keys', items: keyItems(context) },
+    { title: 'Analysis', items: analysisItems(context) },
+    { title: 'Page', items: pageItems() },
+    { title: 'Glossary', items: glossaryItems() },
+    { title: 'Lessons', items: lessonItems(context) },
+    { title: 'Exercises', items: EXERCISE_ITEMS },
+  ].filter((group) => group.items.length > 0);
+
+const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
+  lessons.map((lesson) => ({
+    label: `Lesson: ${lesson.title}`,
+    words: lessonKeywords(lesson),
+    run: () => navigate(lessonRoute(lesson.name)),
+  }));
+
+const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
+  { label: playing ? 'Pause' : 'Play', key: 'Space', run: () => void actions.togglePlay() },
+  { label: 'Next beat of the story', key: 'PgDn', run: () => void actions.nextBeat() },
+  { label: 'Previous beat of the story', key: 'PgUp', run: () => void actions.previousBeat() },
+  { label: 'Step one event', key: '→', run: () => void actions.step() },
+  { label: 'Back one event', key: '←', words: ['past', 'rewind'], run: () => void actions.back() },
+  {
+    label: 'Wait between actions: on or off',
+    run: () => useUiStore.setState((ui) => ({ waitsBetweenActions: !ui.waitsBetweenActions })),
+  },
+  { label: 'Jump to the beginning', key: 'Home', run: () => void actions.toStart() },
+  { label: 'Play from the beginning', run: () => void actions.playFromStart() },
+  { label: 'Back to now', key: 'Esc', run: () => actions.backToNow() },
+  { label: 'Branch from here', key: 'b', run: () => void actions.branchHere() },
+  ...sideBySideItems(),
+  { label: 'Rerun with other settings…', run: () => openDialog('branch') },
+  ...STEP_MODES.map(([stride, each]) => ({
+    label: `Step by ${each}`,
+    words: ['step'],
+    run: () => useUiStore.getState().choose({ stride }),
+  })),
+  ...SPEEDS.map((speed) => ({ label: `Speed ${speedText(speed)}`, run: () => void actions.setSpeed(speed) })),
+];
+
+function sideBySideItems(): readonly PaletteItem[] {
+  const { runs, compares } = useRuns.getState();
+  const label = compares ? 'Show runs one at a time' : 'Show runs side by side';
+  return runs.length === 0 ? [] : [{ label, run: () => useRuns.setState({ compares: !compares }) }];
+}
+
+function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+  const disabled = !canAct;
+  return [
+    { label: 'Load sample data', disabled, run: () => void actions.loadSamples() },
+    { label: 'Import data…', words: ['csv', 'json', 'leveldb', 'file'], run: () => openDialog('data') },
+    {
+      label: 'Generate traffic…',
+      words: ['load', 'clients', 'throughput', 'latency', 'benchmark'],
+      run: () => showTab('traffic'),
+    },
+    {
+      label: 'Write until the memtables are full',
+      disabled: disabled || lab.config.memtableBytes > MAX_FILLED_BYTES,
+      run: () => void actions.fillMemtables(),
+    },
+    {
+      label: 'Make a partition…',
+      key: 'p',
+      words: ['split', 'cut', 'network'],
+      disabled,
+      run: () => openDialog('partition'),
+    },
+    { label: 'Cut a link…', key: 'c', disabled, run: () => openDialog('cut') },
+    { label: 'Heal every link', words: ['partition'], disabled, run: () => void actions.healAll() },
+    ...(view.hints.held.size > 0
+      ? []
+      : [
+          {
+            label: 'No hints are stored: kill a node, then write a key',
+            words: ['handoff'],
+            disabled: true,
+            run: () => {},
+          },
+        ]),
+    { label: 'Undo last fault', key: 'u', disabled, run: () => void actions.undoLastFault() },
+    { label: 'Add a node…', words: ['join'], disabled, run: () => openDialog('add-node') },
+    { label: 'New cluster…', run: () => openDialog('new-cluster') },
+    { label: 'Debug a conflict', run: () => navigate(DEBUG_CONFLICT_ROUTE) },
+    { label: 'Find a seed in which …', run: () => openDialog('find-seed') },
+    { label: 'Compare placement strategies', run: () => openDialog('placement') },
+    { label: 'All settings of this cluster', run: () => openDialog('settings') },
+    {
+      label: 'Share this run…',
+      words: ['export', 'link', 'save', 'csv', 'json', 'keys'],
+      run: () => openDialog('share'),
+    },
+    { label: 'Open a run…', words: ['import', 'file'], run: () => openDialog('runs') },
+    { label: 'Create a lesson from this run…', run: () => openDialog('make-lesson') },
+    { label: 'Lessons', words: ['course', 'learn'], run: () => navigate(COURSE_ROUTE) },
+    { label: 'Workers or Simulation…', run: () => openDialog('switch-executor') },
+  ];
+}
+
+function messageItems({ view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+  const { selectedMessage } = useUiStore.getState();
+  const message = selectedMessage === undefined ? undefined : view.messages.inFlight.get(selectedMessage);
+  if (message === undefined) return [];
+  return MESSAGE_ACTIONS.map(([label, fate]) => ({
+    label: `${label}: ${message.type} ${message.from} → ${message.to}`,
+    disabled: !canAct,
+    run: () => void actions.meddle(message.id, fate),
+  }));
+}
+
+function pageItems(): readonly PaletteItem[] {
+  const { choose, projector, showsLanes } = useUiStore.getState();
+  return [
+    ...[...STAGES, ...SIDE_TABS].map((tab) => ({ label: `Show ${tab}`, run: () => showTab(tab) })),
+    { label: showsLanes ? 'Hide the timeline' : 'Show the timeline', run: () => choose({ showsLanes: !showsLanes }) },
+    ...THEMES.map((theme) => ({ label: `Theme: ${theme}`, run: () => choose({ theme }) })),
+    { label: projector ? 'Projector off' : 'Projector on', run: () => choose({ projector: !projector }) },
+    { label: 'Help and keyboard shortcuts', key: '?', run: () => openDialog('help') },
+  ];
+}
+
+const EXERCISE_ITEMS: readonly PaletteItem[] = EXERCISES.map(({ name, title, line }) => ({
+  label: `Exercise: ${title}`,
+  words: [line],
+  run: () => navigate(exerciseRoute(name)),
+}));
+
+/** Wraps right-to-left text in Unicode isolates so that it does not reorder the surrounding text. */
+const isolateRtl = (text: string): string =>
+  /\p{Script=Hebrew}|\p{Script=Arabic}/u.test(text) ? `\u2068${text}\u2069` : text;
+const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX_CHARACTERS));
+
+const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
+
+function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
+  const { client, clients, forms } = useUiStore.getState();
+  const form = forms.get(client) ?? DEFAULT_FORM;
+  const { put, get, remove, read } = clientRequestHandlers(lab, actions, client, form);
+  const disabled = !canAct || form.key === '';
+  const key = shortLabel(form.key);
+  const name = isolateRtl(client);
+  return [
+    {
+      label: `Focus the request form of ${client}`,
+      key: 'w',
+      words: ['client', 'write', 'value'],
+      run: focusClientForm,
+    },
+    {
+      label: `Put ${key} = ${shortLabel(form.text)} as ${name}`,
+      words: ['write'],
+      disabled: disabled || !read.ok,
+      run: () => void put(),
+    },
+    { label: `Get ${key} as ${name}`, words: ['read'], disabled, run: () => void get() },
+    { label: `Delete ${key} as ${name}`, words: ['remove'], disabled, run: () => void remove() },
+    { label: `Resolve ${key}…`, words: CONFLICT_KEYWORDS, disabled, run: () => openResolveDialog(form.key) },
+    ...clients
+      .filter((name) => name !== client)
+      .map((name) => ({ label: `Client ${name}`, run: () => activateClient(name) })),
+    { label: 'Add a client', disabled: clients.length >= MAX_CLIENTS, run: () => void addClient() },
+  ];
+}
+
+const CONFLICT_KEYWORDS = ['conflict', 'siblings', 'merge'];
+
+const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly PaletteItem[] =>
+  keysForSearch([...view.versions.keys()], search).flatMap((key) => {
+    const disabled = !canAct;
+    const count = summarizeKey(view, key).siblings.length;
+    const { client } = useUiStore.getState();
+    return [
+      { label: `Select ${key}`, run: () => useUiStore.getState().select({ selectedKey: key }) },
+      { label: `Get ${key}`, disabled, run: () => void actions.get(client, key) },
+      ...(count < 2
+        ? []
+        : [
+            {
+              label: `Resolve the ${count} siblings of ${key}…`,
+              words: CONFLICT_KEYWORDS,
+              disabled,
+              run: () => openResolveDialog(key),
+            },
+          ]),
+    ];
+  });
+
+function analysisItems({ view: { requests, versions } }: PaletteContext): readonly PaletteItem[] {
+  const { select, choose, selectedRequest } = useUiStore.getState();
+  const recent = [...requests.recent.values()];
+  const request = recent.find((each) => each.request === selectedRequest) ?? recent.at(-1);
+  return [
+    {
+      label: 'What if …: predict read and write availability under faults',
+      words: ['partition', 'quorum'],
+      run: () => openDialog('what-if'),
+    },
+    ...(request === undefined
+      ? []
+      : [
+          {
+            label: `Waterfall of ${request.op} ${request.key}: response time of each replica`,
+            words: ['latency', 'quorum'],
+            run: () => openDialog('request', { selectedRequest: request.request }),
+          },
+        ]),
+    ...[...versions.keys()].slice(-MAX_KEYS).map((key) => ({
+      label: `Explain which nodes own ${key}`,
+      words: ['hash', 'token', 'preference list'],
+      run: () => {
+        select({ selectedKey: key });
+        choose({ explained: 'key', phoneTab: 'ring' });
+      },
+    })),
+    { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => openDialog('save-image') },
+  ];
+}
+
+const glossaryItems = (): readonly PaletteItem[] =>
+  TERMS.map(({ name, forms = [] }) => ({
+    label: `Definition of ${name}`,
+    words: forms,
+    run: () => useUiStore.getState().choose({ dialog: 'glossary', term: name }),
+  }));

@@ -1,0 +1,50 @@
+// Dialog for creating a partition by selecting one side: the keyboard and touch alternative to the ring's lasso.
+
+import { useState } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
+import { useActions } from '../../../context/lab-context';
+import { useNodes } from '../../../context/nodes';
+import { useCanAct } from '../../../context/page-context';
+import { useUiStore } from '../../../state/ui-store';
+import { NodePicker } from './node-picker';
+
+export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
+  const nodes = useNodes();
+  const { partition } = useActions();
+  const canAct = useCanAct();
+  const [chosen, setChosen] = useState<readonly NodeId[]>(() => {
+    const { selectedNode } = useUiStore.getState();
+    return selectedNode === undefined ? [] : [selectedNode];
+  });
+  const side = nodes.filter((node) => chosen.includes(node));
+  const others = nodes.filter((node) => !chosen.includes(node));
+  const hasEmptySide = side.length === 0 || others.length === 0;
+  return (
+    <DialogFrame
+      title="Make a partition"
+      description="Nodes can reach only their own side of the partition until the links are healed. Clients can reach every node."
+      onClose={onClose}
+      footer={
+        <>
+          <span aria-live="polite" className="mr-auto min-w-0 break-words text-ink-2">
+            {hasEmptySide ? 'Choose the nodes for one side.' : `${side.join(' ')} | ${others.join(' ')}`}
+          </span>
+          <Button
+            look="primary"
+            disabled={!canAct || hasEmptySide}
+            onClick={() => {
+              onClose();
+              void partition([side]);
+            }}
+          >
+            Create partition
+          </Button>
+        </>
+      }
+    >
+      <NodePicker multiple focusFirst label="One side" nodes={nodes} chosen={side} onChoose={setChosen} />
+    </DialogFrame>
+  );
+}

@@ -1,0 +1,104 @@
+// The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
+import { useEffect, useState } from 'react';
+import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../../interop/data/data-file';
+import { terminateFileWorker } from '../../../../interop/files/files-client';
+import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
+import { FileButton, Labelled, Select } from '../../../components/fields';
+import { usePage } from '../../../context/page-context';
+import { DataPreview } from './data-preview';
+import { FormatField } from './format-field';
+import { HistoryDialog } from './history-dialog';
+import { reopenFile } from './open-files';
+import { type SelectedFile, useSelectedFile } from './selected-file';
+import { useOpenRun } from './use-open-run';
+
+export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
+  const { file, count } = useSelectedFile();
+  useEffect(
+    () => () => {
+      useSelectedFile.setState({ file: undefined });
+      terminateFileWorker();
+    },
+    [],
+  );
+  return file === undefined ? (
+    <ChooseFileDialog onClose={onClose} />
+  ) : (
+    <OpenedFileDialog key={count} file={file} onClose={onClose} />
+  );
+}
+
+function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
+  const { openFile } = useOpenRun();
+  return (
+    <DialogFrame
+      title="Import data"
+      description="The selected client sends one put for each key and value in the file."
+      onClose={onClose}
+      footer={
+        <>
+          <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
+          <FileButton look="primary" label="Data file" onFiles={([file]) => void openFile(file)}>
+            Choose a file…
+          </FileButton>
+        </>
+      }
+    >
+      <p>
+        CSV, TSV, JSON, JSON Lines, a CouchDB, Riak or DynamoDB export, or a LevelDB directory. Jepsen histories and
+        ShiViz logs open as diagrams.
+      </p>
+      <p className="mt-1 text-ink-2">
+        Up to {MAX_DATA_MIB} MiB and {MAX_ENTRIES.toLocaleString('en')} keys. You see a preview before anything is
+        written.
+      </p>
+    </DialogFrame>
+  );
+}
+
+const ENCODINGS = {
+  'windows-1252': 'Western Europe (Windows-1252, Latin-1)',
+  'windows-1250': 'Central Europe (Windows-1250)',
+  'windows-1251': 'Cyrillic (Windows-1251)',
+  macintosh: 'Classic Mac OS (Mac Roman)',
+  shift_jis: 'Japanese (Shift JIS)',
+  gb18030: 'Chinese (GB 18030)',
+} as const;
+
+function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
+  const { openRun } = usePage();
+  const [encoding, setEncoding] = useState('');
+  const { name, opened } = file;
+  if ('is' in opened && opened.is === 'data')
+    return <DataPreview name={name} format={opened.format} onClose={onClose} />;
+  if ('is' in opened)
+    return <HistoryDialog name={name} file={opened.history} isCheckable={opened.isCheckable} onClose={onClose} />;
+  const chooseEncoding = (chosen: string): void => {
+    setEncoding(chosen);
+    void reopenFile(file, { encoding: chosen }, openRun);
+  };
+  return (
+    <DialogFrame title={name} onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
+      <p role="alert">This file cannot be read: {opened.problem}.</p>
+      {opened.asksEncoding ? (
+        <Labelled label="Encoding" className="mt-3 block">
+          <Select
+            value={encoding}
+            options={Object.entries(ENCODINGS)}
+            onChange={chooseEncoding}
+            className="h-8 max-w-80"
+          >
+            <option value="" disabled>
+              Choose an encoding…
+            </option>
+          </Select>
+        </Labelled>
+      ) : (
+        <div className="mt-3 flex">
+          <FormatField />
+        </div>
+      )}
+    </DialogFrame>
+  );
+}

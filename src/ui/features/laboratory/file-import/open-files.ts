@@ -1,0 +1,104 @@
+// Opens a file according to its detected type. Runs, scripts, lessons and exercise results open alongside the main cluster; data
+// opens in the import dialog. Errors appear as toasts and leave the page unchanged.
+
+import { LabError, thrownMessage } from '../../../../base/lab-error';
+import { startNarrator } from '../../../../course/lessons/narration-client';
+import { checkFileSize } from '../../../../interop/data/data-file';
+import type { FileContent } from '../../../../interop/files/detect-file';
+import { openFileInWorker, terminateFileWorker } from '../../../../interop/files/files-client';
+import type { OpenOptions } from '../../../../interop/files/input-formats';
+import { parseRun } from '../../../../lab/runs/run-file';
+import { currentHash, navigate } from '../../../browser/address';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { toast } from '../../../browser/toast';
+import type { Page } from '../../../context/page-context';
+import { startLesson } from '../../../session/start-lesson';
+import { importProgress } from '../../../state/course-progress';
+import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
+import { openDialog, useUiStore } from '../../../state/ui-store';
+import { openSharedRun } from '../sharing/shared-view-state';
+import type { DroppedItems } from './dropped-items';
+import { readDroppedFiles } from './folder-files';
+import { type SelectedFile, useSelectedFile } from './selected-file';
+
+export async function openFiles(dropped: DroppedItems, openRun: Page['openRun']): Promise<void> {
+  const [{ name } = { name: '' }] = dropped;
+  await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped), openRun));
+}
+
+/** Opens a file again with the encoding or format that the user selected. */
+export async function reopenFile(
+  { name, content, options }: SelectedFile,
+  change: OpenOptions,
+  openRun: Page['openRun'],
+): Promise<void> {
+  await withErrorToast(name, () => openContent(name, content, openRun, { ...options, ...change }));
+}
+
+async function withErrorToast(name: string, work: () => Promise<void>): Promise<void> {
+  try {
+    await work();
+  } catch (thrown) {
+    toast.error(`“${name}” cannot be opened: ${thrownMessage(thrown).replace(/\.$/, '')}.`);
+  }
+}
+
+function showInDialog(file: SelectedFile): void {
+  useSelectedFile.setState(({ count }) => ({ file, count: count + 1 }));
+  if (currentHash() === COURSE_ROUTE) navigate(CLUSTER_ROUTE);
+  openDialog('data');
+}
+
+async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
+  const [only, second] = dropped;
+  if (only instanceof File && second === undefined) {
+    checkFileSize(only.size);
+    return new Uint8Array(await only.arrayBuffer());
+  }
+  const files = await readDroppedFiles(dropped);
+  const isLevelDb = files.some(([path]) => /(^|\/)CURRENT$/.test(path));
+  if (!isLevelDb) throw new LabError('many-files', 'only one file can be opened at a time.');
+  return files;
+}
+
+async function playScript(text: string) {
+  const { call, terminate } = startNarrator();
+  return await call('playScript', text).finally(terminate);
+}
+
+/** `options` is undefined the first time a file is opened. */
+async function openContent(
+  name: string,
+  content: FileContent,
+  openRun: Page['openRun'],
+  options?: OpenOptions,
+): Promise<void> {
+  const opened = await withChunkRetry(() => openFileInWorker(name, content, options ?? {})).catch((thrown: unknown) => {
+    if (!(thrown instanceof LabError) || !['bad-encoding', 'bad-data'].includes(thrown.code)) throw thrown;
+    return { problem: thrown.message.replace(/\.$/, ''), asksEncoding: thrown.code === 'bad-encoding' };
+  });
+  if ('problem' in opened || opened.is === 'data' || opened.is === 'history') {
+    const showFile = (): void => showInDialog({ name, content, options: options ?? {}, opened });
+    if ('problem' in opened && !opened.asksEncoding && options === undefined)
+      toast.error(`“${name}” cannot be opened: ${opened.problem}.`, {
+        action: content instanceof Uint8Array && { label: 'Choose format', onClick: showFile },
+      });
+    else showFile();
+    return;
+  }
+  terminateFileWorker();
+  useUiStore.getState().choose({ dialog: undefined });
+  if (opened.is === 'result') {
+    await openSharedRun(openRun, opened.run);
+    return;
+  }
+  const { is, text } = opened;
+  if (is === 'lesson') await startLesson(text);
+  else if (is === 'progress') {
+    importProgress(text);
+    toast('The progress in this file was merged with your progress in this browser.');
+  } else {
+    const run = is === 'script' ? await playScript(text) : parseRun(text);
+    await openSharedRun(openRun, { ...run, name: run.name ?? name.replace(/\.json$/i, '') });
+  }
+}

@@ -1,0 +1,23 @@
+// Holds the file being imported until the import dialog closes.
+import { create } from 'zustand';
+import type { FileContent } from '../../../../interop/files/detect-file';
+import type { OpenedFile } from '../../../../interop/files/files.worker';
+import type { OpenOptions } from '../../../../interop/files/input-formats';
+
+export interface SelectedFile {
+  readonly name: string;
+  readonly content: FileContent;
+  readonly options: OpenOptions;
+  /** The detected content, or a lower-case clause explaining why the file cannot be read. */
+  readonly opened: OpenedData | { readonly problem: string; readonly asksEncoding: boolean };
+}
+
+type OpenedData = Extract<OpenedFile, { readonly is: 'data' | 'history' }>;
+
+interface SelectedFileState {
+  readonly file: SelectedFile | undefined;
+  /** Increments with each selection, because two files may share a name. */
+  readonly count: number;
+}
+
+export const useSelectedFile = create<SelectedFileState>()(() => ({ file: undefined, count: 0 }));

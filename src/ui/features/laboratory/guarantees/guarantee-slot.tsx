@@ -1,0 +1,19 @@
+// The place of the guarantees indicator, which loads after the first paint and is absent from a first visit.
+
+import { prefetchedComponent } from '../../../browser/lazy-component';
+import { useShows } from '../../../session/use-screen';
+
+const GuaranteeIndicator = prefetchedComponent(async () => (await import('./guarantee-indicator')).GuaranteeIndicator);
+
+/** `isOverRing` puts it in the top right corner, which the ring leaves free. */
+export function GuaranteeSlot({ isOverRing = false }: { readonly isOverRing?: boolean }) {
+  const isShown = useShows('guarantees');
+  if (!isShown) return null;
+  return (
+    <div
+      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0'}`}
+    >
+      <GuaranteeIndicator />
+    </div>
+  );
+}

@@ -1,0 +1,234 @@
+// Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
+import { lastDrawingOf } from '../../../views/common/canvas';
+import { toHexColour } from './colours';
+import { embeddedFontRules } from './fonts';
+import { SVG, SvgContext, svgElement } from './svg-context';
+
+const COPIED = [
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'paint-order',
+  'text-anchor',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'letter-spacing',
+  'text-decoration-line',
+] as const;
+
+/** Default values, which are omitted from the file. */
+const DEFAULT_STYLES: Readonly<Record<string, string>> = {
+  'stroke-dasharray': 'none',
+  'stroke-linecap': 'butt',
+  'stroke-linejoin': 'miter',
+  'paint-order': 'normal',
+  'letter-spacing': 'normal',
+  'text-decoration-line': 'none',
+};
+
+const DROPPED = /^(class|style|tabindex|role|data-.*|aria-.*|on.*|fill-opacity|stroke-opacity|dominant-baseline)$/;
+const SHAPES = 'path,rect,circle,ellipse,line,polyline,polygon,text,tspan,use';
+
+export interface SvgImage {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+const MARGIN = 12;
+
+/** The element must be in the document. */
+export async function elementToSvg(part: Element): Promise<SvgImage> {
+  const box = part.getBoundingClientRect();
+  const width = Math.ceil(box.width) + 2 * MARGIN;
+  const height = Math.ceil(box.height) + 2 * MARGIN;
+  const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
+  root.append(svgElement('rect', { width, height, fill: backgroundOf(part) }));
+  new DomConverter(box.left - MARGIN, box.top - MARGIN).convertElement(part, root);
+  const style = document.createElementNS(SVG, 'style');
+  style.textContent = await embeddedFontRules(root);
+  root.prepend(style);
+  return { svg: replaceControlCharacters(new XMLSerializer().serializeToString(root)), width, height };
+}
+
+/** Replaces control characters, which keys may contain but XML forbids. */
+const replaceControlCharacters = (text: string): string =>
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern deliberately matches control characters
+  text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd');
+
+/** Returns the first opaque background colour of the element or its ancestors. */
+function backgroundOf(part: Element): string {
+  for (let ancestor: Element | null = part; ancestor !== null; ancestor = ancestor.parentElement) {
+    const { hex, alpha } = toHexColour(getComputedStyle(ancestor).backgroundColor);
+    if (alpha === 1) return hex;
+  }
+  return '#ffffff';
+}
+
+class DomConverter {
+  private ids = 0;
+
+  constructor(
+    private readonly left: number,
+    private readonly top: number,
+  ) {}
+
+  convertElement(element: Element, into: SVGElement): void {
+    const style = getComputedStyle(element);
+    const box = element.getBoundingClientRect();
+    const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
+    if (isHidden || element.matches('.sr-only, [data-controls]')) return;
+    if (element instanceof SVGSVGElement) {
+      into.append(this.positionSvg(inlineSvgStyles(element), box));
+      return;
+    }
+    if (element instanceof HTMLCanvasElement) {
+      const group = svgElement('g', { transform: `translate(${this.x(box.left)} ${this.y(box.top)})` });
+      // The cast is safe: SvgContext implements the canvas methods that the diagrams use.
+      const context = new SvgContext(group, () => `clip${this.ids++}`) as unknown as CanvasRenderingContext2D;
+      lastDrawingOf(element)?.(context);
+      into.append(group);
+      return;
+    }
+    this.drawBox(box, style, into);
+    for (const child of element.childNodes) {
+      if (child instanceof Element) this.convertElement(child, into);
+      else if (child instanceof Text) this.drawText(child, element, style, into);
+    }
+  }
+
+  private positionSvg(svg: SVGSVGElement, box: DOMRect): SVGSVGElement {
+    const bounds = { x: this.x(box.left), y: this.y(box.top), width: box.width, height: box.height };
+    for (const [name, value] of Object.entries(bounds)) svg.setAttribute(name, String(value));
+    return svg;
+  }
+
+  private drawBox(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
+    const background = toHexColour(style.backgroundColor);
+    const border = Number.parseFloat(style.borderTopWidth);
+    const line = toHexColour(style.borderTopColor);
+    const isFramed = border > 0 && Number.parseFloat(style.borderLeftWidth) > 0 && line.alpha > 0;
+    if (background.alpha === 0 && !isFramed) return;
+    const inset = isFramed ? border / 2 : 0;
+    const radius = Math.min(Number.parseFloat(style.borderTopLeftRadius) || 0, box.width / 2, box.height / 2);
+    into.append(
+      svgElement('rect', {
+        x: this.x(box.left) + inset,
+        y: this.y(box.top) + inset,
+        width: Math.max(0, box.width - 2 * inset),
+        height: Math.max(0, box.height - 2 * inset),
+        rx: radius,
+        fill: background.alpha === 0 ? 'none' : background.hex,
+        'fill-opacity': background.alpha,
+        ...(isFramed ? { stroke: line.hex, 'stroke-opacity': line.alpha, 'stroke-width': border } : {}),
+      }),
+    );
+  }
+
+  private drawText(node: Text, parent: Element, style: CSSStyleDeclaration, into: SVGElement): void {
+    const { hex, alpha } = toHexColour(style.color);
+    for (const line of renderedLinesOf(node, parent, style)) {
+      const written = svgElement('text', {
+        x: this.x(line.left),
+        y: this.y(line.top) + line.height * BASELINE,
+        'font-family': style.fontFamily,
+        'font-size': style.fontSize,
+        'font-weight': style.fontWeight,
+        fill: hex,
+        ...(alpha < 1 ? { 'fill-opacity': alpha } : {}),
+        ...(style.textDecorationLine !== 'none' && style.textDecorationStyle === 'solid'
+          ? { 'text-decoration': style.textDecorationLine }
+          : {}),
+        ...(style.fontVariantNumeric === 'normal' ? {} : { style: `font-variant-numeric:${style.fontVariantNumeric}` }),
+        ...(style.letterSpacing === 'normal' ? {} : { 'letter-spacing': style.letterSpacing }),
+      });
+      written.textContent = style.textTransform === 'uppercase' ? line.text.toUpperCase() : line.text;
+      into.append(written);
+    }
+  }
+
+  private readonly x = (left: number): number => Math.round((left - this.left) * 100) / 100;
+  private readonly y = (top: number): number => Math.round((top - this.top) * 100) / 100;
+}
+
+/** Baseline position as a fraction of line height. Valid for both page fonts. */
+const BASELINE = 0.79;
+
+interface Line {
+  readonly left: number;
+  readonly top: number;
+  readonly height: number;
+  text: string;
+}
+
+/** Splits a text node into its rendered lines and reproduces ellipsis truncation. */
+function renderedLinesOf(node: Text, parent: Element, style: CSSStyleDeclaration): readonly Line[] {
+  const range = document.createRange();
+  const lines: Line[] = [];
+  for (const { 0: word, index } of node.data.matchAll(/\S+\s*/g)) {
+    range.setStart(node, index);
+    range.setEnd(node, index + word.trimEnd().length);
+    const box = range.getBoundingClientRect();
+    if (box.width === 0) continue;
+    const line = lines.at(-1);
+    if (line !== undefined && Math.abs(line.top - box.top) < box.height / 2) line.text += word.replace(/\s+/g, ' ');
+    else lines.push({ left: box.left, top: box.top, height: box.height, text: word.replace(/\s+/g, ' ') });
+  }
+  const [first] = lines;
+  const isCut = style.textOverflow === 'ellipsis' && parent.scrollWidth > parent.clientWidth;
+  if (isCut && first !== undefined) {
+    const shown = Math.floor((first.text.length * parent.clientWidth) / parent.scrollWidth) - 1;
+    first.text = `${first.text.slice(0, Math.max(1, shown))}…`;
+  }
+  return lines;
+}
+
+/** Clones an SVG with its computed styles inlined, so that it renders the same outside the page. */
+function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
+  const copy = original.cloneNode(true) as SVGSVGElement;
+  const originals = [original, ...original.querySelectorAll<SVGElement>('*')];
+  const copies = [copy, ...copy.querySelectorAll<SVGElement>('*')];
+  const hidden: Element[] = [];
+  for (const [i, element] of originals.entries()) {
+    const clone = copies[i];
+    if (!(clone instanceof SVGElement)) continue;
+    const style = getComputedStyle(element);
+    if (style.display === 'none' && element.closest('defs') === null) hidden.push(clone);
+    for (const { name } of [...clone.attributes]) if (DROPPED.test(name)) clone.removeAttribute(name);
+    if (style.opacity !== '1') clone.setAttribute('opacity', style.opacity);
+    if (!element.matches(SHAPES)) continue;
+    setPaint(clone, 'fill', style.fill, style.fillOpacity);
+    setPaint(clone, 'stroke', style.stroke, style.strokeOpacity);
+    for (const property of COPIED) {
+      const value = style.getPropertyValue(property);
+      if (isTextProperty(property) && !element.matches('text,tspan')) continue;
+      const name = property === 'text-decoration-line' ? 'text-decoration' : property;
+      if (
+        value === '' ||
+        value === DEFAULT_STYLES[property] ||
+        (property.startsWith('stroke-') && style.stroke === 'none')
+      )
+        clone.removeAttribute(name);
+      else clone.setAttribute(name, value);
+    }
+    // Few SVG editors support `dominant-baseline`, so emulate it with an offset.
+    if (style.dominantBaseline === 'central' && element.matches('text')) clone.setAttribute('dy', '0.35em');
+  }
+  for (const element of hidden) element.remove();
+  return copy;
+}
+
+const isTextProperty = (property: string): boolean => /^(font|text|letter)-/.test(property);
+
+function setPaint(element: Element, what: 'fill' | 'stroke', value: string, opacity: string): void {
+  if (value === 'none' || value.startsWith('url(')) {
+    element.setAttribute(what, value.replaceAll('"', ''));
+    return;
+  }
+  const { hex, alpha } = toHexColour(value);
+  element.setAttribute(what, alpha === 0 ? 'none' : hex);
+  const visible = alpha * Number(opacity);
+  if (visible < 1 && alpha > 0) element.setAttribute(`${what}-opacity`, String(Math.round(visible * 100) / 100));
+}

@@ -1,0 +1,71 @@
+// Buttons that save a diagram as SVG or PNG.
+
+import { thrownMessage } from '../../../../base/lab-error';
+import { download } from '../../../browser/download';
+import { toast } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { toFileName } from '../../../format/file-name';
+import { elementToSvg, type SvgImage } from './element-to-svg';
+
+interface SaveImageButtonsProps {
+  /** The diagram's `data-diagram` attribute. */
+  readonly diagram: string;
+  /** Used in the file name and the accessible labels. */
+  readonly name: string;
+}
+
+const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
+
+export function SaveImageButtons({ diagram, name }: SaveImageButtonsProps) {
+  const save = (format: ImageFormat) => {
+    const element = document.querySelector(`[data-diagram="${diagram}"]`);
+    if (element !== null) void saveImage(element, `ringside ${name}`, format);
+  };
+  return (
+    <span className="inline-flex gap-2">
+      {FORMATS.map((format) => (
+        <Button key={format} aria-label={`Save ${name} as ${format.toUpperCase()}`} onClick={() => save(format)}>
+          {format.toUpperCase()}
+        </Button>
+      ))}
+    </span>
+  );
+}
+
+type ImageFormat = 'svg' | 'png';
+
+/** PNG pixels per CSS px, enough for projectors and print. */
+const PIXEL_RATIO = 2;
+
+async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
+  try {
+    const image = await elementToSvg(element);
+    const file = format === 'svg' ? toSvgBlob(image) : await toPngBlob(image);
+    download(file, `${toFileName(name, 'diagram')}.${format}`);
+  } catch (thrown) {
+    toast.error(`The diagram could not be exported: ${thrownMessage(thrown)}`);
+  }
+}
+
+const toSvgBlob = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
+
+async function toPngBlob(svg: SvgImage): Promise<Blob> {
+  const url = URL.createObjectURL(toSvgBlob(svg));
+  try {
+    const image = new Image();
+    image.src = url;
+    await image.decode();
+    const canvas = document.createElement('canvas');
+    canvas.width = image.width * PIXEL_RATIO;
+    canvas.height = image.height * PIXEL_RATIO;
+    canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    return await new Promise((resolve, reject) =>
+      canvas.toBlob(
+        (blob) => (blob === null ? reject(new Error('this browser could not encode it as a PNG')) : resolve(blob)),
+        'image/png',
+      ),
+    );
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}

@@ -1,0 +1,36 @@
+// Describes a blocked or queued ring change in a card above the ring.
+
+import { usFromMs } from '../../../../base/ids';
+import { ringWaitCause } from '../../../../trace/facts/ring-wait';
+import { ringWaitCauseText } from '../../../../trace/text/ring-text';
+import { useLab, useView } from '../../../context/lab-context';
+import { describeRingChange } from '../../../selectors/ring-change-summary';
+
+/** A change that is simply running needs no card, because the ring shows it. */
+export function RingChangeCard() {
+  const { at, view } = useView();
+  const { ring } = view;
+  const { change, queue, waitsSince = at } = ring;
+  const waits = at - waitsSince > usFromMs(useLab().config.gossipIntervalMs) ? ring.waits : undefined;
+  const [next, ...queued] = change === undefined ? queue : [change, ...queue];
+  if (next === undefined || (waits === undefined && queued.length === 0)) return null;
+
+  const cause = waits === undefined ? undefined : ringWaitCause(view);
+  return (
+    <aside
+      aria-label="Ring membership change"
+      className="mx-4 mt-3 max-h-28 shrink-0 overflow-auto rounded-xl border border-line bg-panel px-4 py-2 shadow-raised"
+    >
+      <p className="font-semibold">
+        {describeRingChange(next)}
+        {cause && `, but ${ringWaitCauseText(cause)}`}.
+      </p>
+      {waits !== undefined && <p className="mt-0.5 text-xs break-words text-warn">Waiting: {waits}</p>}
+      {queued.length > 0 && (
+        <p className="mt-0.5 text-xs text-ink-2">
+          Queued: {queued.map((each) => describeRingChange(each)).join(', ')}.
+        </p>
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,50 @@
+// Card below the ring that explains which nodes own the selected key or range, and why.
+import { X } from 'lucide-react';
+import { ownershipOf } from '../../../../analysis/placement/ownership';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import { shortKey } from '../../../../trace/text/short-value';
+import { GlossaryText } from '../../../components/glossary-text';
+import { IconButton } from '../../../components/icon-button';
+import { NodeName } from '../../../components/node-name';
+import { useLab, useView } from '../../../context/lab-context';
+import { isResponsive } from '../../../selectors/node-conditions';
+import { useUiStore } from '../../../state/ui-store';
+import { explainOwnership } from './ownership-text';
+
+export function OwnershipCard() {
+  const { config } = useLab();
+  const { view } = useView();
+  const explained = useUiStore((ui) => ui.explained);
+  const key = useUiStore((ui) => ui.selectedKey);
+  const choose = useUiStore((ui) => ui.choose);
+  if (explained === undefined || (explained === 'key' && key === undefined)) return null;
+  const { changes } = view.ring;
+  const ring = ringOf(config, changes);
+  const token = explained === 'key' ? ring.tokenOf(key ?? '') : undefined;
+  const range = token === undefined ? Number(explained) : ring.arcOf(token);
+  if (range >= ring.tokens.length) return null; // the selected range no longer exists
+  const ownership = ownershipOf(config, changes, range, (node) => isResponsive(view, node));
+  const [owner] = ownership.owners;
+  return (
+    <aside
+      aria-label="Placement explanation"
+      className="mx-4 mb-2 flex max-h-32 shrink-0 gap-2 rounded-xl border border-line bg-panel py-2 pr-1.5 pl-4 shadow-raised"
+    >
+      <p aria-live="polite" className="min-w-0 flex-1 overflow-auto break-words">
+        <strong className="font-semibold">
+          Why does {owner !== undefined && <NodeName node={owner} />} own{' '}
+          {token === undefined ? (
+            'this range'
+          ) : (
+            <span className="font-mono">{shortKey(key ?? '', view.versions.keys(), 40).text}</span>
+          )}
+          ?
+        </strong>{' '}
+        <span className="text-ink-2">
+          <GlossaryText text={explainOwnership(config, ring, ownership, token).join(' ')} />
+        </span>
+      </p>
+      <IconButton icon={X} label="Close the explanation" small onClick={() => choose({ explained: undefined })} />
+    </aside>
+  );
+}

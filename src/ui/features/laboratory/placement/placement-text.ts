@@ -1,0 +1,43 @@
+// Text for the placement comparison.
+import type { PlacementComparison, PlacementStats } from '../../../../analysis/placement/compare-placements';
+import type { PlacementStep } from '../../../../analysis/placement/hypothetical-cluster';
+import { countText } from '../../../format/numbers';
+
+export function placementTitle({ placement, ring }: PlacementStats, { cluster }: PlacementComparison): string {
+  switch (placement) {
+    case 'modulo':
+      return `hash mod ${ring.tokens.length}`;
+    case 'consistent-hash':
+      return 'one token per node';
+    case 'virtual-nodes':
+      return `${countText(cluster.tokensPerNode, 'token')} per node`;
+    case 'equal-partitions':
+      return countText(cluster.partitions, 'equal partition');
+  }
+}
+
+/** Describes the most recent change, for the caption above the rings. */
+export function describePlacementChange(step: PlacementStep | undefined, { cluster }: PlacementComparison): string {
+  switch (step?.do) {
+    case undefined:
+      return 'Add or remove a node, or change its capacity, to see which keys move.';
+    case 'add':
+      return `${cluster.members.at(-1)?.id} has joined. Keys that moved are drawn closer to the centre.`;
+    case 'remove':
+      return `${step.node} has left. Keys that moved are drawn closer to the centre.`;
+    case 'weigh':
+      return `${step.node} has capacity ${step.capacity}. Keys that moved are drawn closer to the centre.`;
+    case 'tokens':
+      return `With virtual nodes, each node has ${countText(step.perNode, 'token')} per unit of capacity. Keys that moved are drawn closer to the centre.`;
+    case 'partitions':
+      return `With equal partitions, the ring has ${step.count} ranges. Keys that moved are drawn closer to the centre.`;
+  }
+}
+
+/** Returns text such as `81 % of the keys · busiest node 1.12× the mean`. */
+export function movementAndBalanceText({ moved, peak, loads, keys }: PlacementStats): string {
+  const share = keys.length === 0 ? 0 : Math.round((100 * moved) / keys.length);
+  const isWeighted = loads.some(({ capacity }) => capacity > 1);
+  const busiest = isWeighted ? 'highest load per capacity' : 'busiest node';
+  return `${share}\u00a0% of the keys · ${busiest} ${peak.toFixed(2)}× the mean`;
+}

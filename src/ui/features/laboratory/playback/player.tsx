@@ -1,0 +1,88 @@
+// The player below the stage: playback buttons, the caption, a scrubber, and the timeline's lanes on request.
+
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { useLayoutEffect } from 'react';
+import { prefetchedComponent } from '../../../browser/lazy-component';
+import { Button } from '../../../components/button';
+import { useScreen } from '../../../session/use-screen';
+import { useRuns } from '../../../state/runs';
+import { useStoryStore } from '../../../state/story-store';
+import { LabClock } from './lab-clock';
+import { PlaybackControls } from './playback-controls';
+import { SpeedControl } from './speed-control';
+
+const Caption = prefetchedComponent(async () => (await import('../story/caption')).Caption);
+const Scrubber = prefetchedComponent(async () => (await import('./scrubber')).Scrubber);
+
+interface PlayerProps {
+  readonly areLanesOpen: boolean;
+  readonly onToggleLanes: () => void;
+}
+
+export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
+  const isPhone = useScreen(({ size }) => size === 'phone');
+  const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
+  const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
+  const timeRow = (
+    <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 gap-1' : 'col-span-full gap-3'}`}>
+      <div className="h-6 min-w-0 flex-1 pointer-coarse:h-11">
+        <Scrubber />
+      </div>
+      <span className={isPhone ? 'sr-only' : 'flex min-w-[10ch] justify-end'}>
+        <LabClock compact />
+      </span>
+      {isPhone && <SpeedControl compact />}
+      <Button look="quiet" size="tiny" className="text-xs" aria-expanded={areLanesOpen} onClick={onToggleLanes}>
+        <span className={isPhone ? 'sr-only' : ''}>Timeline{runs > 1 && ` · ${runs} runs`}</span>
+        <Chevron aria-hidden size="0.875rem" />
+      </Button>
+    </div>
+  );
+  return isPhone ? (
+    <section
+      aria-label="Player"
+      className="flex shrink-0 flex-wrap items-center gap-x-2 border-t border-line px-2 py-0.5"
+    >
+      <CaptionSlot className="h-13 basis-full low:h-11 low:basis-1/2" />
+      <PlaybackControls compact />
+      {timeRow}
+    </section>
+  ) : (
+    <section
+      aria-label="Player"
+      className="@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)_auto] items-center gap-x-3 border-t border-line px-3.5 pt-0.5"
+    >
+      <PlaybackControls compact={false} />
+      <CaptionSlot className="h-12 @max-2xl:order-first @max-2xl:col-span-full" />
+      <div className="col-start-3">
+        <SpeedControl compact={false} />
+      </div>
+      {timeRow}
+    </section>
+  );
+}
+
+/** The player of a page that narrates nothing, such as a comparison of runs. */
+export const PlainPlayer = () => (
+  <section aria-label="Player" className="flex shrink-0 items-center gap-3 border-t border-line px-3.5 py-1">
+    <PlaybackControls compact={false} />
+    <span className="ml-auto">
+      <LabClock compact />
+    </span>
+    <SpeedControl compact />
+  </section>
+);
+
+/** Takes the caption's room before the caption has loaded, so that the diagram does not move when it appears. */
+function CaptionSlot({ className }: { readonly className: string }) {
+  useLayoutEffect(() => {
+    const count = (change: number) => useStoryStore.setState(({ captions }) => ({ captions: captions + change }));
+    count(1);
+    return () => count(-1);
+  }, []);
+  return (
+    <div className={className}>
+      <Caption />
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+// Opens the player's options: speed, step size and Wait.
+import { ChevronDown, Hourglass } from 'lucide-react';
+import { prefetchedComponent } from '../../../browser/lazy-component';
+import { Button } from '../../../components/button';
+import { Popover } from '../../../components/popover';
+import { useViewSelector } from '../../../context/lab-context';
+import { speedText } from '../../../format/numbers';
+import { useUiStore } from '../../../state/ui-store';
+
+const SpeedPanel = prefetchedComponent(async () => (await import('./speed-panel')).SpeedPanel);
+
+export function SpeedControl({ compact }: { readonly compact: boolean }) {
+  const speed = speedText(useViewSelector((_, status) => status.speed));
+  const waits = useUiStore((ui) => ui.waitsBetweenActions);
+  return (
+    <Popover
+      label="Speed"
+      className="max-h-(--radix-popover-content-available-height) w-72 overflow-y-auto p-4 pointer-coarse:w-80"
+      trigger={
+        <Button
+          look={compact ? 'quiet' : 'plain'}
+          size={compact ? 'tiny' : 'narrow'}
+          title="Speed, step size and waiting"
+          aria-label={`Speed ${speed}${waits ? ', waiting between actions' : ''}`}
+        >
+          {waits && <Hourglass aria-hidden size="0.875rem" className="text-accent" />}
+          {compact ? speed : `Speed: ${speed}`}
+          {!compact && <ChevronDown aria-hidden size="0.875rem" />}
+        </Button>
+      }
+    >
+      {() => <SpeedPanel />}
+    </Popover>
+  );
+}

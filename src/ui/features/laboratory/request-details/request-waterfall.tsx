@@ -1,0 +1,48 @@
+// The sequence diagram of one request up to the playhead, spaced by time, with its disk accesses.
+
+import { useMemo } from 'react';
+import type { RequestView } from '../../../../trace/views/views';
+import { useSize } from '../../../browser/use-size';
+import { useLab, useView, useViewSource } from '../../../context/lab-context';
+import { useHiddenParts } from '../../../session/use-screen';
+import { shownIndexOf } from '../../../views/common/shown-index';
+import { useTheme } from '../../../views/common/use-theme';
+import { SequenceDiagram } from '../../../views/messages/sequence-diagram';
+import { requestSequence } from '../../../views/messages/sequence-scope';
+import { useStoryEvents } from '../../../views/messages/use-story-events';
+
+/** Extra time after the request closes, to include read repair. */
+export const READ_REPAIR_MARGIN_US = 1_000_000;
+const DEFAULT_HEIGHT = 400;
+
+/** `room` is the height to fill, in px. */
+export function RequestWaterfall({ request, room }: { readonly request: RequestView; readonly room?: number }) {
+  const { trace } = useLab();
+  const source = useViewSource();
+  const end = trace.indexAfter((request.closedAt ?? Number.POSITIVE_INFINITY) + READ_REPAIR_MARGIN_US);
+  const events = useStoryEvents(Math.min(shownIndexOf(trace, useView()), end), request.key);
+  const omitsLate = useHiddenParts().includes('late');
+  const sequence = useMemo(
+    () => requestSequence(events, source.snapshot().view, request, omitsLate),
+    [events, source, request, omitsLate],
+  );
+  const { scale } = useTheme();
+  const [container, size] = useSize<HTMLDivElement>();
+  return (
+    <>
+      <div ref={container} className="overflow-x-auto">
+        {size !== undefined && (
+          <SequenceDiagram
+            {...{ sequence, scale }}
+            name="request"
+            spacing="time"
+            showsDisk
+            width={size.width}
+            height={room ?? DEFAULT_HEIGHT}
+          />
+        )}
+      </div>
+      <p className="mt-2 text-xs text-ink-2">Time runs down. Grey bars are disk accesses.</p>
+    </>
+  );
+}

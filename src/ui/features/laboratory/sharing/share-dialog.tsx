@@ -1,0 +1,143 @@
+// Dialog for sharing the displayed run as a link, file or embed, or saving it in this browser.
+
+import { ChevronDown } from 'lucide-react';
+import { useState } from 'react';
+import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
+import { EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
+import { exportKeysInWorker } from '../../../../interop/files/files-client';
+import { type Run, serialiseRun } from '../../../../lab/runs/run-file';
+import type { ThumbnailData } from '../../../../lab/runs/run-thumbnail';
+import { saveRun } from '../../../../lab/runs/saved-runs';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { download, saveJson } from '../../../browser/download';
+import { showError, withErrorToast } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
+import { Input, Labelled } from '../../../components/fields';
+import { Menu } from '../../../components/menu';
+import { MenuItem } from '../../../components/menu-item';
+import { SegmentedControl } from '../../../components/segmented-control';
+import { useLab } from '../../../context/lab-context';
+import { toFileName } from '../../../format/file-name';
+import { clockText } from '../../../format/numbers';
+import { shownRun, useRuns } from '../../../state/runs';
+import { EmbedForm } from './embed-form';
+import { LinkField } from './link-field';
+import { defaultRunName, runFileName, runLink } from './run-names-and-links';
+import { useSharedRun } from './use-shared-run';
+
+export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const shared = useSharedRun();
+  if (shared.is === 'ready') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
+  return (
+    <DialogFrame title="Share this run" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
+      {shared.is === 'failed' ? <p role="alert">{shared.message}</p> : <p className="text-ink-2">Preparing the run…</p>}
+    </DialogFrame>
+  );
+}
+
+const FORMATS = [
+  { value: 'link', label: 'Link' },
+  { value: 'embed', label: 'Embed' },
+] as const;
+
+interface SharedRunDialogProps {
+  readonly run: Run;
+  readonly sketch: ThumbnailData;
+  readonly onClose: () => void;
+}
+
+function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
+  const [format, setFormat] = useState<'link' | 'embed'>('link');
+  const [typed, setTyped] = useState('');
+  const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
+  const [saved, setSaved] = useState<string>();
+  const [isSaving, setSaving] = useState(false);
+  const name = typed.trim();
+  const named = { ...run, name: name === '' ? defaultName : name };
+  const saveInBrowser = async () => {
+    setSaving(true); // prevent a double click from saving twice
+    await saveRun(named, sketch).then(() => setSaved(named.name), showError);
+    setSaving(false);
+  };
+  return (
+    <DialogFrame
+      title="Share this run"
+      description={
+        format === 'link'
+          ? `Recipients open the run at ${clockText(sketch.at)} and can continue from there.`
+          : 'Paste the code into a course page, a blog post or a slide.'
+      }
+      onClose={onClose}
+      footer={
+        <>
+          <p role="status" className="mr-auto text-xs text-ink-2">
+            {saved !== undefined && 'To reopen it, choose “Open a run…” in the menu.'}
+          </p>
+          <Button onClick={() => saveJson(serialiseRun(named), runFileName(named.name))}>Download file</Button>
+          <Button disabled={isSaving || saved === named.name} onClick={() => void saveInBrowser()}>
+            {saved === named.name ? 'Saved' : 'Save in this browser'}
+          </Button>
+        </>
+      }
+    >
+      <div className="space-y-4">
+        <SegmentedControl label="Share as" value={format} options={FORMATS} onChange={setFormat} />
+        <Labelled label="Name">
+          <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
+        </Labelled>
+        {format === 'embed' ? (
+          <EmbedForm run={named} />
+        ) : (
+          <>
+            <div data-focus-first>
+              <LinkField {...runLink(named)} />
+            </div>
+            <ExportMenu name={named.name} />
+          </>
+        )}
+      </div>
+    </DialogFrame>
+  );
+}
+
+/** Menu for exporting the trace or the stored keys in other tools' formats. */
+function ExportMenu({ name }: { readonly name: string }) {
+  const lab = useLab();
+  const saveExport = (produce: () => Promise<BlobPart>, type: string, extension: string) =>
+    withErrorToast(async () =>
+      download(new Blob([await withChunkRetry(produce)], { type }), `${toFileName(name, 'run')}.${extension}`),
+    );
+  const saveTrace = (kind: ExportFormat) => {
+    const { type, extension } = EXPORTERS[kind];
+    void saveExport(() => exportTrace(kind, lab.events({ from: 0 }), Date.now()), type, extension);
+  };
+  return (
+    <Menu
+      align="start"
+      trigger={
+        <Button title="Export this run in another tool’s file format">
+          Export
+          <ChevronDown aria-hidden size="0.875rem" />
+        </Button>
+      }
+    >
+      {(Object.keys(EXPORTERS) as ExportFormat[]).map((kind) => (
+        <MenuItem key={kind} onSelect={() => saveTrace(kind)}>
+          {EXPORTERS[kind].title}
+        </MenuItem>
+      ))}
+      <hr className="my-1 border-line" />
+      {(Object.keys(KEY_EXPORT_FORMATS) as KeyExportFormat[]).map((form) => (
+        <MenuItem
+          key={form}
+          onSelect={() =>
+            void saveExport(() => exportKeysInWorker(form, lab), KEY_EXPORT_FORMATS[form].type, `keys.${form}`)
+          }
+        >
+          {KEY_EXPORT_FORMATS[form].title}
+        </MenuItem>
+      ))}
+    </Menu>
+  );
+}

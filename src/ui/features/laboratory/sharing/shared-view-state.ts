@@ -1,0 +1,49 @@
+// Captures and restores the view state stored with a shared run: playhead, selection, view and side tab.
+import type { Run, RunSelection } from '../../../../lab/runs/run-file';
+import type { Page } from '../../../context/page-context';
+import { changeForm } from '../../../state/clients';
+import { labOf, useRuns } from '../../../state/runs';
+import { parseSideTab, parseStage, useUiStore } from '../../../state/ui-store';
+
+export function captureViewState(): RunSelection {
+  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
+  const { at, index } = viewPosition === 'live' ? {} : viewPosition;
+  return {
+    at,
+    index,
+    key: selectedKey,
+    node: selectedNode,
+    request: selectedRequest,
+    tab: sideTab,
+    stage: stage === 'ring' ? undefined : stage,
+  };
+}
+
+/** Replays a run and restores its view state. Resolves and rejects like `Page.openRun`. */
+export async function openSharedRun(openRun: Page['openRun'], run: Run, name = run.name): Promise<boolean> {
+  const { at, index, key, node, request, tab, stage } = run.shown ?? {};
+  const isOpen = await openRun(run, {
+    ...(at === undefined ? {} : { at }),
+    ...(name === undefined ? {} : { name }),
+  });
+  if (!isOpen) return false;
+  const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
+  if (viewPosition !== 'live' && index !== undefined && indexMatchesTime(viewPosition.at, index))
+    goTo({ at: viewPosition.at, index });
+  select({ selectedKey: key, selectedNode: node, selectedRequest: request });
+  if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
+  const sideTab = parseSideTab(tab);
+  // Earlier releases could name a view in `tab`, which they showed beside the ring.
+  const formerView = tab === 'load' ? 'traffic' : parseStage(tab);
+  choose({ stage: parseStage(stage) ?? formerView ?? 'ring', ...(sideTab === undefined ? {} : { sideTab }) });
+  return true;
+}
+
+/**
+ * Whether the trace event just before `index` happened at time `at`. An index of 0 or less refers to events before the
+ * last page load, which may not be loaded yet, so it is accepted if the event is missing.
+ */
+function indexMatchesTime(at: number, index: number): boolean {
+  const last = labOf(useRuns.getState().shown)?.trace.eventAt(index - 1);
+  return last === undefined ? index <= 0 : last.at === at;
+}

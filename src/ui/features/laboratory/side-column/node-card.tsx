@@ -1,0 +1,129 @@
+// Card for the selected node: status, stored keys and hints, and cut links.
+
+import type { NodeId } from '../../../../base/ids';
+import type { ClusterView, HintView } from '../../../../trace/views/views';
+import { Button } from '../../../components/button';
+import { NodeName } from '../../../components/node-name';
+import { useActions, useLab, useView } from '../../../context/lab-context';
+import { useCanAct } from '../../../context/page-context';
+import { clockText, countText } from '../../../format/numbers';
+import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from '../../../selectors/held-hints';
+import {
+  clockOffsetText,
+  diskFullText,
+  diskLatencyText,
+  isRemoved,
+  keyCountText,
+  rebuildingText,
+  ringRole,
+} from '../../../selectors/node-conditions';
+import { useUiStore } from '../../../state/ui-store';
+import { nodeStatus } from '../../../views/ring/scene/node-status';
+import { utilisationOf } from '../../../views/ring/scene/utilisation';
+import { DetailCard, WrappedText } from './detail-card';
+
+const MAX_HINTS = 8;
+
+export function NodeCard() {
+  const { view } = useView();
+  const { wipeNode } = useActions();
+  const canAct = useCanAct();
+  const node = useUiStore((ui) => ui.selectedNode);
+  const select = useUiStore((ui) => ui.select);
+  const state = node === undefined ? undefined : view.nodes.get(node);
+  if (node === undefined || state === undefined) return null;
+  const cuts = [...view.links.cut.values()].filter(({ from, to }) => from === node || to === node);
+  return (
+    <DetailCard
+      label="node"
+      title={
+        <>
+          <NodeName node={node} /> · {state.state === 'crashed' ? 'crashed' : nodeStatus(node, view).text}
+        </>
+      }
+      onClose={() => select({ selectedNode: undefined })}
+      facts={{
+        because: state.reason && <WrappedText text={state.reason} />,
+        disk: state.full !== undefined && <WrappedText text={diskFullText(state.full)} />,
+        data: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
+        load: utilisationOf(view, node)?.description,
+        ...nonDefaultNodeFields(view, node),
+        state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
+        holds:
+          view.storage.get(node)?.imported === undefined
+            ? `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`
+            : 'an imported disk, loaded when the node starts',
+        links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
+      }}
+    >
+      {state.state === 'crashed' && (
+        <Button size="small" className="mt-2" disabled={!canAct} onClick={() => void wipeNode(node)}>
+          Wipe its disk
+        </Button>
+      )}
+      <HintList node={node} />
+    </DetailCard>
+  );
+}
+
+/** Returns the card's optional rows. A property with its default value is falsy, so the card omits it. */
+function nonDefaultNodeFields(view: ClusterView, node: NodeId) {
+  const role = ringRole(view, node);
+  const { capacity = 1, rack, dc, clock, disk } = view.nodes.get(node) ?? {};
+  return {
+    ring: isRemoved(view, node) ? 'removed' : role !== 'member' && role,
+    datacenter: dc,
+    place:
+      (capacity !== 1 || rack !== undefined) && `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}`,
+    clock: clock && clockOffsetText(clock),
+    'disk speed': disk && `${diskLatencyText(disk)} per access`,
+  };
+}
+
+/** Lists the hints that the selected node holds for others and those that others hold for it. */
+function HintList({ node }: { readonly node: NodeId }) {
+  const { view } = useView();
+  const held = hintsHeldBy(view.hints, node);
+  const waiting = describePendingHints(view.hints, node);
+  if (held.length === 0 && waiting === undefined) return null;
+  return (
+    <section aria-label={`Hints of ${node}`} className="mt-2 border-t border-line pt-1.5 text-xs">
+      {waiting !== undefined && <p className="text-warn">◆ {waiting}</p>}
+      {held.length > 0 && (
+        <ul>
+          {held.slice(0, MAX_HINTS).map((hint) => (
+            <HintLine key={`${hint.owner} ${hint.key}`} hint={hint} />
+          ))}
+          {held.length > MAX_HINTS && <li className="text-ink-2">and {held.length - MAX_HINTS} more hints</li>}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+function HintLine({ hint }: { readonly hint: HintView }) {
+  const lab = useLab();
+  const { at } = useView();
+  const select = useUiStore((ui) => ui.select);
+  const { age, expiresIn } = hintAge(hint, at, lab.config);
+  return (
+    <li>
+      <button
+        type="button"
+        onClick={() => select({ selectedKey: hint.key })}
+        className="grid w-full grid-cols-[auto_minmax(0,1fr)_auto] gap-x-2 rounded-md py-px text-left hover:bg-raised"
+      >
+        <span>
+          <span aria-hidden>◆ </span>for <NodeName node={hint.owner} />
+        </span>
+        <span className="truncate font-mono" title={hint.key}>
+          {hint.key}
+        </span>
+        <span className="text-ink-2 tabular-nums">{age} old</span>
+        <span className="col-start-2 col-end-4 text-ink-2">
+          {expiresIn} · {attemptsText(hint)}
+        </span>
+      </button>
+    </li>
+  );
+}

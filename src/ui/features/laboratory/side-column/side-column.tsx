@@ -1,0 +1,91 @@
+// The side column: the client form above the story and the event log.
+
+import { Tabs } from 'radix-ui';
+import type { ReactNode } from 'react';
+import { prefetchedComponent } from '../../../browser/lazy-component';
+import { useShows } from '../../../session/use-screen';
+import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
+import { ClientTabs } from '../client-panel/client-tabs';
+import { RequestForm } from '../client-panel/request-form';
+import { WelcomeCard } from '../help/welcome-card';
+
+const MessageCard = prefetchedComponent(async () => (await import('./message-card')).MessageCard);
+const NodeCard = prefetchedComponent(async () => (await import('./node-card')).NodeCard);
+const EventsTab = prefetchedComponent(async () => (await import('./events-tab')).EventsTab);
+const StoryList = prefetchedComponent(async () => (await import('../story/story-list')).StoryList);
+
+const LABELS: Readonly<Record<SideTab, string>> = { story: 'Story', events: 'Events' };
+
+/** `children` stay in view at the bottom of the column. */
+export function SideColumn({ children }: { readonly children?: ReactNode }) {
+  const hasWelcome = useShows('welcome');
+  const isFormFolded = !useShows('open-form');
+  const isFormWanted = useUiStore((ui) => ui.phoneTab === 'client');
+  const form = (
+    <ClientTabs>
+      <RequestForm />
+    </ClientTabs>
+  );
+
+  return (
+    <div className="flex h-full flex-col bg-panel">
+      <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
+        {isFormFolded ? (
+          <details open={isFormWanted} className="shrink-0">
+            <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 hover:text-ink">
+              Send your own request
+            </summary>
+            {form}
+          </details>
+        ) : (
+          form
+        )}
+        <div className="flex flex-1 flex-col border-t border-line">{hasWelcome ? <WelcomeCard /> : <SideTabs />}</div>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+export function SideTabs() {
+  const tab = useUiStore((ui) => ui.sideTab);
+  const choose = useUiStore((ui) => ui.choose);
+  return (
+    <Tabs.Root
+      value={tab}
+      activationMode="manual" // a closing dialog returns the focus to a tab, which must not undo its choice
+      onValueChange={(value) => choose({ sideTab: parseSideTab(value) ?? tab })}
+      className="flex h-full flex-1 flex-col bg-panel"
+    >
+      <SelectionCards />
+      <Tabs.List aria-label="Side column" className="flex shrink-0 gap-0.5 px-2.5 pt-1.5">
+        {SIDE_TABS.map((value) => (
+          <Tabs.Trigger
+            key={value}
+            value={value}
+            className="rounded-md px-2 py-1 text-ink-2 hover:text-ink data-[state=active]:font-semibold data-[state=active]:text-ink"
+          >
+            {LABELS[value]}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      <Tabs.Content value="story" tabIndex={-1} className="flex min-h-24 flex-1 flex-col data-[state=inactive]:hidden">
+        <StoryList />
+      </Tabs.Content>
+      <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
+        <EventsTab />
+      </Tabs.Content>
+    </Tabs.Root>
+  );
+}
+
+/** Details of the selected message and node. */
+export function SelectionCards() {
+  const hasNodeCard = useShows('node-details');
+  return (
+    <>
+      <MessageCard />
+      {hasNodeCard && <NodeCard />}
+    </>
+  );
+}

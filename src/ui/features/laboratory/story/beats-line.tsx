@@ -1,0 +1,122 @@
+// A story line for a fault or a repair, and the parts that it shares with a request's line.
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { useState } from 'react';
+import type { Beat } from '../../../../trace/story/beat';
+import { ignoreDoubleClick } from '../../../browser/single-click';
+import { clockText } from '../../../format/numbers';
+import { useStoryStore } from '../../../state/story-store';
+import type { StoryLine } from './story-lines';
+
+const TONES: Readonly<Record<Beat['tone'], string>> = {
+  neutral: '',
+  failure: 'text-bad',
+  waiting: 'text-warn',
+  success: 'text-ok',
+};
+
+export const LINE_CLASS = 'rounded-lg data-current:bg-accent-soft data-later:text-ink-2';
+export const HEADING_CLASS =
+  'flex w-full items-baseline gap-1 rounded-lg py-1 pr-2 pl-1 text-left -outline-offset-2 wrap-anywhere hover:bg-ink/5';
+
+interface BeatsLineProps {
+  readonly line: StoryLine;
+  /** The id of the caption's beat, if it is on this line. */
+  readonly currentId: number | undefined;
+  /** The line lies after the playhead. */
+  readonly isLater: boolean;
+}
+
+export function BeatsLine({ line: { beats, title }, currentId, isLater }: BeatsLineProps) {
+  const [chosen, setChosen] = useState<boolean>();
+  const isCurrent = currentId !== undefined;
+  const isOpen = chosen ?? isCurrent;
+  const last = beats.at(-1);
+  if (last === undefined) return null;
+  return (
+    <li data-current={isCurrent ? '' : undefined} data-later={isLater ? '' : undefined} className={LINE_CLASS}>
+      {title === undefined ? (
+        <BeatButton beat={last} isCurrent={isCurrent} className={`${HEADING_CLASS} pl-5 ${TONES[last.tone]}`} />
+      ) : (
+        <>
+          <button
+            type="button"
+            aria-expanded={isOpen}
+            onClick={ignoreDoubleClick(() => setChosen(chosen !== true))}
+            className={HEADING_CLASS}
+          >
+            <Disclosure isOpen={isOpen} />
+            <span className="line-clamp-2">
+              <span className={isOpen ? 'font-semibold' : ''}>{title}</span>
+              {!isOpen && <span className={TONES[last.tone] || 'text-ink-2'}>: {last.text}</span>}
+            </span>
+          </button>
+          {isOpen && <BeatList beats={beats} currentId={currentId} isChosen={chosen === true} />}
+        </>
+      )}
+    </li>
+  );
+}
+
+export function Disclosure({ isOpen }: { readonly isOpen: boolean }) {
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return <Chevron aria-hidden size="0.75rem" className="shrink-0 translate-y-px text-ink-2" />;
+}
+
+interface BeatListProps {
+  readonly beats: readonly Beat[];
+  readonly currentId: number | undefined;
+  /** The user opened the line, so its beats are links to their moments. Back and Next move through the others. */
+  readonly isChosen: boolean;
+}
+
+const BEAT_CLASS =
+  'block w-full py-0.5 pr-2 pl-5 text-left text-xs text-ink-2 wrap-anywhere aria-[current]:text-ink aria-[current]:shadow-[inset_3px_0_var(--accent)]';
+
+export function BeatList({ beats, currentId, isChosen }: BeatListProps) {
+  return (
+    // A short story list keeps its room for the lines.
+    <div className={`pb-1 ${isChosen ? '' : '[@container(max-height:13rem)]:hidden'}`}>
+      {beats.map((beat) =>
+        isChosen ? (
+          <BeatButton
+            key={beat.id}
+            beat={beat}
+            isCurrent={beat.id === currentId}
+            className={`${BEAT_CLASS} min-h-6 -outline-offset-2 hover:text-ink hover:underline`}
+          />
+        ) : (
+          <p
+            key={beat.id}
+            data-beat={beat.kind}
+            aria-current={beat.id === currentId ? 'step' : undefined}
+            className={BEAT_CLASS}
+          >
+            {beat.text}
+          </p>
+        ),
+      )}
+    </div>
+  );
+}
+
+interface BeatButtonProps {
+  readonly beat: Beat;
+  readonly isCurrent: boolean;
+  readonly className: string;
+}
+
+const BeatButton = ({ beat, isCurrent, className }: BeatButtonProps) => (
+  <button
+    type="button"
+    data-beat={beat.kind}
+    aria-current={isCurrent ? 'step' : undefined}
+    title={`Go to ${clockText(beat.at)}`}
+    onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(beat))}
+    className={className}
+  >
+    <span className={beat.kind === 'traffic-period' ? 'font-semibold' : ''}>
+      {beat.text}
+      {beat.kind === 'traffic-period' && beat.detail && <span className="font-normal text-ink-2"> {beat.detail}</span>}
+    </span>
+  </button>
+);

@@ -1,0 +1,36 @@
+// The player's caption: the current beat, or the event that the user has stepped to.
+
+import type { Beat } from '../../../../trace/story/beat';
+import { describeEvent } from '../../../../trace/text/describe-event';
+import { useStoryStore } from '../../../state/story-store';
+
+const TONES: Readonly<Record<Beat['tone'], string>> = {
+  neutral: '',
+  failure: 'text-bad',
+  waiting: '',
+  success: '',
+};
+
+/** Fills its parent, which must have a fixed height so that the diagram does not move. */
+export function Caption() {
+  const beat = useStoryStore((story) => story.current);
+  const event = useStoryStore((story) => story.steppedTo);
+  const text = event === undefined ? beat?.text : describeEvent(event);
+  return (
+    <div className="@container flex h-full items-center justify-center overflow-hidden">
+      <p
+        aria-live="polite"
+        aria-atomic
+        data-caption={event === undefined ? (beat?.kind ?? '') : 'event'}
+        title={event === undefined ? undefined : text}
+        className={`line-clamp-3 text-balance text-center leading-tight [overflow-wrap:anywhere] @lg:line-clamp-2 ${
+          event === undefined
+            ? `text-[0.8125rem] font-semibold @md:text-[0.9375rem] @xl:text-[1.0625rem] @5xl:text-xl ${TONES[beat?.tone ?? 'neutral']}`
+            : 'text-sm'
+        }`}
+      >
+        {text}
+      </p>
+    </div>
+  );
+}

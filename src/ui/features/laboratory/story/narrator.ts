@@ -1,0 +1,373 @@
+// Chooses the caption, and at the `auto` speed holds the live clock until each caption has been read.
+import { labTime } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import type { Tempo } from '../../../../lab/playback/lesson-tempo';
+import type { LabEvent } from '../../../../trace/events/event';
+import type { Beat } from '../../../../trace/story/beat';
+import { currentNodes } from '../../../context/nodes';
+import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
+import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
+import { pauseAsUser } from '../../../state/user-playback';
+import { mainEventBefore, traceIndexOf } from '../../../state/view-at';
+import { StoryFeed } from './story-feed';
+import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
+
+type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
+
+/** Events that start no beat, so playback need not stop for them. Gossip starts beats only in its own view. */
+const QUIET_KINDS = [
+  'MessageSent',
+  'MessageDelivered',
+  'LogAppended',
+  'ReadServed',
+  'AntiEntropyStarted',
+  'UtilisationReported',
+] as const;
+const GOSSIP_KINDS = ['HeartbeatRaised', 'MembershipMerged'] as const;
+/** In a larger cluster, stopping after single events would slow playback too much. */
+const MAX_NODES_WITH_STOPS = 12;
+/** More unanswered requests than this are a crowd, for which the clock does not slow. */
+const MAX_PACED_REQUESTS = 2;
+/** An unread beat is skipped if the lab has moved on by this much, for example in `runFor`. */
+const OUTDATED_US = 20_000;
+/** For this long after a fault or its repair, its effects are awaited at `QUIET_PACE`. */
+const AFTERMATH_US = 15_000_000;
+const QUIET_PACE = 1;
+/** The pace while a request has only its deadline left to wait for. */
+const DEADLINE_PACE = 0.4;
+/** The shortest interval between two updates of the story while the clock is not paced. */
+const UNPACED_UPDATE_MS = 250;
+/** Extends a hold that ends in a pause, so that the lab cannot run on before the pause reaches it. */
+const PAUSE_MARGIN_MS = 300;
+const PACING_CHOICES = ['selectedKey', 'waitsBetweenActions', 'dialog'] as const;
+const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
+
+const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
+
+const passingKinds = (): readonly LabEvent['kind'][] =>
+  useUiStore.getState().stage === 'gossip' ? QUIET_KINDS : [...QUIET_KINDS, ...GOSSIP_KINDS];
+
+export class Narrator implements StoryNavigator {
+  private readonly feed: StoryFeed;
+  private beats: readonly Beat[] = [];
+  private current: Beat | undefined;
+  /** Beats up to this id have been shown or skipped. */
+  private shownId = 0;
+  private shownAtMs = Number.NEGATIVE_INFINITY;
+  /** The wall-clock time until which the current caption holds the clock. */
+  private readAtMs = 0;
+  private follow = NOT_FOLLOWING;
+  /** What must end before the narrator pauses the lab: the current beat, or all that an action caused. */
+  private pauseAfter: { readonly what: 'beat' | 'action'; readonly since: number } | undefined;
+  /** Set while the paused lab is moved beat by beat, so that beats of one instant are shown in turn. */
+  private isStepping = false;
+  /** The position that `goTo` chose for a beat. Several beats can share their last event. */
+  private pinned: { readonly position: ViewPosition; readonly id: number } | undefined;
+  private programRequests: string[] = [];
+  /** The end of the trace when it last gained an event for which the conductor stops. */
+  private seen = { at: labTime(0), length: 0 };
+  private lastSent: string | undefined;
+  private updatedAtMs = Number.NEGATIVE_INFINITY;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly lab: ObservableLab) {
+    this.feed = new StoryFeed(lab.trace);
+  }
+
+  /** Starts narrating. Returns a function that stops it and releases the clock. */
+  connect(): () => void {
+    const { lab } = this;
+    const update = () => this.update();
+    document.addEventListener('visibilitychange', update);
+    const stops = [
+      lab.on('events', (events) => this.onEvents(events)),
+      lab.on('status', () => this.updateSoon()),
+      useUiStore.subscribe((now, before) => this.onChoice(now, before)),
+      useStoryStore.subscribe(({ actions, watched }, before) => {
+        if (watched !== before.watched) this.onWatch(watched !== undefined);
+        if (actions.started > before.actions.started) this.onAction();
+        else if (actions !== before.actions) this.update();
+      }),
+    ];
+    this.skipToEnd();
+    this.update();
+    useStoryStore.setState({ navigator: this, tempo: this.tempoFrom(useUiStore.getState().viewPosition) });
+    return () => {
+      for (const stop of stops) stop();
+      document.removeEventListener('visibilitychange', update);
+      clearTimeout(this.timer);
+      this.send(undefined);
+      useStoryStore.setState({
+        navigator: undefined,
+        beats: [],
+        current: undefined,
+        steppedTo: undefined,
+        tempo: undefined,
+      });
+    };
+  }
+
+  goTo(beat: Beat): void {
+    const next = this.beats.find(({ at }) => at > beat.at)?.at ?? this.lab.now();
+    const flights = flightTimes(beat, this.lab.trace).filter((us) => us > 0);
+    const halfway = flights.length === 0 ? 0 : Math.floor(Math.min(...flights, next - beat.at) / 2);
+    const position = { at: labTime(beat.at + halfway), index: beat.index };
+    this.pinned = { position, id: beat.id };
+    useUiStore.getState().goTo(position);
+  }
+
+  neighbour(direction: -1 | 1): Beat | undefined {
+    const position = this.beats.findIndex(({ id }) => id === this.current?.id);
+    return this.beats[position + direction];
+  }
+
+  async showNext(advance: (hasBeat: () => boolean) => Promise<void>): Promise<void> {
+    const hasBeat = () => {
+      this.refresh();
+      return this.unread().length > 0;
+    };
+    this.pauseAfter = undefined;
+    if (this.lab.status().transport !== 'paused') await pauseAsUser(this.lab);
+    this.isStepping = true;
+    if (!hasBeat()) await advance(hasBeat);
+    const [beat] = this.unread();
+    if (beat === undefined) return;
+    this.show(beat);
+    const glides = beat.messages.length > 0 && this.unread().length === 0 && this.lab.status().speed === 'auto';
+    if (glides) this.pauseAfter = { what: 'beat', since: this.lab.now() };
+    this.update();
+    if (glides && this.lastSent !== undefined) await this.lab.play();
+    else this.pauseAfter = undefined;
+  }
+
+  private onEvents(events: readonly LabEvent[]): void {
+    const isByUser = useStoryStore.getState().actions.pending > 0;
+    for (const event of events) {
+      if (event.kind === 'RequestReceived' && !isByUser)
+        this.programRequests = [...this.programRequests.slice(-1), event.request];
+    }
+    const passes = passingKinds();
+    if (events.some(({ kind }) => !passes.includes(kind))) this.markSeen();
+    if (useStoryStore.getState().steppedTo !== undefined) useStoryStore.setState({ steppedTo: undefined });
+    this.updateSoon();
+  }
+
+  private markSeen(): void {
+    this.seen = { at: this.lab.trace.lastAt, length: this.lab.trace.length };
+  }
+
+  private onChoice(now: UiState, before: UiState): void {
+    if (now.stage !== before.stage) this.markSeen();
+    if (now.waitsBetweenActions !== before.waitsBetweenActions)
+      this.pauseAfter = now.waitsBetweenActions ? { what: 'action', since: -1 } : undefined;
+    const [position, previous] = [now.viewPosition, before.viewPosition];
+    if (position !== previous) {
+      if (!(isReplaying(position) && isReplaying(previous)))
+        useStoryStore.setState({ steppedTo: undefined, tempo: this.tempoFrom(position) });
+      if (position === 'live') this.skipToEnd();
+    } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
+      // Background beats of the new view that are already past must not be narrated now.
+      const unread = this.unread()[0];
+      this.refresh();
+      if (!this.beats.some(({ id }) => id === this.current?.id))
+        this.current = this.beats.findLast(({ id }) => id <= this.shownId);
+      this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
+    } else if (PACING_CHOICES.every((choice) => now[choice] === before[choice])) return;
+    this.update();
+  }
+
+  private tempoFrom(position: ViewPosition): Tempo | undefined {
+    return position !== 'live' && isReplaying(position)
+      ? storyTempo(this.beats, position.at, this.lab.now())
+      : undefined;
+  }
+
+  /** The run's beats and a watched request's have separate ids, so the caption cannot carry over. */
+  private onWatch(isWatching: boolean): void {
+    this.current = undefined;
+    if (isWatching) return; // the move of the playhead follows
+    this.skipToEnd();
+    this.update();
+  }
+
+  private onAction(): void {
+    const { waitsBetweenActions } = useUiStore.getState();
+    this.skipToEnd();
+    this.shownAtMs = Number.NEGATIVE_INFINITY;
+    this.pauseAfter = waitsBetweenActions ? { what: 'action', since: this.lab.now() } : undefined;
+    useStoryStore.setState({ steppedTo: undefined });
+    // Resume only after the action's command is queued, so that no lab time passes before it.
+    if (waitsBetweenActions) setTimeout(() => void this.lab.play().catch(() => undefined)); // failures appear in the status
+    this.update();
+  }
+
+  private skipToEnd(): void {
+    this.refresh();
+    this.current = this.beats.at(-1);
+    this.shownId = Math.max(0, ...this.beats.map(({ id }) => id));
+    this.readAtMs = 0;
+    this.isStepping = false;
+  }
+
+  private refresh(): void {
+    const { watched } = useStoryStore.getState();
+    if (watched !== undefined) {
+      this.beats = watched.beats;
+      return;
+    }
+
+    const { selectedKey, selectedNode, stage } = useUiStore.getState();
+    const { story } = this.feed;
+    const { current } = this;
+    this.feed.catchUp(selectedKey);
+    const node = stage === 'storage' ? (selectedNode ?? currentNodes(this.lab)[0]) : undefined;
+    this.beats = this.feed.beats({ view: stage, node });
+    if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
+    else {
+      // The story was read again, with other ids.
+      this.current = this.beats.findLast(({ index }) => index <= (current?.index ?? Number.POSITIVE_INFINITY));
+      this.shownId = Math.max(0, ...this.beats.filter(({ at }) => at <= (this.current?.at ?? 0)).map(({ id }) => id));
+    }
+  }
+
+  private unread(): readonly Beat[] {
+    const unread = this.beats.filter(({ id }) => id > this.shownId);
+    const recent = unread.filter(({ at }) => this.lab.now() - at <= OUTDATED_US);
+    return recent.length > 0 ? recent : unread.slice(-1);
+  }
+
+  private show(beat: Beat): void {
+    this.current = beat;
+    this.shownId = Math.max(this.shownId, beat.id);
+    this.shownAtMs = performance.now();
+    this.readAtMs = this.shownAtMs + readingMs(beat);
+    this.follow = followMessages(beat, this.lab.trace) ?? this.follow;
+  }
+
+  private updateSoon(): void {
+    const waitMs = this.updatedAtMs + UNPACED_UPDATE_MS - performance.now();
+    if (this.lastSent !== undefined || this.pauseAfter !== undefined || waitMs <= 0) this.update();
+    else this.wakeIn(waitMs);
+  }
+
+  private wakeIn(ms: number): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.update(), ms);
+  }
+
+  private update(): void {
+    clearTimeout(this.timer);
+    this.updatedAtMs = performance.now();
+    this.refresh();
+    const position = useUiStore.getState().viewPosition;
+    const isPaced = position === 'live' && this.canPace();
+    if (position === 'live' && useStoryStore.getState().watched !== undefined) return; // watching begins or ends
+    if (position === 'live') this.chooseLiveCaption(isPaced);
+    else this.choosePastCaption(position);
+    const { beats, current } = this;
+    const shown = useStoryStore.getState();
+    if (shown.beats !== beats || shown.current !== current) useStoryStore.setState({ beats, current });
+    if (position === 'live') this.pauseIfFinished();
+    this.send(isPaced ? this.narration() : undefined);
+  }
+
+  /** A program's awaited calls, crowds of requests and the read behind the Resolve dialog are not slowed. */
+  private canPace(): boolean {
+    const open = this.feed.story.unansweredRequests;
+    const isCrowded =
+      this.feed.story.hasTraffic || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
+    const isHidden = document.hidden || useUiStore.getState().dialog === 'resolve';
+    const { speed, transport } = this.lab.status();
+    return speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !isHidden;
+  }
+
+  private chooseLiveCaption(isPaced: boolean): void {
+    const { transport } = this.lab.status();
+    const unread = this.unread();
+    const isPlaying = transport === 'playing';
+    if (isPlaying && this.pauseAfter?.what !== 'beat') this.isStepping = false;
+    const beat = isPaced && isPlaying ? unread[0] : unread.at(-1);
+    const dueMs = !isPlaying ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
+    // A pause keeps the caption that is being read, unless the lab is then moved by other means.
+    const isKept = this.isStepping || (transport === 'paused' && beat?.at === this.pausedAt());
+    if (beat !== undefined && !isKept && performance.now() >= dueMs) this.show(beat);
+    const nextMs = (isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS) - performance.now();
+    if (nextMs > 0) this.wakeIn(nextMs + 1);
+  }
+
+  private pausedAt(): number | undefined {
+    return this.current !== undefined && this.lab.trace.lastAt === this.current.at ? this.current.at : undefined;
+  }
+
+  private choosePastCaption(position: Exclude<ViewPosition, 'live'>): void {
+    const { beats, current, pinned } = this;
+    const index = traceIndexOf(this.lab, position);
+    const latest = beats.findLast((beat) => beat.index <= index);
+    // A position with an index was reached by stepping, unless it is that of a beat.
+    const isStep = position.index !== undefined && !beats.some((beat) => beat.index === index);
+    const steppedTo = isStep ? mainEventBefore(this.lab, index) : undefined;
+    if (useStoryStore.getState().steppedTo !== steppedTo) useStoryStore.setState({ steppedTo });
+    if (pinned?.position === position) this.current = beats.find(({ id }) => id === pinned.id);
+    else if (position.playing !== true || latest === undefined) this.current = latest;
+    else if (current?.at !== latest.at) this.show(beats.find(({ at }) => at === latest.at) ?? latest);
+    else if (current !== latest && performance.now() >= this.readAtMs) this.show(this.neighbour(1) ?? latest);
+  }
+
+  private isActionOver(): boolean {
+    const now = this.lab.now();
+    const isBusy = this.feed.story.hasTraffic || this.feed.story.isInProgress(now) !== undefined;
+    const hasRun = this.lab.trace.lastAt >= (this.pauseAfter?.since ?? 0) || now > (this.pauseAfter?.since ?? 0);
+    return hasRun && !isBusy && now >= this.follow.until && useStoryStore.getState().actions.pending === 0;
+  }
+
+  private pauseIfFinished(): void {
+    const { pauseAfter } = this;
+    if (pauseAfter === undefined || this.lab.status().transport !== 'playing') return;
+    const isRead = this.lastSent === undefined || (performance.now() >= this.readAtMs && this.unread().length === 0);
+    if (!isRead || (pauseAfter.what === 'action' && !this.isActionOver())) return;
+    this.pauseAfter = undefined;
+    this.readAtMs = performance.now() + PAUSE_MARGIN_MS;
+    void pauseAsUser(this.lab).catch(() => undefined); // a failure appears in the lab's status
+  }
+
+  /** The least pace between two beats. It is 0 if the plain `auto` speed is fast enough. */
+  private quietPace(): number {
+    const { current } = this;
+    const now = this.lab.now();
+    if (this.feed.story.isInProgress(now) === 'request')
+      return current?.kind === 'timed-out' && current.messages.length === 0 ? DEADLINE_PACE : 0;
+    const change = this.beats.findLast(({ topic }) => topic === 'fault' || topic === 'ring');
+    const isAftermath = change !== undefined && now - change.at < AFTERMATH_US;
+    return isAftermath && this.pauseAfter === undefined ? QUIET_PACE : 0;
+  }
+
+  private narration(): Narration {
+    const { lab, pauseAfter } = this;
+    const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
+    const isQueued = this.unread().length > 0;
+    const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
+    const leftMs = Math.max(0, this.readAtMs - performance.now());
+    return {
+      seenAt: this.seen.at,
+      passes: hasStops ? passingKinds() : undefined,
+      holdMs: leftMs + (isQueued || endsInPause ? PAUSE_MARGIN_MS : 0),
+      glides: !isQueued,
+      follow: this.follow,
+      minPace: hasStops ? this.quietPace() : 0,
+    };
+  }
+
+  /** Sends the narration if it has changed, or if the conductor is waiting for the page to see an event. */
+  private send(narration: Narration | undefined): void {
+    const id =
+      narration &&
+      JSON.stringify({
+        ...narration,
+        seen: this.seen,
+        holdMs: narration.holdMs > 0 && [this.readAtMs, this.pauseAfter],
+      });
+    if (id === this.lastSent) return;
+    this.lastSent = id;
+    this.lab.narrate?.(narration).catch(() => undefined); // a closed or failed lab reports that in its status
+  }
+}

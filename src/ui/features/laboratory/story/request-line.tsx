@@ -1,0 +1,279 @@
+// A request's line in the story: its outcome, and when open its beats, offers and replica responses.
+
+import { useState } from 'react';
+import { fateOfWrite } from '../../../../trace/facts/write-fate';
+import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
+import type { Beat } from '../../../../trace/story/beat';
+import { byValue, fateText } from '../../../../trace/story/fate-text';
+import { shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import type { RequestView } from '../../../../trace/views/views';
+import { ignoreDoubleClick } from '../../../browser/single-click';
+import { Button } from '../../../components/button';
+import { GlossaryText } from '../../../components/glossary-text';
+import { MarkedText } from '../../../components/marked-text';
+import { WholeValue } from '../../../components/whole-value';
+import { useActions, useLab, useView, useViewSelector } from '../../../context/lab-context';
+import { useCanAct } from '../../../context/page-context';
+import { clockText, countText, durationText } from '../../../format/numbers';
+import { valuePreviewText, vectorClockText } from '../../../format/values';
+import { diagnoseMissedQuorum } from '../../../selectors/quorum-shortfall';
+import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { staleReadBeginsAt } from '../../../selectors/stale-read-start';
+import { useShows } from '../../../session/use-screen';
+import { playRerun } from '../../../state/rerun-playback';
+import { useUiStore } from '../../../state/ui-store';
+import { ReplicaTable } from '../request-details/replica-table';
+import { TONE_CLASSES } from '../request-details/tone-classes';
+import { WaterfallButton } from '../request-details/waterfall-button';
+import { BeatList, Disclosure, HEADING_CLASS, LINE_CLASS } from './beats-line';
+
+interface RequestLineProps {
+  readonly request: RequestView;
+  readonly beats: readonly Beat[];
+  /** The id of the caption's beat, if it is on this line. */
+  readonly currentId?: number | undefined;
+  /** The request lies after the playhead. */
+  readonly isLater?: boolean;
+  /** The latest request keeps its explanation and offers in view while later faults and repairs are narrated. */
+  readonly isLatest?: boolean;
+  /** False if the line above has the same key, which is then not repeated. */
+  readonly hasNewKey: boolean;
+}
+
+export function RequestLine({ request, beats, currentId, isLater, isLatest, hasNewKey }: RequestLineProps) {
+  const isSelected = useUiStore((ui) => ui.selectedRequest === request.request);
+  const [isClosed, setClosed] = useState(false);
+  const isOpen = isSelected || (currentId !== undefined && !isClosed);
+  const anomaly = useAnomaly(request);
+  const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys(), 28).text);
+  const toggle = () => {
+    const { select } = useUiStore.getState();
+    // A first click on the current line selects it, which adds its details. The next closes it.
+    setClosed(isSelected);
+    select(
+      isSelected ? { selectedRequest: undefined } : { selectedRequest: request.request, selectedKey: request.key },
+    );
+  };
+  const flag = (isSet: boolean | undefined) => (isSet ? '' : undefined);
+  return (
+    <li
+      data-request={request.request}
+      data-current={flag(currentId !== undefined)}
+      data-later={flag(isLater)}
+      data-latest={flag(isLatest)}
+      data-selected={flag(isSelected)}
+      className={`${LINE_CLASS} not-data-current:data-selected:bg-raised`}
+    >
+      <button type="button" aria-expanded={isOpen} onClick={ignoreDoubleClick(toggle)} className={HEADING_CLASS}>
+        <Disclosure isOpen={isOpen} />
+        <span className={`line-clamp-2 min-w-0 flex-1 ${isOpen ? 'font-semibold' : ''}`}>
+          {request.client !== undefined && `${request.client} `}
+          {request.op}{' '}
+          <span className={hasNewKey ? '' : 'sr-only'} title={request.key}>
+            {key}{' '}
+          </span>
+          {!isLater && <RequestValue request={request} hasKey={hasNewKey} />}
+        </span>
+        {!isLater && <Outcome request={request} anomaly={anomaly} />}
+      </button>
+      {isOpen && beats.length > 0 && <BeatList beats={beats} currentId={currentId} isChosen={isSelected} />}
+      {(isOpen || (isLatest && !isClosed)) && !isLater && (
+        <RequestNotes request={request} anomaly={anomaly} isSelected={isSelected} />
+      )}
+    </li>
+  );
+}
+
+/** The selected request alone, for a lesson that shows no story. */
+export function SelectedRequest() {
+  const id = useUiStore((ui) => ui.selectedRequest);
+  const request = useViewSelector(({ view }) => id && view.requests.recent.get(id));
+  if (!request) return null;
+  return (
+    <ol aria-label="Selected request" className="p-1.5">
+      <RequestLine request={request} beats={[]} hasNewKey />
+    </ol>
+  );
+}
+
+/** The value that a put wrote, or the one value that a get returned. */
+function RequestValue({ request, hasKey }: { readonly request: RequestView; readonly hasKey: boolean }) {
+  const { op, siblings = [], merged } = request;
+  const { view } = useView();
+  const value = op === 'get' ? (merged ?? (siblings.length === 1 ? siblings[0] : undefined))?.value : request.value;
+  if (value === undefined) return null;
+  return (
+    <span className="font-normal text-ink-2" title={valuePreviewText(value)}>
+      {op === 'get' ? '→ ' : hasKey && '= '}
+      <MarkedText short={shortValue(value, valuesOfKey(view, request.key), 22)} />
+    </span>
+  );
+}
+
+interface NotesProps {
+  readonly request: RequestView;
+  readonly anomaly: Anomaly | undefined;
+}
+
+/** A word or two. The count of responses is in the request's details, and is read out here. */
+function Outcome({ request, anomaly }: NotesProps) {
+  const { text, tone } =
+    anomaly === undefined ? verdictOf(request) : { text: anomaly.label, tone: ANOMALY_TONES[anomaly.kind] };
+  const [word, count] = text.split(/(?= · \d)/);
+  const { op, outcome, replicas } = request;
+  const hints = replicas.filter(
+    ({ standsInFor, state }) => standsInFor !== undefined && state === 'acknowledged',
+  ).length;
+  return (
+    <span className={`max-w-[55%] shrink-0 pl-1 text-right text-xs ${TONE_CLASSES[tone]}`} title={text}>
+      {word}
+      <span className="sr-only">{count}</span>
+      {op !== 'get' && outcome === 'ok' && hints > 0 && ` · ${countText(hints, 'hint')}`}
+    </span>
+  );
+}
+
+function RequestNotes({ request, anomaly, isSelected }: NotesProps & { readonly isSelected: boolean }) {
+  const { select, goTo, choose } = useUiStore.getState();
+  const at = request.answeredAt ?? request.startedAt;
+  const goToResponse = () => {
+    select({ selectedRequest: request.request, selectedKey: request.key });
+    goTo({ at });
+    choose({ phoneTab: 'ring' });
+  };
+  return (
+    <div className="space-y-1 pr-2 pb-1.5 pl-5 text-xs wrap-anywhere">
+      {request.outcome !== 'ok' && request.reason !== undefined && (
+        <p className="text-ink-2">
+          <GlossaryText skipTabStops text={request.reason} />
+        </p>
+      )}
+      {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
+      {anomaly !== undefined && (
+        <p>
+          <GlossaryText skipTabStops text={`${anomaly.explanation}.`} />
+        </p>
+      )}
+      {isSelected && request.op !== 'get' && anomaly?.kind !== 'lost' && <FateLine request={request} />}
+      {anomaly?.kind === 'stale' && <RerunButton request={request} />}
+      <ResolveButton request={request} />
+      <details open={isSelected}>
+        <summary className="w-fit list-none content-center rounded-sm text-accent hover:underline">Details</summary>
+        <RequestFacts request={request} />
+        <p className="flex gap-3">
+          <WaterfallButton request={request.request} />
+          <Button look="link" title="Go to this moment" onClick={goToResponse}>
+            go to {clockText(at)}
+          </Button>
+        </p>
+      </details>
+    </div>
+  );
+}
+
+/** What has become of a write by the displayed time. */
+function FateLine({ request: { key, request } }: { readonly request: RequestView }) {
+  const text = useViewSelector(({ view }) => {
+    const fate = fateOfWrite(view, key, request);
+    return fate && fateText(fate, byValue(view, key));
+  });
+  return text === undefined ? null : <p data-fate="">{text}</p>;
+}
+
+/** The route, the values or context, and each replica's response. */
+function RequestFacts({ request }: { readonly request: RequestView }) {
+  const { view } = useView();
+  const shortfall = diagnoseMissedQuorum(request, view);
+  const { via, coordinator, startedAt, answeredAt, given, merged, siblings = [] } = request;
+  const values = request.op === 'get' ? (merged === undefined ? siblings : [merged]) : [request];
+  return (
+    <div className="text-ink-2">
+      {values.map(
+        // biome-ignore lint/suspicious/noArrayIndexKey: two siblings can have the same value
+        ({ value }, i) => value && <WholeValue key={i} name={request.key} value={value} />,
+      )}
+      <p>
+        {via === 'lab' ? 'Reached no node' : `Sent to ${via}`}
+        {coordinator !== undefined && coordinator !== via && `, forwarded to ${coordinator}`}
+        {given !== undefined && ` with context ${vectorClockText(given)}`}.
+        {answeredAt !== undefined &&
+          ` Response after ${durationText((answeredAt - startedAt) / 1000)}: ${verdictOf(request).text}.`}
+      </p>
+      <ReplicaTable request={request} />
+      {request.refusal !== undefined &&
+        shortfall?.nodes.map(({ node, reached, why }) => (
+          <p key={node}>
+            <span className={reached ? 'text-ok' : 'text-bad'}>{reached ? '✓' : '✕'}</span> {node} {why}
+          </p>
+        ))}
+    </div>
+  );
+}
+
+const ANOMALY_TONES: Readonly<Record<Anomaly['kind'], Tone>> = {
+  stale: 'warn',
+  lost: 'bad',
+  siblings: 'warn',
+  undeleted: 'warn',
+};
+
+/** Selects the anomaly as a JSON string, so that the row re-renders only if the anomaly's content changes. */
+function useAnomaly(request: RequestView): Anomaly | undefined {
+  const json = useViewSelector(({ view }) => JSON.stringify(anomalyOf(request, view)));
+  return json === undefined ? undefined : (JSON.parse(json) as Anomaly);
+}
+
+/** If a stale read's quorum need not overlap the write's, offers the same commands again with majorities. */
+function RerunButton({ request }: { readonly request: RequestView }) {
+  const { needed, missed } = request;
+  const { config, trace } = useLab();
+  const { n, replicasPerDc } = config;
+  const { branchWith } = useActions();
+  const canAct = useCanAct();
+  const written = useViewSelector(({ view }) => missed && view.requests.recent.get(missed.request)?.needed);
+  if (!useShows('rerun-offer') || replicasPerDc !== undefined || written === undefined || needed + written > n)
+    return null;
+  const majority = Math.floor(n / 2) + 1;
+  const quorums = `R = W = ${majority}`;
+  const rerun = () =>
+    branchWith({ r: majority, w: majority }, `rerun with ${quorums}`, {
+      quorums: 'cluster',
+      onShow: () => playRerun(staleReadBeginsAt(trace, request)),
+    });
+  return (
+    <Button
+      size="small"
+      title="Repeats the same faults, writes and reads in a separate run, and plays them"
+      disabled={!canAct}
+      onClick={() => void rerun()}
+    >
+      Rerun with {quorums}
+    </Button>
+  );
+}
+
+/** A separate component, so that a change in cluster state re-renders only the advice and not the whole row. */
+function AdviceLine({ request }: { readonly request: RequestView }) {
+  const advice = useViewSelector(({ view }) => diagnoseMissedQuorum(request, view)?.advice);
+  return advice === undefined ? null : <p>{advice}</p>;
+}
+
+/** Offered if the request met siblings, or a value that is concurrent with a deletion. */
+function ResolveButton({ request }: { readonly request: RequestView }) {
+  const canAct = useCanAct();
+  const { op, outcome, merged } = request;
+  const found = countReturnedValues(request);
+  const hasConflict = found > 1 || (op === 'get' && found === 1 && hasDeletion(request));
+  if (outcome !== 'ok' || op === 'delete' || merged !== undefined || !hasConflict) return null;
+  // Switch to the client that read the siblings, because its causal context covers them all.
+  const openResolveDialog = () => {
+    const { clients, client, select, choose } = useUiStore.getState();
+    select({ selectedKey: request.key, selectedRequest: request.request });
+    choose({ dialog: 'resolve', client: clients.find((name) => name === request.client) ?? client });
+  };
+  return (
+    <Button size="small" disabled={!canAct} onClick={openResolveDialog}>
+      Resolve…
+    </Button>
+  );
+}

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import type { Lab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import { beatsOf } from '../../../../trace/story/story';
+import { storyLines } from './story-lines';
+
+async function linesOf(act: (lab: Lab) => Promise<void>) {
+  const lab = await create({}, { seed: 1 });
+  await act(lab);
+  const lines = storyLines(beatsOf(lab.events()), lab.view('requests').recent);
+  await lab.close();
+  return lines.map(({ request, title, beats }) => [
+    request?.op ?? title ?? beats[0]?.kind,
+    beats.map(({ kind }) => kind),
+  ]);
+}
+
+it('a hint is stored on its request’s line, and delivered on a line of its own', async () => {
+  const lines = await linesOf(async (lab) => {
+    await lab.kill('n5');
+    await lab.put('cart', 'pen');
+    await lab.runFor(500);
+    await lab.start('n5');
+    await lab.runFor(3000);
+  });
+  expect(lines.map(([name]) => name)).toEqual(['node-crashed', 'put', 'node-restarted', 'Storage', 'Hinted handoff']);
+  expect(lines[1]?.[1]).toContain('hint-stored');
+  expect(lines[4]?.[1]).toContain('hint-deleted');
+});
+
+it('a fault and a request of the same instant keep their order', async () => {
+  const lines = await linesOf(async (lab) => {
+    await lab.put('cart', 'pen');
+    await lab.cut('n3', 'n4');
+    await lab.get('cart');
+  });
+  expect(lines.map(([name]) => name)).toEqual(['put', 'link-cut', 'get']);
+});

@@ -1,0 +1,71 @@
+// Groups the story's beats into lines: one for each request, fault or repair.
+
+import type { LabTime, RequestId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { Beat, BeatTopic } from '../../../../trace/story/beat';
+import type { RequestView } from '../../../../trace/views/views';
+
+export interface StoryLine {
+  /** Stays the same while the line gains beats. */
+  readonly id: string;
+  readonly at: LabTime;
+  readonly beats: readonly Beat[];
+  readonly request?: RequestView;
+  /** Names the background work that the beats belong to. A fault has none, because its one beat says everything. */
+  readonly title?: string | undefined;
+}
+
+const TITLES: Readonly<Record<BeatTopic, string | undefined>> = {
+  fault: undefined,
+  request: undefined,
+  traffic: undefined,
+  hint: 'Hinted handoff',
+  'read-repair': 'Read repair',
+  'failure-detection': 'Failure detection',
+  gossip: 'Gossip',
+  'anti-entropy': 'Anti-entropy',
+  ring: 'Ring change',
+  storage: 'Storage',
+};
+
+type OpenLine = StoryLine & { readonly beats: Beat[] };
+
+/** Returns the lines, oldest first. Work of one topic shares a line until the next request or fault. */
+export function storyLines(
+  beats: readonly Beat[],
+  requests: ReadonlyMap<RequestId, RequestView>,
+): readonly StoryLine[] {
+  const byRequest = new Map<RequestId, OpenLine>();
+  for (const [id, request] of requests)
+    if (!isLoadRequest(id)) byRequest.set(id, { id, at: request.startedAt, request, beats: [] });
+  const lines: OpenLine[] = [];
+  const unplaced = [...byRequest.values()].reverse();
+  const work = new Map<BeatTopic, OpenLine>();
+  const placeRequestsWhile = (isDue: (line: StoryLine) => boolean) => {
+    for (let next = unplaced.at(-1); next !== undefined && isDue(next); next = unplaced.at(-1)) {
+      lines.push(next);
+      unplaced.pop();
+      work.clear();
+    }
+  };
+  for (const beat of beats) {
+    const own = beat.request === undefined ? undefined : byRequest.get(beat.request);
+    const isPartOfRequest = own?.request !== undefined && belongsTo(beat, own.request);
+    if (isPartOfRequest) own.beats.push(beat);
+    // A fault and a request can share an instant. Their beats then give the order.
+    placeRequestsWhile((line) => line.at < beat.at || line.beats.length > 0);
+    if (isPartOfRequest) continue;
+    const title = TITLES[beat.topic];
+    const line = work.get(beat.topic) ?? { id: `beat ${beat.id}`, at: beat.at, title, beats: [] };
+    if (line.beats.push(beat) === 1) lines.push(line);
+    if (title === undefined) work.clear();
+    else work.set(beat.topic, line);
+  }
+  placeRequestsWhile(() => true);
+  return lines;
+}
+
+/** Storing a hint is part of a write. Its delivery, and any later loss, come after the request has closed. */
+const belongsTo = ({ topic, at }: Beat, { closedAt, answeredAt }: RequestView): boolean =>
+  (topic === 'request' || topic === 'hint') &&
+  (closedAt === undefined || answeredAt === undefined || at <= Math.max(closedAt, answeredAt));

@@ -1,0 +1,105 @@
+// The story as a list with a line for each request, fault or repair. The current line is open.
+
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { Beat } from '../../../../trace/story/beat';
+import type { RequestsView } from '../../../../trace/views/views';
+import { Button } from '../../../components/button';
+import { useLab, useView } from '../../../context/lab-context';
+import { useCanAct } from '../../../context/page-context';
+import { useShows } from '../../../session/use-screen';
+import { useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
+import { BeatsLine } from './beats-line';
+import { RequestLine } from './request-line';
+import { storyLines } from './story-lines';
+
+const LINES = 30;
+const NO_REQUESTS: RequestsView['recent'] = new Map();
+const NO_BEATS: readonly Beat[] = [];
+
+/** `requestsOnly` leaves out the beats, and everything after the playhead, which would give a lesson's answer away. */
+export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: boolean }) {
+  const { trace } = useLab();
+  const { view, live } = useView();
+  const canAct = useCanAct();
+  const beats = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.beats));
+  const current = useStoryStore((story) => (requestsOnly ? undefined : story.current));
+  const selected = useUiStore((ui) => ui.selectedRequest);
+  const [earlier, setEarlier] = useState(LINES);
+  const hasRequests = useShows('other-requests');
+  const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
+  const found = beats.findIndex(({ id }) => id === current?.id);
+  // The live list ends at the caption, so that it does not give away the beats that wait to be read.
+  const told = live && found !== -1 ? beats.slice(0, found + 1) : beats;
+  const lines = storyLines(told, live || !hasRequests || beats.length === 0 ? shown : trace.latest().requests.recent);
+  const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
+  const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
+  const selectedIndex = lines.findIndex(({ id }) => id === selected);
+  const last = live ? lines.length - 1 : Math.max(currentIndex, latestIndex);
+  const start = Math.max(0, Math.min(last - earlier, selectedIndex === -1 ? last : selectedIndex));
+  const list = useScrollToCurrent(`${current?.id} ${lines[latestIndex]?.id} ${lines[latestIndex]?.request?.outcome}`);
+  useEffect(() => reveal(list.current, selected && '[data-selected]'), [selected, list]);
+  return (
+    <section
+      ref={list}
+      aria-label="Story"
+      className="relative min-h-16 flex-1 basis-0 overflow-y-auto px-1.5 py-1 [container-type:size]"
+    >
+      {lines.length === 0 && (
+        <p className="p-2 text-ink-2">
+          No requests {view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.
+          {canAct && ' Put a value or kill a node, and each step that follows is explained here.'}
+        </p>
+      )}
+      {start > 0 && (
+        <Button look="quiet" size="small" onClick={() => setEarlier(earlier + LINES)}>
+          Show earlier lines
+        </Button>
+      )}
+      <ol>
+        {lines.slice(start, last + 1 + LINES).map((line, offset) => {
+          const index = start + offset;
+          const currentId = index === currentIndex ? current?.id : undefined;
+          if (line.request === undefined)
+            return <BeatsLine key={line.id} line={line} currentId={currentId} isLater={index > last} />;
+          const previous = lines.slice(start, index).findLast(({ request }) => request !== undefined)?.request;
+          return (
+            <RequestLine
+              key={line.id}
+              request={shown.get(line.request.request) ?? line.request}
+              beats={line.beats}
+              currentId={currentId}
+              isLater={!shown.has(line.request.request)}
+              isLatest={index === latestIndex}
+              hasNewKey={previous?.key !== line.request.key}
+            />
+          );
+        })}
+      </ol>
+    </section>
+  );
+}
+
+/** Shows the current line whenever `moment` changes, and when the list is resized. */
+function useScrollToCurrent(moment: string) {
+  const list = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `moment` stands for the list's content
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => {
+      for (const selector of ['[data-latest]', '[data-current]', '[aria-current=step]']) reveal(list.current, selector);
+    });
+    if (list.current !== null) observer.observe(list.current);
+    return () => observer.disconnect();
+  }, [moment]);
+  return list;
+}
+
+/** Scrolls only the list. `scrollIntoView` would also scroll the page that hosts an embed. */
+function reveal(list: HTMLElement | null, selector: string | undefined): void {
+  const row = selector === undefined ? undefined : list?.querySelector<HTMLElement>(selector);
+  if (!row?.offsetHeight || list === null) return;
+  list.scrollTop = Math.min(
+    row.offsetTop - 4,
+    Math.max(list.scrollTop, row.offsetTop + row.offsetHeight + 4 - list.clientHeight),
+  );
+}

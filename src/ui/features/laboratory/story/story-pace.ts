@@ -1,0 +1,65 @@
+// How long each caption stays, and the lab time that passes meanwhile.
+import { scaleLinear } from 'd3';
+import { type LabTime, labTime } from '../../../../base/ids';
+import type { Tempo } from '../../../../lab/playback/lesson-tempo';
+import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
+import type { TraceLog } from '../../../../trace/log/trace-log';
+import type { Beat } from '../../../../trace/story/beat';
+import { wordCount } from '../../../../trace/story/wording';
+
+export const MIN_CAPTION_MS = 1200;
+
+export const readingMs = ({ text }: Pick<Beat, 'text'>): number =>
+  Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(text));
+
+/** Returns the flight times of the beat's messages in µs. */
+export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {
+  const flights: number[] = [];
+  for (let index = beat.index - 1; flights.length < beat.messages.length; index--) {
+    const event = trace.eventAt(index);
+    if (event?.at !== beat.at) break;
+    if (event.kind === 'MessageSent' && beat.messages.includes(event.id)) flights.push(event.due - event.at);
+  }
+  return flights;
+}
+
+/** A round trip takes about this many times as long as the slower of its two messages. */
+const ROUND_TRIP = 2.2;
+
+/** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
+export function followMessages(beat: Beat, trace: TraceLog): { until: LabTime; pace: number } | undefined {
+  const slowest = Math.max(0, ...flightTimes(beat, trace));
+  if (slowest === 0) return undefined;
+  const seconds = beat.onlyIn === 'merkle' ? MESSAGE_SECONDS / 3 : MESSAGE_SECONDS; // a descent has many round trips
+  const trips = beat.topic === 'gossip' || beat.kind === 'marked-down' ? 1 : ROUND_TRIP;
+  return { until: labTime(Math.ceil(beat.at + trips * slowest)), pace: slowest / 1e6 / seconds };
+}
+
+/** In a replay, a caption is read during at most this much lab time, which covers a round trip. */
+const READ_US = 30_000;
+/** The longest wall-clock time that a replay spends on the quiet time between two beats. */
+const MAX_QUIET_S = 2;
+
+/** Times a replay of (from, to] so that every caption can be read and quiet time passes quickly. */
+export function storyTempo(beats: readonly Beat[], from: LabTime, to: LabTime): Tempo {
+  const reading = new Map<number, number>();
+  for (const beat of beats)
+    if (beat.at >= from && beat.at < to) reading.set(beat.at, (reading.get(beat.at) ?? 0) + readingMs(beat) / 1000);
+  const [times, walls] = [[Number(from)], [0]];
+  const advance = (until: number, seconds: number) => {
+    if (until <= (times.at(-1) ?? 0)) return;
+    times.push(until);
+    walls.push((walls.at(-1) ?? 0) + seconds);
+  };
+  const skipTo = (until: number) =>
+    advance(until, Math.min(MAX_QUIET_S, Math.sqrt((until - (times.at(-1) ?? 0)) / 1e6)));
+  const instants = [...reading];
+  for (const [i, [at, seconds]] of instants.entries()) {
+    skipTo(at);
+    advance(Math.min(instants[i + 1]?.[0] ?? to, at + READ_US), seconds);
+  }
+  skipTo(to);
+  if (times.length < 2) return { after: () => to };
+  const wallOf = scaleLinear(times, walls).clamp(true);
+  return { after: (us, seconds) => wallOf.invert(wallOf(us) + seconds) };
+}

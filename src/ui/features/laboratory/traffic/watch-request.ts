@@ -1,0 +1,47 @@
+// Replays one request of the traffic on the ring, without the others, and returns to the Traffic view.
+import { labTime } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import type { Beat } from '../../../../trace/story/beat';
+import type { TrafficMark } from '../../../../trace/views/views';
+import { autoResume } from '../../../state/auto-pause';
+import { useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
+import { storyTempo } from '../story/story-pace';
+
+/** The replay runs on for this long after its last beat, so that the beat's caption gets its time. */
+const TAIL_US = 1_000;
+
+/** Watching ends when the user returns to the present or to the Traffic view. `beats` are the request's own. */
+export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void {
+  const { viewPosition, selectedKey } = useUiStore.getState();
+
+  useStoryStore.setState({ watched: { mark, beats } });
+  useUiStore.setState({
+    stage: 'ring',
+    phoneTab: 'ring',
+    selectedNode: undefined,
+    selectedKey: mark.key,
+    selectedRequest: mark.request,
+  });
+  replayWatched(lab);
+
+  const unsubscribe = useUiStore.subscribe((ui) => {
+    const isBack = ui.stage === 'traffic';
+    if (!isBack && ui.viewPosition !== 'live') return;
+    unsubscribe();
+
+    useUiStore.setState({ selectedKey, ...(isBack && { viewPosition }) });
+    useStoryStore.setState({ watched: undefined });
+    if (isBack && viewPosition === 'live') autoResume(lab);
+  });
+}
+
+/** Plays the watched request from its beginning, and stops at its end. */
+export function replayWatched(lab: ObservableLab): void {
+  const beats = useStoryStore.getState().watched?.beats ?? [];
+  const from = beats[0]?.at;
+  if (from === undefined) return;
+
+  const to = labTime(Math.min(lab.now(), (beats.at(-1)?.at ?? from) + TAIL_US));
+  useUiStore.getState().goTo({ at: from, playing: true, stretch: { from, to, tempo: storyTempo(beats, from, to) } });
+}

@@ -1,0 +1,227 @@
+// A student's page for an assignment: their name and id, their progress, and the submission file to hand in.
+
+import { Circle, CircleCheck } from 'lucide-react';
+import { type FormEvent, useCallback, useEffect, useState } from 'react';
+import { assertUnreachable } from '../../../../base/assert';
+import { thrownMessage } from '../../../../base/lab-error';
+import { countOf } from '../../../../base/text/count-of';
+import { gradeProblem } from '../../../../course/assignments/assigned-problem';
+import {
+  type Assignment,
+  hintParameter,
+  type Item,
+  itemKey,
+  itemTitle,
+  parseAssignmentLink,
+  roundPoints,
+  studentTaskLink,
+  sumPoints,
+} from '../../../../course/assignments/assignment';
+import { type Student, submissionText, type Work } from '../../../../course/assignments/submission';
+import { encodeLessonLink } from '../../../../lab/runs/run-link';
+import { redirect } from '../../../browser/address';
+import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
+import { showError } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { FileButton, Input } from '../../../components/fields';
+import { syncProgressAcrossTabs } from '../../../state/course-progress';
+import { findEnrolment } from '../../../state/enrolments';
+import { assignmentRoute, codingRoute, lessonRoute, problemRoute, withBackRoute } from '../../../state/routes';
+import { requestPersistence } from '../../../state/work-store';
+import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
+import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
+import { openTextFile, saveTextFile } from './text-files';
+
+function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
+  const prefix = assignmentRoute('');
+  const link = hash.startsWith(prefix) ? findEnrolment(hash.slice(prefix.length))?.link : hash;
+  if (link === undefined)
+    return {
+      error: 'This assignment was not started in this browser. Open your teacher’s link, or restore your file.',
+    };
+  try {
+    return { assignment: parseAssignmentLink(link) };
+  } catch (thrown) {
+    return { error: thrownMessage(thrown) };
+  }
+}
+
+export function AssignmentPage({ hash }: { readonly hash: string }) {
+  const [{ assignment, error }, setOpened] = useState(() => findAssignmentForHash(hash));
+  const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
+  const [isEditing, setEditing] = useState(student === undefined);
+  useEffect(reportIfFormsBlocked, []);
+  const showRestored = useCallback((id: string): void => {
+    redirect(assignmentRoute(id));
+    setOpened(findAssignmentForHash(assignmentRoute(id)));
+    setStudent(findEnrolment(id)?.student);
+    setEditing(false);
+  }, []);
+  const restoreFromFile = (files: Iterable<File>) =>
+    void openTextFile(files, (text) => restoreSubmission(text, assignment).then(showRestored));
+  useEffect(
+    () =>
+      requestWorkFromOpener(({ submission, savedHashes }) => {
+        restoreSubmission(submission, assignment, savedHashes).then(showRestored, showError);
+      }),
+    [assignment, showRestored],
+  );
+  const startAssignment = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    setStudent({ name: String(form.get('name')).trim(), id: String(form.get('student')).trim() });
+    setEditing(false);
+  };
+  const input = { required: true, pattern: '.*\\S.*', maxLength: 200 };
+  return (
+    <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restoreFromFile(files)}>
+      {error !== undefined && (
+        <p role="alert" className="text-warn">
+          {error}
+        </p>
+      )}
+      {assignment !== undefined && isFramed() && <OwnTabOffer assignment={assignment} />}
+      {assignment !== undefined && isEditing && (
+        <form onSubmit={startAssignment} className={PANEL_CLASS}>
+          <div className="flex flex-wrap gap-3">
+            <Field label="Your name">
+              {(props) => <Input {...props} {...input} name="name" autoComplete="name" defaultValue={student?.name} />}
+            </Field>
+            <Field label="Student id">
+              {(props) => (
+                <Input {...props} {...input} name="student" autoCapitalize="none" defaultValue={student?.id} />
+              )}
+            </Field>
+          </div>
+          <p className="text-ink-2">
+            Check your id: it determines your variant of each exercise, and solutions do not carry over to another id.
+          </p>
+          <Button type="submit" look="primary">
+            Start
+          </Button>
+        </form>
+      )}
+      {assignment !== undefined && student !== undefined && !isEditing && (
+        <>
+          <p>
+            {student.name} ({student.id}){' '}
+            <Button look="link" onClick={() => setEditing(true)}>
+              Change
+            </Button>
+          </p>
+          <AssignmentProgress assignment={assignment} student={student} />
+        </>
+      )}
+      <p className="flex flex-wrap items-center gap-x-3 gap-y-1 text-ink-2">
+        <FileButton label="Restore from a submission" onFiles={restoreFromFile} />
+        Continue work that you saved in another browser.
+      </p>
+    </PageFrame>
+  );
+}
+
+function itemRoute(assignment: Assignment, item: Item, { id }: Student): string {
+  const back = assignmentRoute(assignment.id);
+  switch (item.kind) {
+    case 'lesson':
+      return lessonRoute(item.name);
+    case 'own-lesson':
+      return withBackRoute(`#${encodeLessonLink(JSON.stringify(item.lesson))}`, back);
+    case 'code':
+      return withBackRoute(`${codingRoute(item.name)}${hintParameter(assignment)}`, back);
+    case 'problem':
+      return problemRoute(item.problem, { 'part-of': assignment.id, item: item.name });
+    case 'exercise':
+    case 'custom':
+      return `#${studentTaskLink(assignment, item, id)}`;
+    default:
+      return assertUnreachable(item);
+  }
+}
+
+function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
+  const [work, setWork] = useState<Work>();
+  useEffect(syncProgressAcrossTabs, []);
+  useEffect(() => {
+    const refresh = (): void => void collectWork(assignment, student.id).then(setWork, showError);
+    void enrol(assignment, student).catch(showError).then(refresh);
+    window.addEventListener('focus', refresh); // exercises may be open in other tabs
+    return () => window.removeEventListener('focus', refresh);
+  }, [assignment, student]);
+  if (work === undefined) return null;
+  const { items, title } = assignment;
+  const scoreOf = (item: Item): number => {
+    const { solution } = work[itemKey(item)] ?? {};
+    if (solution === undefined) return 0;
+    return item.kind === 'problem' ? gradeProblem({ assignment, item, studentId: student.id }, solution).score : 1;
+  };
+  const earned = (item: Item) => ({ points: roundPoints(scoreOf(item) * item.points) });
+  const done = items.filter((item) => scoreOf(item) === 1);
+  const save = async (): Promise<void> => {
+    const latest = await collectWork(assignment, student.id);
+    whenDownloadStarts(() => {
+      markSaved(assignment.id, workHashes(latest));
+      setWork(latest);
+    });
+    saveTextFile(
+      submissionText(assignment, student, latest, Date.now()),
+      `${title} ${student.name} submission`,
+      'json',
+    );
+  };
+  return (
+    <section aria-label="Progress" className={PANEL_CLASS}>
+      <h2 className={HEADING_CLASS}>
+        {done.length} of {items.length} done · {sumPoints(items.map(earned))} of {sumPoints(items)} points
+      </h2>
+      <ol className="divide-y divide-line border-y border-line">
+        {items.map((item) => {
+          const isDone = done.includes(item);
+          const Icon = isDone ? CircleCheck : Circle;
+          const { attempt, solution } = work[itemKey(item)] ?? {};
+          const started =
+            solution !== undefined ? `${earned(item).points} of ` : attempt === undefined ? '' : 'Started · ';
+          return (
+            <li key={itemKey(item)}>
+              <a
+                href={itemRoute(assignment, item, student)}
+                className="flex min-h-11 items-center gap-2.5 p-1 hover:bg-raised"
+              >
+                <Icon aria-hidden size="1.125rem" className={`shrink-0 ${isDone ? 'text-ok' : 'text-ink-2'}`} />
+                <span className="min-w-0 flex-1 font-medium">{itemTitle(item)}</span>
+                <span className="text-ink-2">
+                  {isDone ? 'Done · ' : started}
+                  {item.points} {item.points === 1 ? 'point' : 'points'}
+                </span>
+              </a>
+            </li>
+          );
+        })}
+      </ol>
+      <SaveStatus hashes={workHashes(work)} savedHashes={findEnrolment(assignment.id)?.savedHashes ?? []} />
+      <p className="flex flex-wrap items-center gap-x-3 gap-y-1 text-ink-2">
+        <Button look="primary" onClick={() => void save().catch(showError)}>
+          Save submission
+        </Button>
+        Upload this one file to your course site. Ringside sends nothing.
+      </p>
+    </section>
+  );
+}
+
+function SaveStatus({ hashes, savedHashes }: Readonly<Record<'hashes' | 'savedHashes', readonly string[]>>) {
+  const unsaved = hashes.filter((hash) => !savedHashes.includes(hash)).length;
+  useEffect(() => {
+    if (unsaved > 0) requestPersistence(); // finished lessons are not in the work store, which requests it too
+  }, [unsaved]);
+  return (
+    <p role="status" className={unsaved > 0 ? 'text-warn' : 'text-ink-2'}>
+      {unsaved > 0
+        ? `Your work on ${countOf(unsaved, 'item')} is not in a saved submission. It is only in this browser, which may delete it; Safari does after seven days without a visit.`
+        : hashes.length > 0
+          ? 'All your work is in a saved submission.'
+          : 'The browser may delete your work, so save a submission whenever you stop.'}
+    </p>
+  );
+}

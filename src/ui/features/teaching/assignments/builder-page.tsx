@@ -1,0 +1,237 @@
+// The teacher's page for building an assignment.
+
+import { X } from 'lucide-react';
+import { useState } from 'react';
+import { assertUnreachable } from '../../../../base/assert';
+import { tryParseJson } from '../../../../base/text/json-text';
+import {
+  type Assignment,
+  assignmentLink,
+  assignmentText,
+  CATALOGUE,
+  currentItemKey,
+  emptyAssignment,
+  type Item,
+  itemKey,
+  itemTitle,
+  parseAssignment,
+  sumPoints,
+} from '../../../../course/assignments/assignment';
+import { getExercise } from '../../../../course/content/exercises';
+import { settingsOf } from '../../../../course/grading/task';
+import { parseLesson } from '../../../../course/lessons/lesson';
+import { pageUrl } from '../../../browser/address';
+import { scrollIntoViewRef } from '../../../browser/reveal';
+import { Button } from '../../../components/button';
+import { Checkbox, FileButton, Input, Select } from '../../../components/fields';
+import { IconButton } from '../../../components/icon-button';
+import { GRADING_ROUTE } from '../../../state/routes';
+import { LinkField } from '../../laboratory/sharing/link-field';
+import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
+import { CustomExerciseDialog } from './custom-exercise-dialog';
+import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
+import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
+import { ProblemPicker } from './problem-picker';
+import { openTextFile, saveTextFile } from './text-files';
+import { useVerification } from './use-verification';
+
+const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
+
+const openAssignmentFile = (files: Iterable<File>): void =>
+  void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
+
+/** Replaces an earlier version of the same lesson. */
+function addLessonFile(text: string): void {
+  const { name, title } = parseLesson(text).lesson;
+  const { items } = useDraft.getState();
+  const earlier = items.find((item) => item.kind === 'own-lesson' && item.name === name);
+  const lesson = { ...(tryParseJson(text) as object), name, title };
+  const item: Item = { kind: 'own-lesson', name, points: earlier?.points ?? 1, lesson };
+  changeDraft({ items: earlier === undefined ? [...items, item] : items.with(items.indexOf(earlier), item) });
+}
+
+export function BuilderPage() {
+  const draft = useDraft();
+  const { title, hints, items } = draft;
+  const [isWriting, setWriting] = useState(false);
+  return (
+    <PageFrame title="Build an assignment" onDrop={({ files }) => openAssignmentFile(files)}>
+      <div className="flex flex-wrap gap-2">
+        <Button onClick={() => replaceDraft(emptyAssignment(randomId()))}>Start a new assignment</Button>
+        <FileButton label="Open an assignment file" onFiles={openAssignmentFile} />
+      </div>
+      <section className={PANEL_CLASS}>
+        <div className="flex flex-wrap gap-3">
+          <Field label="Title, as in your gradebook">
+            {(props) => (
+              <Input {...props} maxLength={120} value={title} onChange={(typed) => changeDraft({ title: typed })} />
+            )}
+          </Field>
+          <Field label="Hint policy">
+            {(props) => (
+              <Select
+                {...props}
+                value={hints}
+                options={Object.entries(HINT_POLICIES)}
+                onChange={(policy) => changeDraft({ hints: policy as Assignment['hints'] })}
+              />
+            )}
+          </Field>
+        </div>
+        <div>
+          <ItemPicker kind="exercise" label="Exercises" />
+          <ProblemPicker />
+          <ItemPicker kind="code" label="Coding exercises" />
+          <ItemPicker kind="lesson" label="Lessons" />
+        </div>
+        <h2 className={HEADING_CLASS}>Contents · total points: {sumPoints(items)}</h2>
+        <ol className="divide-y divide-line border-y border-line empty:hidden">
+          {items.map((item) => (
+            <ItemRow
+              key={itemKey(item)}
+              item={item}
+              onChange={(next) =>
+                changeDraft({ items: items.flatMap((each) => (each === item ? (next ?? []) : each)) })
+              }
+            />
+          ))}
+        </ol>
+        <div className="flex flex-wrap gap-2">
+          <Button onClick={() => setWriting(true)}>Write your own exercise…</Button>
+          <FileButton label="Add a lesson file" onFiles={(files) => void openTextFile(files, addLessonFile)} />
+        </div>
+      </section>
+      <PublishPanel key={JSON.stringify(draft)} draft={draft} />
+      {isWriting && <CustomExerciseDialog onClose={() => setWriting(false)} />}
+    </PageFrame>
+  );
+}
+
+/** Checkboxes that add built-in lessons or exercises of one kind to the draft. */
+function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; readonly label: string }) {
+  const { items } = useDraft();
+  const keys = items.map(currentItemKey);
+  return (
+    <details>
+      <summary className="cursor-pointer py-1 font-medium">{label}</summary>
+      <div className="sm:columns-2">
+        {CATALOGUE[kind].map((entry) => (
+          <Checkbox
+            key={entry.name}
+            className="gap-2 py-1"
+            checked={keys.includes(itemKey({ kind, name: entry.name }))}
+            onChange={(isOn) =>
+              isOn
+                ? addItem({ kind, name: entry.name, points: 1 })
+                : changeDraft({ items: items.filter((item) => item.kind !== kind || item.name !== entry.name) })
+            }
+          >
+            {entry.title}
+          </Checkbox>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+interface ItemRowProps {
+  readonly item: Item;
+  /** Called with undefined to remove the item. */
+  readonly onChange: (item: Item | undefined) => void;
+}
+
+function itemGradingNote(item: Item): string {
+  const variation = (varies: unknown): string => (varies ? 'A variant for each student' : 'The same for all students');
+  switch (item.kind) {
+    case 'lesson':
+    case 'own-lesson':
+      return 'Completion is self-reported';
+    case 'code':
+      return variation(false);
+    case 'exercise':
+      return variation(getExercise(item.name).variation);
+    case 'custom':
+      return variation(item.definition.variantKey);
+    case 'problem':
+      return item.numbers === undefined
+        ? 'New numbers for each student and try; the best try counts, with partial credit'
+        : `One try, with partial credit: ${Object.values(item.numbers).join(' · ')}`;
+    default:
+      return assertUnreachable(item);
+  }
+}
+
+const numberField = (label: string, value: number, onChange: (value: number) => void) => (
+  <label key={label} className="flex items-center gap-1.5">
+    {label}
+    <Input
+      type="number"
+      min={0}
+      step="any"
+      value={value}
+      onChange={(typed) => onChange(Number(typed))}
+      className="h-8 max-w-16"
+    />
+  </label>
+);
+
+/** One item of the draft: its points and, for a built-in exercise, its quorum settings. */
+function ItemRow({ item, onChange }: ItemRowProps) {
+  const title = itemTitle(item);
+  return (
+    <li aria-label={title} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 py-2">
+      <p className="min-w-60 flex-1 font-medium">
+        {title} <span className="block text-xs font-normal text-ink-2">{itemGradingNote(item)}</span>
+      </p>
+      {item.kind === 'exercise' &&
+        getExercise(item.name).choices === undefined &&
+        (['n', 'r', 'w'] as const).map((name) =>
+          numberField(
+            name.toUpperCase(),
+            Number(item.settings?.[name] ?? settingsOf(getExercise(item.name), 0)[name]),
+            (value) => onChange({ ...item, settings: { ...item.settings, [name]: value } }),
+          ),
+        )}
+      {numberField('Points', item.points, (points) => onChange({ ...item, points }))}
+      <IconButton icon={X} label="Remove" onClick={() => onChange(undefined)} />
+    </li>
+  );
+}
+
+/** Verifies the draft, then offers the students' link and the teacher's file. */
+function PublishPanel({ draft }: { readonly draft: Assignment }) {
+  const { isBusy, error, verify } = useVerification();
+  const [link, setLink] = useState<string>();
+  const isIncomplete = draft.title.trim() === '' || draft.items.length === 0;
+  if (link === undefined)
+    return (
+      <section className="space-y-2">
+        <Button
+          look="primary"
+          disabled={isBusy || isIncomplete}
+          onClick={() => void verify(draft, (assignment) => setLink(assignmentLink(assignment)))}
+        >
+          {isBusy ? 'Replaying solutions…' : 'Create link and file'}
+        </Button>
+        {isIncomplete && <p className="text-ink-2">Enter a title and choose at least one lesson or exercise.</p>}
+        <p role="alert" className="text-warn">
+          {error !== '' && <span ref={scrollIntoViewRef}>{error}</span>}
+        </p>
+      </section>
+    );
+  return (
+    <section ref={scrollIntoViewRef} className={PANEL_CLASS}>
+      <p role="status">
+        Give students the link. Keep the file private: it has your recorded solutions, and you need it to{' '}
+        <a href={GRADING_ROUTE} className={LINK_CLASS}>
+          grade submissions
+        </a>
+        .
+      </p>
+      <LinkField address={pageUrl(`#${link}`)} note={localhostWarning()} />
+      <Button onClick={() => saveTextFile(assignmentText(draft), `${draft.title} assignment`, 'json')}>
+        Save assignment file
+      </Button>
+    </section>
+  );
+}

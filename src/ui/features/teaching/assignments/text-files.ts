@@ -1,0 +1,25 @@
+// Reads and saves the small text files of assignments.
+import { LabError, thrownMessage } from '../../../../base/lab-error';
+import { decodeText } from '../../../../base/text/decode-text';
+import { download } from '../../../browser/download';
+import { toast } from '../../../browser/toast';
+import { toFileName } from '../../../format/file-name';
+
+const MAX_MIB = 8;
+
+/** Passes the first file's text to `open`, and shows any error. */
+export async function openTextFile([file]: Iterable<File>, open: (text: string) => unknown): Promise<void> {
+  if (file === undefined) return;
+  try {
+    if (file.size > MAX_MIB * 1024 * 1024) throw new LabError('no-file', `it is larger than ${MAX_MIB} MiB.`);
+    await open(decodeText(new Uint8Array(await file.arrayBuffer())));
+  } catch (thrown) {
+    toast.error(`“${file.name}” cannot be opened: ${thrownMessage(thrown)}`);
+  }
+}
+
+export const saveTextFile = (text: string, name: string, extension: 'json' | 'csv'): void =>
+  download(
+    new Blob([text], { type: extension === 'csv' ? 'text/csv' : 'application/json' }),
+    `${toFileName(name, 'ringside')}.${extension}`,
+  );

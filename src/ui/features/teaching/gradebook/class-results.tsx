@@ -1,0 +1,118 @@
+// Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
+
+import { sumPoints } from '../../../../course/assignments/assignment';
+import { runFromResultFile } from '../../../../course/grading/grading-job';
+import {
+  type Gradebook,
+  type ItemGrade,
+  type StudentGrade,
+  studentLabel,
+} from '../../../../interop/gradebook/gradebook';
+import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../../interop/gradebook/reports';
+import { navigate } from '../../../browser/address';
+import { showError, toast } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
+import { closeRun, openRun, useRuns } from '../../../state/runs';
+import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
+import { saveTextFile } from '../assignments/text-files';
+
+export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
+  const { assignment, students, files } = gradebook;
+  const skipped = files.filter(({ status }) => status !== 'graded');
+  // Without a BOM, spreadsheets guess the wrong encoding.
+  const saveCsv = (table: string, name: string): void =>
+    saveTextFile(`\ufeff${table}`, `${assignment.title} ${name}`, 'csv');
+  return (
+    <>
+      <section aria-label="Class summary" className={PANEL_CLASS}>
+        <h2 className={HEADING_CLASS}>Class summary, most missed first</h2>
+        {classSummary(gradebook).map(({ key, title, solved, text }) => (
+          <p key={key} className="grid items-center gap-x-3 sm:grid-cols-[1fr_8rem_16rem]">
+            {title}
+            <span aria-hidden className="h-1.5 overflow-hidden rounded-full bg-line">
+              <span className="block h-full bg-ok" style={{ width: `${(100 * solved) / students.length}%` }} />
+            </span>
+            <span className="text-ink-2">{text}</span>
+          </p>
+        ))}
+      </section>
+      <section aria-label="Students" className={PANEL_CLASS}>
+        <div className="flex flex-wrap items-center justify-between gap-2">
+          <h2 className={HEADING_CLASS}>Students: {students.length}</h2>
+          <Button onClick={() => saveCsv(gradesCsv(gradebook), 'grades')}>Save points and feedback</Button>
+        </div>
+        <div className="divide-y divide-line border-t border-line">
+          {students.map((student) => (
+            <StudentRow key={student.file} student={student} total={sumPoints(assignment.items)} />
+          ))}
+        </div>
+      </section>
+      <section aria-label="Files" className={PANEL_CLASS}>
+        <div className="flex flex-wrap items-center justify-between gap-2">
+          <h2 className={HEADING_CLASS}>
+            Graded {files.length - skipped.length} of {files.length} files
+          </h2>
+          <Button onClick={() => saveCsv(filesCsv(gradebook), 'files')}>Save file list</Button>
+        </div>
+        <p className="whitespace-pre-line text-ink-2 empty:hidden">
+          {skipped.map(({ path, status, note }) => `${path} (${status}): ${note}`).join('\n')}
+        </p>
+      </section>
+    </>
+  );
+}
+
+/** The id of the last student run opened. Only a few runs can be open, so it is closed before the next opens. */
+let lastRun = '';
+
+async function showStudentRun(student: StudentGrade, { title, result = '', seed }: ItemGrade): Promise<void> {
+  const run = runFromResultFile(result, seed);
+  navigate(CLUSTER_ROUTE);
+  closeRun(lastRun);
+  if (!(await openRun(run, { name: `${title}: ${student.name}` }))) return;
+  lastRun = useRuns.getState().shown;
+  toast(`Run of ${studentLabel(student)}`, {
+    id: 'student-run',
+    duration: Number.POSITIVE_INFINITY,
+    closeButton: true,
+    action: { label: 'Back to grades', onClick: () => navigate(GRADING_ROUTE) },
+  });
+}
+
+/** One student's points. The row expands to show warnings, feedback and links to the student's runs. */
+function StudentRow({ student, total }: { readonly student: StudentGrade; readonly total: number }) {
+  const { name, id, participant, points, items, flags, problem, file } = student;
+  return (
+    <details>
+      <summary className="cursor-pointer py-2 hover:bg-raised">
+        <span className="float-right ml-3 tabular-nums">
+          {points === undefined ? 'needs review' : `${points} of ${total}`}
+        </span>
+        <bdi className="font-medium">{name}</bdi>{' '}
+        <bdi className="text-ink-2">
+          {[id, participant && studentLabel(student), participant?.isLate && 'late'].filter(Boolean).join(' · ')}
+        </bdi>{' '}
+        {flags.length > 0 && <span className="text-warn">flagged</span>}
+      </summary>
+      <ul className="space-y-1 pb-3 pl-4">
+        {[problem, ...flags].filter(Boolean).map((text) => (
+          <li key={text} className="text-warn">
+            {text}
+          </li>
+        ))}
+        {items.map((item) => (
+          <li key={item.key}>
+            {scoreText(item)} <span className="text-ink-2">{item.reason}</span>{' '}
+            {item.held !== undefined && (
+              <Button look="link" onClick={() => void showStudentRun(student, item).catch(showError)}>
+                Open run
+              </Button>
+            )}
+          </li>
+        ))}
+        <li className="text-xs text-ink-2">{file}</li>
+      </ul>
+    </details>
+  );
+}

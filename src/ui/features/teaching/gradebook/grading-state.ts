@@ -1,0 +1,83 @@
+// The grading page's files and grades. They are kept in memory only, and persist while the teacher views a run.
+import { create } from 'zustand';
+import { thrownMessage } from '../../../../base/lab-error';
+import { formatOf } from '../../../../base/text/parse-file';
+import { type Assignment, parseAssignment } from '../../../../course/assignments/assignment';
+import type { Gradebook } from '../../../../interop/gradebook/gradebook';
+import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/gradebook-client';
+import { participantFromPath } from '../../../../interop/gradebook/participant';
+import { checkSheetSize, parseSheet, type Sheet } from '../../../../interop/gradebook/sheet';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { showError } from '../../../browser/toast';
+import type { DroppedItems } from '../../laboratory/file-import/dropped-items';
+import { readDroppedFiles } from '../../laboratory/file-import/folder-files';
+import { openTextFile } from '../assignments/text-files';
+
+interface Inputs {
+  readonly assignment?: Assignment;
+  readonly uploads: NamedBlobs;
+  readonly allSeeds: boolean;
+}
+
+interface GradingState extends Inputs {
+  readonly sheet?: { readonly name: string; readonly content: Sheet };
+  readonly progress?: { readonly done: number; readonly total: number } | undefined;
+  readonly gradebook?: Gradebook | undefined;
+  readonly error?: string | undefined;
+}
+
+export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false }));
+
+let running: AbortController | undefined;
+
+/** Cancels any grading in progress, and restarts it if both the assignment and the submissions are loaded. */
+export function changeGradingInputs(change: Partial<Inputs>): void {
+  running?.abort();
+  useGrading.setState({ ...change, gradebook: undefined, error: undefined, progress: undefined });
+  const { assignment, uploads, allSeeds } = useGrading.getState();
+  if (assignment === undefined || uploads.length === 0) return;
+  running = new AbortController();
+  const { signal } = running;
+  const update = (state: Partial<GradingState>): void => {
+    if (!signal.aborted) useGrading.setState({ progress: undefined, ...state });
+  };
+  const onProgress = (done: number, total: number): void => update({ progress: { done, total } });
+  onProgress(0, 0);
+  withChunkRetry(() => gradeInWorkers(assignment, uploads, { allSeeds, signal, onProgress }), { signal }).then(
+    (gradebook) => update({ gradebook }),
+    (thrown: unknown) => update({ error: thrownMessage(thrown) }),
+  );
+}
+
+export const chooseAssignment = (files: readonly File[]): void =>
+  void openTextFile(files, (text) => changeGradingInputs({ assignment: parseAssignment(text) }));
+
+export const chooseGradeSheet = ([file]: readonly File[]): void => void (file && loadGradeSheet(file).catch(showError));
+
+async function loadGradeSheet(file: File): Promise<void> {
+  checkSheetSize(file.size);
+  const content = parseSheet(new Uint8Array(await file.arrayBuffer()));
+  useGrading.setState({ sheet: { name: file.name, content } });
+}
+
+/**
+ * Sorts dropped files into the assignment, the grade sheet and student uploads. A file with a Canvas or Moodle upload
+ * name is always a student upload.
+ */
+export async function loadDroppedGradingFiles(dropped: DroppedItems): Promise<void> {
+  const uploads: NamedBlobs[number][] = [];
+  for (const item of dropped) {
+    if (!(item instanceof File)) {
+      for (const [path, bytes] of await readDroppedFiles([item])) uploads.push([path, new Blob([bytes.slice()])]);
+      continue;
+    }
+    const mayBeTeachers = dropped.length <= 3 && participantFromPath(item.name) === undefined;
+    if (mayBeTeachers && /\.csv$/i.test(item.name)) chooseGradeSheet([item]);
+    else if (mayBeTeachers && (await isAssignmentFile(item))) chooseAssignment([item]);
+    else uploads.push([item.name, item]);
+  }
+  if (uploads.length > 0) changeGradingInputs({ uploads });
+}
+
+const isAssignmentFile = async (file: File): Promise<boolean> =>
+  /\.json$/i.test(file.name) && formatOf(await file.slice(0, 4096).text()) === 'assignment';

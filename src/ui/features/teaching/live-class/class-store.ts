@@ -1,0 +1,24 @@
+// The live class that this tab teaches.
+import { create } from 'zustand';
+import { thrownMessage } from '../../../../base/lab-error';
+import type { RequestQueue } from '../../../../classroom/client/request-queue';
+import type { TeacherClient } from '../../../../classroom/client/teacher-client';
+import { toast } from '../../../browser/toast';
+
+export interface LiveClass {
+  readonly teacher: TeacherClient;
+  readonly requests: RequestQueue;
+}
+
+interface ClassStore {
+  /** `teacher` and `requests` change in place, so this object is replaced to trigger a re-render. */
+  readonly live: LiveClass | undefined;
+  readonly dialog: 'join' | 'students' | 'end' | undefined;
+}
+
+export const useClass = create<ClassStore>()(() => ({ live: undefined, dialog: undefined }));
+
+export const showClassDialog = (dialog: ClassStore['dialog']): void => useClass.setState({ dialog });
+
+export const showErrorOnFailure = (action: Promise<unknown>): void =>
+  void action.catch((thrown: unknown) => toast.error(thrownMessage(thrown), { id: 'live-class' }));

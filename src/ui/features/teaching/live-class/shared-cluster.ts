@@ -1,0 +1,107 @@
+// Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
+
+import type { RequestResult } from '../../../../classroom/client/request-queue';
+import { executeCartRequest } from '../../../../classroom/client/shared-cart';
+import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
+import type { Participant } from '../../../../classroom/wire/events';
+import type { Activity, CartRequest, Side } from '../../../../classroom/wire/schemas';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { preferenceListOf } from '../../../../lab/settings/ring-queries';
+import { replaceHash } from '../../../browser/address';
+import { currentNodes } from '../../../context/nodes';
+import { isResponsive } from '../../../selectors/node-conditions';
+import { leaveLesson } from '../../../session/commands';
+import { MAIN_RUN, showRun, useRuns, waitFor } from '../../../state/runs';
+import { useUiStore } from '../../../state/ui-store';
+import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { type LiveClass, useClass } from './class-store';
+import { emptyCartOncePerRoom } from './saved-class';
+
+/** Keeps the published state small when a cluster has thousands of nodes. */
+const MAX_SIDES = 8;
+const MAX_NODES_PER_SIDE = 16;
+
+/**
+ * Returns the sides of the partition, each with the nodes that students use. Like Dynamo's partition-aware clients,
+ * students prefer the cart's home replicas, because a read through a fallback node may not find the cart at all.
+ */
+function studentPartitionSides(lab: ObservableLab): Side[] {
+  const view = lab.trace.latest();
+  const all = currentNodes(lab);
+  const sides = partitionSides(all, view);
+  const groups = sides.length === 0 ? [{ name: 'Cluster', nodes: all }] : sides;
+  const homes = preferenceListOf(lab.config, CART_KEY, view.ring.changes);
+  const usable = groups
+    .map(({ name, nodes }) => {
+      const responsive = nodes.filter((node) => isResponsive(view, node));
+      const replicas = responsive.filter((node) => homes.includes(node));
+      return { name, nodes: replicas.length > 0 ? replicas : responsive };
+    })
+    .filter(({ nodes }) => nodes.length > 0);
+  return (usable.length === 0 ? groups : usable)
+    .slice(0, MAX_SIDES)
+    .map(({ name, nodes }) => ({ name, nodes: nodes.slice(0, MAX_NODES_PER_SIDE) }));
+}
+
+export function buildCartActivity(): Activity | undefined {
+  const { mainLab } = useRuns.getState();
+  return mainLab && { kind: 'cart', sides: studentPartitionSides(mainLab) };
+}
+
+/** After a reload, students' requests can arrive before the main cluster has opened. */
+const whenMainLabOpens = (): Promise<ObservableLab> => waitFor(useRuns, () => useRuns.getState().mainLab);
+
+export async function executeOnMainCluster(student: Participant, request: CartRequest): Promise<RequestResult> {
+  const lab = await whenMainLabOpens();
+  return executeCartRequest(
+    lab,
+    student.name,
+    assignedSideAndNode(student.number, studentPartitionSides(lab)).node,
+    request,
+  );
+}
+
+let realTimeLab: ObservableLab | undefined;
+
+/**
+ * Sets real-time playback, because a new or reloaded cluster starts at 'auto' speed and students would wait minutes.
+ * Runs once per cluster, so that the teacher can still change the speed.
+ */
+export async function setRealTimeSpeedOnce(): Promise<void> {
+  const { mainLab } = useRuns.getState();
+  if (mainLab === realTimeLab) return;
+  realTimeLab = mainLab;
+  await mainLab?.speed(1);
+}
+
+/** Deletes the previous class's cart. Each side of a partition may hold different siblings, so delete on every side. */
+async function emptyCart(lab: ObservableLab): Promise<void> {
+  for (const via of studentPartitionSides(lab).flatMap(({ nodes }) => nodes)) {
+    const { siblings = [], context } = await lab.get(CART_KEY, { via });
+    if (siblings.length > 0 && context !== undefined) await lab.delete(CART_KEY, { via, context });
+  }
+}
+
+export async function openCart({ teacher }: LiveClass): Promise<void> {
+  const lab = await whenMainLabOpens();
+  leaveLesson();
+  showRun(MAIN_RUN);
+  replaceHash('');
+  const { goTo, select, choose } = useUiStore.getState();
+  goTo('live');
+  select({ selectedKey: CART_KEY, selectedRequest: undefined });
+  choose({ stage: 'ring', sideTab: 'story', promptDismissed: true });
+  await lab.speed(1);
+  await lab.play();
+  await emptyCartOncePerRoom(teacher.room?.code ?? '', () => emptyCart(lab));
+  await teacher.publish({ activity: { kind: 'cart', sides: studentPartitionSides(lab) } });
+}
+
+/**
+ * Freezes student input and waits for accepted requests to finish. Call it before healing a partition, because the
+ * first edit after the heal would merge the siblings.
+ */
+export async function freezeAndDrain({ teacher, requests }: LiveClass): Promise<void> {
+  await teacher.publish({ isFrozen: true });
+  await waitFor(useClass, () => requests.size === 0 || undefined);
+}
