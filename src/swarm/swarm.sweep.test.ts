@@ -242,6 +242,10 @@ describe('regressions found by randomised testing', () => {
     expect(findingsOfSavedPlan(seed)).toEqual([]);
   });
 
+  it('a short wait in a queue behind a slow link is no timeout (seed 53004604; rule 47)', () => {
+    expect(findingsOfSavedPlan(53004604)).toEqual([]);
+  });
+
   it('a leaving node does not purge a tombstone before handing it off (seed 4269; rule 28)', () => {
     expect(findingsOfSavedPlan(4269)).toEqual([]);
   });

@@ -1,11 +1,10 @@
 // Limits a node to `serviceRate` × capacity operations a second, with a bounded FIFO queue and load shedding (rule 47).
 // An operation runs at the start of its turn, so an idle node responds as quickly as one without a limit.
 
-import { type NodeId, type RequestId, usFromMs } from '../../base/ids';
+import type { NodeId, RequestId } from '../../base/ids';
 import { type Reason, reasonFor } from '../../base/reasons';
 import type { ReadReplica, ReplicatePut } from '../coordinator/request-messages';
 import { type Core, send, setTimer, trace } from '../core';
-import { maxRoundTripMs } from '../settings';
 import { maxQueueWaitUs, type ServiceTally } from './service-state';
 
 const SECOND_US = 1_000_000;
@@ -50,16 +49,15 @@ export function serveReplicaRequest(
   { kind, request }: ReadReplica | ReplicatePut,
   work: () => void,
 ): void {
-  const { settings } = core;
   const waitUs = queueWaitUs(core);
   if (shedLoad(core, kind) !== undefined) {
     send(core, from, { kind: 'RejectOverloaded', request, isRead: kind === 'ReadReplica' });
     return;
   }
 
-  // A coordinator that mistook the wait for a failure would load a fallback as well.
-  const mayTimeOut = waitUs > 0 && waitUs >= usFromMs(settings.replicaTimeoutMs - maxRoundTripMs(settings));
-  if (mayTimeOut) send(core, from, { kind: 'ExtendTimeout', request, waitUs });
+  // A coordinator that mistook the wait for a failure would load a fallback as well. Even a short wait is reported,
+  // because a slow link may already have used most of the timeout.
+  if (waitUs > 0) send(core, from, { kind: 'ExtendTimeout', request, waitUs });
   serveInTurn(core, request, work);
 }
 
