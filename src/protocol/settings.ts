@@ -313,7 +313,7 @@ function withAllTokens(s: Omit<Settings, 'nodes'>, given: readonly NodeSettings[
 }
 
 /** The longest time that an idle replica takes to respond: two network hops and three disk accesses. */
-export const maxRoundTripMs = ({ link, interDcLink, disk }: Settings): number =>
+const maxRoundTripMs = ({ link, interDcLink, disk }: Settings): number =>
   2 * Math.max(link.latency.maxMs, interDcLink?.latency.maxMs ?? 0) + 3 * disk.maxMs;
 
 function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
