@@ -1,4 +1,5 @@
 // Infers the types that a field may have from its name and from how the siblings changed it.
+
 import { findIdentityField } from '../../../base/identity-field';
 import type { Json } from '../../../protocol/value';
 import { isDate, isHlc } from './clock';
@@ -16,6 +17,7 @@ import {
   type Occurrences,
   samplesOf,
 } from './occurrences';
+import { tagOf } from './tagged';
 
 export interface Inference {
   /** Strictest first. The checker reports a counterexample only if the function fails under every candidate. */
@@ -169,6 +171,8 @@ function inferObjectType(
 /** Returns the fields that could identify these lists' items. Fields named like an id exclude all others. */
 export function findItemKeyFields(lists: readonly (readonly Json[])[]): readonly string[] {
   const [first] = lists.flat();
+  if (tagOf(first) !== undefined) return []; // the encoding of a Date, Map or Set has no fields of the user's
+
   const fields = Object.entries(isObject(first) ? first : {});
   const nested = fields.flatMap(([name, part]) =>
     Object.keys(isObject(part) ? part : {}).flatMap((inner) => (NAMES.id(inner) ? `${name}.${inner}` : [])),
