@@ -31,8 +31,8 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
     <div className="flex h-full flex-col bg-panel">
       <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
         {isFormFolded ? (
-          <details open={isFormWanted} className="shrink-0">
-            <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 hover:text-ink">
+          <details open={isFormWanted} className="shrink-0 overflow-hidden">
+            <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 -outline-offset-2 hover:text-ink">
               Send your own request
             </summary>
             {form}
