@@ -82,7 +82,7 @@ export const compareClocks = (a, b) => ['concurrent', 'after', 'before', 'equal'
         .map((v) => v.node).filter((node, i, all) => all.indexOf(node) === i).slice(0, n);`,
     ],
     mistakes: [
-      ['repeats a physical node', '!list.includes(node)', 'true', 'Failed request'],
+      ['repeats a physical node', '!list.includes(node)', 'true', 'Missing replica'],
       ['skips only adjacent repeats', '!list.includes(node)', 'list.at(-1) !== node', 'Missing replica'],
       ['does not wrap around', 'list.length < n', 'list.length < n && i < ring.length', 'Failed request'],
       ['skips a token equal to the key', '< keyToken', '<= keyToken', 'Misplaced replica'],
