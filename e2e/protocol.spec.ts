@@ -329,7 +329,7 @@ test('the page’s advice lets a ring of N nodes recover after a majority of the
   await expect(nodeRow(page, 'n2')).toContainText('down · removed');
   await expect(ringNode(page, 'n3')).toHaveCount(0);
   await expect(page.getByTitle('All settings of this cluster')).toContainText('3 nodes');
-  await expect(page.getByText('n2 and n3 are down')).toBeHidden();
+  await expect(page.locator('[data-stage]').getByText('n2 and n3 are down')).toBeHidden();
   await expectRejection('n2', 'n2 has already left the ring');
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);
 });
