@@ -9,6 +9,9 @@ export type Template = readonly (string | Expression)[];
 
 const PARTS = /\{\{|\}\}|\{([^{}]*)\}|\{/g;
 
+/** Returns the template that shows `text` as it is. */
+export const escapeTemplate = (text: string): string => text.replace(/[{}]/g, '$&$&');
+
 /** Splits text into literals and formulas. Throws LabError `bad-claim`. */
 export function parseTemplate(text: string, names: ReadonlySet<string>): Template {
   const parts: Template[number][] = [];

@@ -50,7 +50,7 @@ class FormulaValidator {
       this.checkTemplate(answer, [...path, 'ask', 'answers', i, 'answer']);
       this.#checkFormula(condition, [...path, 'ask', 'answers', i, 'if']);
     });
-    if (ask !== undefined) this.checkTemplate(ask.because, [...path, 'ask', 'because']);
+    if (ask?.because !== undefined) this.checkTemplate(ask.because, [...path, 'ask', 'because']);
     this.checkTemplate(say, [...path, 'say']);
     if (more !== undefined) this.checkTemplate(more, [...path, 'more']);
     confirm.forEach((claim, i) => {
@@ -102,6 +102,7 @@ class FormulaValidator {
         this.#checkFormula(action.formula, [...path, action.kind]);
         return;
       case 'at':
+      case 'advance':
         return;
       case 'let':
         this.#checkFormula(action.formula, [...path, 'let', action.name]);

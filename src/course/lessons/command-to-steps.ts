@@ -7,6 +7,7 @@ import { LabError } from '../../base/lab-error';
 import type { Command, GivenContext, Link, RequestCommand } from '../../cluster/conductor/commands/command';
 import { linksAcrossGroups, selectLinks } from '../../lab/api/arguments';
 import type { Json } from '../../protocol/value';
+import { escapeTemplate } from '../formulas/template';
 
 const FILES = { wal: 'log', manifest: 'manifest', sst: 'table' } as const;
 
@@ -92,7 +93,7 @@ function contextOptions(request: string, client: string | undefined, context: Gi
 
 /** Doubles braces so that a lesson does not read them as placeholders. */
 function escapeBraces<Given extends Json>(given: Given): Json {
-  if (typeof given === 'string') return given.replace(/[{}]/g, '$&$&');
+  if (typeof given === 'string') return escapeTemplate(given);
   if (Array.isArray(given)) return given.map(escapeBraces);
   if (typeof given !== 'object' || given === null) return given;
   return Object.fromEntries(Object.entries(given).map(([field, one]) => [field, escapeBraces(one as Json)]));

@@ -1,5 +1,5 @@
-// Parses a lesson step's actions: script steps plus `begin` (send without waiting), `until`, `at`, `let`,
-// `repeat`, `each` and `stopIf`.
+// Parses a lesson step's actions: script steps plus `begin` (send without waiting), `until`, `at`, `advance`,
+// `let`, `repeat`, `each` and `stopIf`.
 
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
@@ -15,6 +15,7 @@ const untilSchema = exactObject('field', {
   withinMs: z.number().positive().max(3_600_000).default(60_000),
 });
 const atSchema = exactObject('field', { at: z.number().min(0) });
+const advanceSchema = exactObject('field', { advance: z.number().min(0).max(3_600_000) });
 const letSchema = exactObject('field', { let: z.record(z.string(), formula) });
 const repeatSchema = exactObject('field', {
   repeat: z.int().min(1).max(MAX_REPEATS),
@@ -29,6 +30,8 @@ export type Action =
   | { readonly kind: 'step'; readonly begin: boolean; readonly step: ScriptStep }
   /** Advances to this lab time. As the last action, it ends the step even with requests in flight. */
   | { readonly kind: 'at'; readonly ms: number }
+  /** Like `at`, but relative to the current time. */
+  | { readonly kind: 'advance'; readonly ms: number }
   | { readonly kind: 'until'; readonly formula: string; readonly withinMs: number }
   /** Skips the rest of the list if the formula is true. */
   | { readonly kind: 'stopIf'; readonly formula: string }
@@ -47,6 +50,7 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
     return [{ kind: 'until', formula: until, withinMs }];
   }
   if ('at' in fields) return [{ kind: 'at', ms: validateFields(atSchema, given, reject).at }];
+  if ('advance' in fields) return [{ kind: 'advance', ms: validateFields(advanceSchema, given, reject).advance }];
   if ('stopIf' in fields) return [{ kind: 'stopIf', formula: validateFields(stopSchema, given, reject).stopIf }];
   if ('let' in fields)
     return Object.entries(validateFields(letSchema, given, reject).let).map(([name, text]) => ({

@@ -6,7 +6,9 @@ import type { Action } from './lesson-actions';
 import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
 export const LESSON_FORMAT = 'ringside-lesson';
+export const LESSON_VERSION = 6;
 export const MAX_STEPS = 50;
+export const MAX_ANSWERS = 5;
 
 const TABS = ['versions', 'gossip', 'merkle', 'storage', 'events'] as const;
 /** What a step can show in the main area: a cluster view, the request history, a request's timing or each node's keys. */
@@ -23,6 +25,8 @@ export const LESSON_STAGES = [
   'shares',
   'system',
   'day',
+  'traffic',
+  'designs',
 ] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
 const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers', 'clocks'] as const;
@@ -67,8 +71,9 @@ const askSchema = exactObject('field', {
       }),
     )
     .min(2)
-    .max(5),
-  because: boundedTextSchema(400),
+    .max(MAX_ANSWERS),
+  /** Required before version 6. */
+  because: boundedTextSchema(400).optional(),
   /** Label of the button that plays the step. */
   go: boundedTextSchema(40).optional(),
   /** Replaces the step's `show` until the question is answered. */
@@ -100,6 +105,8 @@ const stepSchema = exactObject('field', {
   problem: problemSchema.optional(),
   captions: captionsSchema.optional(),
   do: z.array(z.unknown()).default([]),
+  /** Whether `say`, `more` and the texts of `ask` appear as written, without placeholders or explicit links. */
+  literal: z.boolean().optional(),
   say: boundedTextSchema(400),
   more: boundedTextSchema(600).optional(),
   show: showSchema.optional(),
@@ -108,7 +115,10 @@ const stepSchema = exactObject('field', {
 
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
-  version: z.literal([1, 2, 3, 4, 5], 'must be the number 1, 2, 3, 4 or 5: this Ringside reads no other version'),
+  version: z.literal(
+    [1, 2, 3, 4, 5, LESSON_VERSION],
+    'must be the number 1, 2, 3, 4, 5 or 6: this Ringside reads no other version',
+  ),
   name,
   title: boundedTextSchema(80),
   about: boundedTextSchema(200),
@@ -135,10 +145,13 @@ export const lessonSchema = exactObject('field', {
   steps: z.array(stepSchema).min(1).max(MAX_STEPS),
   /** Required before version 4. */
   try: boundedTextSchema(400).optional(),
+  /** Whether `try` appears as written. Steps do not inherit it. */
+  literal: z.boolean().optional(),
 });
 
 /** A lesson as written in its file, before defaults are applied. */
 export type LessonFile = z.input<typeof lessonSchema>;
+export type StepFile = LessonFile['steps'][number];
 type ParsedLesson = z.output<typeof lessonSchema>;
 export type ParsedStep = ParsedLesson['steps'][number];
 

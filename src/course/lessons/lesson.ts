@@ -7,11 +7,13 @@ import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, type RejectAt, validate } from '../../base/text/parse-file';
 import { settingsFrom } from '../../protocol/settings';
 import { EXERCISES } from '../content/exercises';
+import { escapeTemplate } from '../formulas/template';
 import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
 import { lessonProblem } from './lesson-problem';
 import { type Lesson, type LessonProblem, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
 import { mergedConfig, sceneConfig } from './scene-config';
+import { mapStepTexts } from './step-texts';
 import { isActionControl, type LessonTask, type ParsedTask } from './task-schema';
 
 export type { Lesson, LessonStep } from './lesson-schema';
@@ -24,9 +26,12 @@ export function parseLesson(text: string): { readonly lesson: Lesson; readonly w
   return { lesson: validateLesson(value, where), where };
 }
 
-/** Throws LabError `bad-lesson` or `bad-config`. */
-export function validateLesson(given: unknown, where: PathLocator = pathText): Lesson {
-  const reject = createErrorThrower('bad-lesson', 'Invalid lesson', where);
+/** Throws LabError `bad-config`, or whatever `reject` throws: by default, LabError `bad-lesson`. */
+export function validateLesson(
+  given: unknown,
+  where: PathLocator = pathText,
+  reject = createErrorThrower('bad-lesson', 'Invalid lesson', where),
+): Lesson {
   const written = validate(lessonSchema, given, (path, message, field = path.length === 0 ? 'a lesson' : undefined) => {
     const isMissing = path.length > 0 && path.reduce((value, name) => Object(value)[name], given) === undefined;
     return reject(path, field === undefined ? message : `${field} ${isMissing ? 'is missing. It ' : ''}${message}`);
@@ -47,17 +52,25 @@ export function validateLesson(given: unknown, where: PathLocator = pathText): L
   });
   if (written.version < 4 && written.try === undefined) reject(['try'], 'try is missing');
   if (written.version < 4 && written.captions !== undefined) reject(['captions'], 'captions needs lesson version 4');
+  if (written.version < 6 && written.literal !== undefined) reject(['literal'], 'literal needs lesson version 6');
+
   const steps = written.steps.map((step, i) => {
     const rejectInStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
     const added = version4Field(step);
     if (added !== undefined && written.version < 4) rejectInStep([added], `${added} needs lesson version 4`);
     const newest = version5Field(step);
     if (newest !== undefined && written.version < 5) rejectInStep([], `${newest} needs lesson version 5`);
+    const latest = version6Field(step);
+    if (latest !== undefined && written.version < 6) rejectInStep([], `${latest} needs lesson version 6`);
     if ((step.scene ?? step.act ?? step.task) !== undefined && written.beside.length > 0)
       rejectInStep([], 'a lesson with comparison clusters (beside) cannot have scene, act or task');
-    return readLessonStep({ ...step, captions: { ...written.captions, ...step.captions } }, rejectInStep);
+
+    const escaped = step.literal ? mapStepTexts(step, escapeTemplate) : step;
+    return readLessonStep({ ...escaped, captions: { ...written.captions, ...step.captions } }, rejectInStep);
   });
+
   const lesson = { ...written, steps };
+  if (lesson.literal && lesson.try !== undefined) lesson.try = escapeTemplate(lesson.try);
   checkFormulas(lesson, reject);
   steps.forEach(({ scene, task }, i) => {
     if (scene === undefined) return;
@@ -80,6 +93,13 @@ function version5Field({ problem, show, act, task = act }: ParsedStep): string |
   if (show?.stage === 'system' || show?.stage === 'day') return show.stage;
   if (task?.controls.some(({ type }) => type === 'select')) return 'select';
   return task?.go === undefined ? undefined : 'go';
+}
+
+function version6Field(step: ParsedStep): string | undefined {
+  if (step.literal !== undefined) return 'literal';
+  if (step.show?.stage === 'traffic' || step.show?.stage === 'designs') return step.show.stage;
+  if (step.ask !== undefined && step.ask.because === undefined) return 'a question without because';
+  return [...step.setup, ...step.do].some((action) => 'advance' in Object(action)) ? 'advance' : undefined;
 }
 
 function checkProblem(problem: LessonProblem, reject: RejectAt): void {

@@ -153,7 +153,7 @@ async function playScene(
       steps: played.map((step) => ({
         run,
         moves: moves ?? new Map(),
-        ...narrateStep(step, scopeOf(step), hasExplicitTermLinks(lesson)),
+        ...narrateStep(step, scopeOf(step), !step.step.literal && hasExplicitTermLinks(lesson)),
       })),
       try: end && lesson.try && interpolate(lesson.try, scopeOf(end)),
     };
@@ -165,7 +165,8 @@ async function playScene(
 /** Version 2 lessons mark glossary links explicitly, and later versions may. Others are linked automatically. */
 const hasExplicitTermLinks = ({ version, steps }: Lesson): boolean =>
   version === 2 ||
-  (version > 2 && steps.some(({ say, more = '' }) => splitTermLinks(say + more).some((span) => 'term' in span)));
+  (version > 2 &&
+    steps.some(({ say, more = '', literal }) => !literal && splitTermLinks(say + more).some((span) => 'term' in span)));
 
 interface PlayedStep extends Pick<FormulaScope, 'from' | 'to' | 'names'>, Pick<NarratedTask, 'moves' | 'playFrom'> {
   readonly step: LessonStep;
@@ -224,7 +225,7 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
 const plainText = (spans: readonly TextSpan[]): string => spans.map(({ text }) => text).join('');
 
 function narrateQuestion(
-  { question, answers, because, go, show }: NonNullable<LessonStep['ask']>,
+  { question, answers, because = '', go, show }: NonNullable<LessonStep['ask']>,
   scope: FormulaScope,
   render: Render,
   wrong: string[],

@@ -45,6 +45,7 @@ export class Player {
       await this.#playAction(action);
     }
     if (actions.at(-1)?.kind === 'at') return labTime(this.#lab.now() - 1);
+    if (actions.at(-1)?.kind === 'advance') return this.processCurrentEvents();
     for (const { as, answer } of this.#pending.splice(0)) await this.#recordResult(as, answer);
     return actions.length === 0 ? from : this.processCurrentEvents();
   }
@@ -93,6 +94,9 @@ export class Player {
       }
       case 'at':
         await this.#lab.runFor(Math.max(0, action.ms - this.#lab.now() / 1000));
+        return;
+      case 'advance':
+        await this.#lab.runFor(action.ms);
         return;
       case 'stopIf':
         return;

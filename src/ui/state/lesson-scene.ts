@@ -18,6 +18,7 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   shares: 'Each node’s share of the ring',
   system: 'The whole system',
   day: 'The busiest day',
+  designs: 'Your designs',
 };
 
 export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {

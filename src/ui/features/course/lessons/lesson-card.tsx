@@ -8,7 +8,7 @@ import { Button } from '../../../components/button';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
-import { type ActiveLesson, hasOpenTask, isLessonFinished, mustAnswer } from '../../../session/active-lesson';
+import { type ActiveLesson, hasOpenTask, isBuiltInLesson, isLessonFinished, mustAnswer } from '../../../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,
@@ -26,7 +26,6 @@ import { useSession } from '../../../session/store';
 import { useShows } from '../../../session/use-screen';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog } from '../../../state/ui-store';
-import { useDraft } from '../../teaching/lesson-editor/draft';
 import { AutoplaySwitch } from './autoplay-switch';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
@@ -47,7 +46,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const isProblem = narration?.problem !== undefined;
   const chapter = chapterOf(lesson);
   const back = parseBackRoute(lesson.hash);
-  const isDraft = useDraft(({ draft }) => lesson.hash === '' && draft?.name === story.name);
+  const isEditable = hasLinks && !isBuiltInLesson(lesson) && back === undefined;
   const [hints, setHints] = useState({ of: '', count: 0 });
   const place = `${story.name}/${step}`;
   const hintCount = hints.of === place ? hints.count : 0;
@@ -64,7 +63,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
-        {isDraft && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
+        {isEditable && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
         {hasLinks && (
           <TextButton onClick={isPresenting ? leavePresentation : leaveToOrigin}>
             {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
@@ -116,7 +115,7 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
   const [isExpanded, setExpanded] = useState(false);
   return (
     <>
-      <p>
+      <p className="whitespace-pre-wrap">
         {spans === undefined ? <GlossaryText text={say} /> : <LinkedText spans={spans.say} />}
         {more !== undefined && !isExpanded && (
           <Button look="link" className="ml-2 text-[0.85em] font-normal" onClick={() => setExpanded(true)}>
@@ -130,7 +129,7 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
         )}
       </p>
       {isExpanded && more !== undefined && (
-        <p className="mt-1 text-ink-2">
+        <p className="mt-1 whitespace-pre-wrap text-ink-2">
           {spans === undefined ? <GlossaryText text={more} /> : <LinkedText spans={spans.more} />}
         </p>
       )}
