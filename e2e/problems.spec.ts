@@ -178,7 +178,7 @@ test('the scripts that every visit loads do not contain the problems', () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const holders = readdirSync(assets).filter(
     (name) =>
-      name.endsWith('.js') && readFileSync(new URL(name, assets), 'utf8').includes('Which SSTables does it read'),
+      name.endsWith('.js') && readFileSync(new URL(name, assets), 'utf8').includes('Which SSTables does it'),
   );
   expect(holders).toEqual([expect.not.stringMatching(/^(next|common|page-common|mount|main)/)]);
 });

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
-import { getProblemKind } from '../problems/kinds/index';
+import { getProblemVersion } from '../problems/kinds/index';
 import { markAnswers } from '../problems/marking';
 import type { Problem } from '../problems/problem';
 import { type Assignment, normalizeStudentId, type ProblemItem } from './assignment';
@@ -30,8 +30,8 @@ export function seedOfRound({ assignment, item, studentId }: AssignedProblem, ro
 }
 
 export function problemOfRound(assigned: AssignedProblem, round: number): Problem {
-  const { problem, numbers } = assigned.item;
-  const kind = getProblemKind(problem);
+  const { problem, version, numbers } = assigned.item;
+  const kind = getProblemVersion(problem, version);
   return numbers === undefined ? kind.generated(seedOfRound(assigned, round)) : kind.fromTexts(numbers);
 }
 

@@ -16,7 +16,7 @@ import { LESSONS } from '../content/lessons/index';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { validateLesson } from '../lessons/lesson';
-import { getProblemKind } from '../problems/kinds/index';
+import { getProblemKind, getProblemVersion } from '../problems/kinds/index';
 
 const FORMAT = 'ringside-assignment';
 const MAX_ITEMS = 100;
@@ -152,12 +152,7 @@ function checkContents(item: Item): void {
   try {
     if (item.kind === 'own-lesson') validateLesson(item.lesson);
     if (item.kind !== 'problem') return;
-    const kind = getProblemKind(item.problem);
-    if (item.version !== kind.version)
-      throw new LabError(
-        'bad-problem',
-        `It needs version ${item.version} of its generator, and this Ringside has version ${kind.version}.`,
-      );
+    const kind = getProblemVersion(item.problem, item.version);
     if (item.numbers !== undefined) kind.fromTexts(item.numbers);
   } catch (cause) {
     throw new LabError('bad-assignment', `Invalid assignment: item '${item.name}': ${thrownMessage(cause)}`, { cause });

@@ -1,5 +1,6 @@
 // Reads typed answers leniently, and writes them back in one notation.
 import { assertUnreachable } from '../../base/assert';
+import type { TokenRange } from '../../protocol/ring/chosen-tokens';
 
 /** An answer in canonical form: names, `A:2` for a clock entry, or `lamp→D` for a pair. Sorted unless order matters. */
 export type Values = readonly string[];
@@ -7,8 +8,16 @@ export type Values = readonly string[];
 export type AnswerFormat =
   | { readonly type: 'number' }
   | { readonly type: 'choice' | 'list' | 'set'; readonly names: readonly string[] }
-  /** `entries`, such as `B:16`, can be tapped instead of counting up. */
-  | { readonly type: 'clock'; readonly names: readonly string[]; readonly entries?: Values }
+  /** The first and the last hash of an arc on a ring with the tokens `range`. */
+  | { readonly type: 'range'; readonly range: TokenRange }
+  | {
+      readonly type: 'clock';
+      readonly names: readonly string[];
+      /** Includes nodes that the problem does not mention, for which an answer may still have an entry. */
+      readonly allNames?: readonly string[];
+      /** Entries, such as `B:16`, that can be tapped instead of counting up. */
+      readonly entries?: Values;
+    }
   | { readonly type: 'pairs'; readonly names: readonly string[]; readonly targets: readonly string[] };
 
 export type Reading = { readonly values: Values } | { readonly error: string };
@@ -26,6 +35,7 @@ export const counterIn = (clock: Values, name: string): number =>
 
 export function answerText({ type }: Pick<AnswerFormat, 'type'>, values: Values): string {
   if (type === 'clock') return `[${values.join(' ')}]`;
+  if (type === 'range') return values.join(' to ');
   return values.map((value) => value.replace('→', ' → ')).join(', ') || 'none';
 }
 
@@ -55,8 +65,12 @@ export function readAnswer(format: AnswerFormat, typed: string): Reading {
     }
     case 'pairs':
       return readPairs(format.names, format.targets, text);
-    case 'clock':
-      return readClock(format.names, text);
+    case 'range':
+      return readRange(format.range, text);
+    case 'clock': {
+      const reading = readClock(format.allNames ?? format.names, text);
+      return 'error' in reading ? readClock(format.names, text) : reading;
+    }
     default:
       return assertUnreachable(format);
   }
@@ -100,6 +114,21 @@ function readPairs(names: readonly string[], targets: readonly string[], text: s
     else return error;
   }
   return waiting.length > 0 ? error : { values: sorted(pairs) };
+}
+
+const RANGE = /^(?:from\s+)?([([\]]?)\s*(-?\d+)(?:\s*(?:to|\.\.+|[,;–—-])\s*|\s+)(-?\d+)\s*([)[\]]?)$/i;
+
+/** Reads `23 to 30`, or an interval such as `(22, 30]`. */
+function readRange([low, high]: TokenRange, text: string): Reading {
+  const [, opening, from, to, closing] = RANGE.exec(text.replaceAll('−', '-')) ?? [];
+  const isOnRing = [from, to].every((end) => Number(end) >= low && Number(end) <= high);
+  // `(23, 30)` could be a pair or an open interval.
+  if (!isOnRing || (opening === '(' && closing === ')'))
+    return { error: `Write the first and the last hash, as in “${low} to ${high}”.` };
+
+  const first = Number(from) + Number(opening === '(' || opening === ']');
+  const last = Number(to) - Number(closing === ')' || closing === '[');
+  return { values: [first > high ? low : first, last < low ? high : last].map(String) };
 }
 
 /** REQUIRES: the names have only letters, digits and underscores. */

@@ -5,17 +5,32 @@ import type { TokenRange } from '../../protocol/ring/chosen-tokens';
 import type { SettingsInput } from '../../protocol/settings';
 import type { ChapterName } from '../content/lessons/chapters';
 import type { AnswerFormat, Values } from './answers';
+import type { ProblemOptions } from './problem-options';
 
 export interface Problem {
+  /** The teacher's own text. */
+  readonly wording?: string;
   readonly question: string;
   /** The givens and conventions that make the answer unique. */
   readonly rules: readonly string[];
   readonly figure: Figure;
   /** In the order in which a student works them out. */
   readonly parts: readonly Part[];
+  /** Set if the parts ask for each write's clock and, from the second write on, for the versions stored after it. */
+  readonly writes?: readonly PosedWrite[];
   /** The cluster that demonstrates the answer, and the lesson steps that it plays. */
   readonly config: SettingsInput;
   readonly steps: readonly DemonstrationStep[];
+}
+
+export interface PosedWrite {
+  readonly name: string;
+  readonly via: string;
+  /** The versions that its client had read. */
+  readonly read: Values;
+  readonly context: Values;
+  readonly clock: Values;
+  readonly siblings: Values;
 }
 
 /** A step as a lesson file has it (docs/lessons.md). It is validated when the lesson opens. */
@@ -29,11 +44,17 @@ interface DemonstrationStep {
 }
 
 export interface Part {
+  /** The name of one of the kind's topics. */
+  readonly topic: string;
   readonly label: string;
   readonly format: AnswerFormat;
   readonly expected: Values;
+  /** Gives a set credit for each right member. A list always earns credit up to its first mistake. */
+  readonly hasPartialCredit?: true;
   /** Names the mistake in a wrong answer. */
   readonly explain: (given: Values) => string;
+  /** Returns this part as it follows from the student's answer to the first part, so that a mistake costs only once. */
+  readonly followFrom?: (first: Values) => Part;
 }
 
 export type Figure = RingFigure | TableFigure | TreeFigure | ReplicasFigure;
@@ -70,6 +91,7 @@ interface TableFigure {
 /** Two Merkle trees in heap order. A box shows its hashes once the answer to the first part names it. */
 export interface TreeFigure {
   readonly kind: 'tree';
+  readonly showsAllHashes: boolean;
   readonly boxes: readonly { readonly name: string; readonly hashes: readonly [string, string] }[];
 }
 
@@ -85,50 +107,88 @@ export interface FormField<Value> {
   readonly write: (value: Value) => string;
 }
 
+/** Parts that a teacher keeps or drops together. */
+interface Topic {
+  readonly name: string;
+  readonly title: string;
+  /** Asked only if the teacher chooses it. */
+  readonly isOptional?: true;
+}
+
+/** The teacher's choices, to which a kind fits its question, rules and demonstration. */
+export interface Choices {
+  readonly asks: (topic: string) => boolean;
+  readonly anyOrder: boolean;
+}
+
 interface About {
   readonly name: string;
   readonly title: string;
   readonly chapter: ChapterName;
-  /** Assignments record it. Any change to what a seed generates needs a new version. */
-  readonly version: number;
+  readonly topics: readonly Topic[];
+  readonly allowsAnyOrder?: true;
 }
 
-interface Definition<Numbers> extends About {
+interface Generator<Numbers> {
   readonly generate: (random: RandomStream) => Numbers;
-  /** Throws a LabError if the numbers are inconsistent. */
-  readonly pose: (numbers: Numbers) => Problem;
+  /** Throws a LabError if the numbers are inconsistent. Parts that are not asked are removed from the result. */
+  readonly pose: (numbers: Numbers, choices: Choices) => Problem;
+}
+
+interface Definition<Numbers> extends About, Generator<Numbers> {
+  /** The released versions before this one, from version 1. A change to a seed's numbers or marks needs a new one. */
+  readonly earlier?: readonly Generator<Numbers>[];
   readonly form?: { readonly [Name in keyof Numbers]: FormField<Numbers[Name]> };
   /** Well-known examples, by title. */
   readonly examples?: Readonly<Record<string, FormTexts>>;
 }
 
 export interface ProblemKind<Numbers = unknown> extends About {
+  readonly version: number;
+  readonly previous: ProblemKind<Numbers> | undefined;
+  /** Whether each seed has the same numbers as in version 1. */
+  readonly hasOriginalNumbers: boolean;
   /** Empty if the kind takes no numbers from a teacher. */
   readonly fields: readonly { readonly name: string; readonly label: string; readonly isList: boolean }[];
   readonly examples: Readonly<Record<string, FormTexts>>;
   numbersOf(seed: number): Numbers;
-  generated(seed: number): Problem;
+  /** Throws LabError `bad-problem` if the options do not fit the kind. */
+  generated(seed: number, options?: ProblemOptions): Problem;
   /** Returns a generated problem's numbers as they would be typed in the form. */
   textsOf(seed: number): FormTexts;
   /** Throws LabError `bad-problem` or `bad-config`. */
-  fromTexts(texts: FormTexts): Problem;
+  fromTexts(texts: FormTexts, options?: ProblemOptions): Problem;
 }
 
 export function defineKind<Numbers>(definition: Definition<Numbers>): ProblemKind<Numbers> {
-  const { generate, pose, form, examples = {}, ...about } = definition;
+  const { generate, pose, form, examples = {}, earlier = [], ...about } = definition;
   const fields = Object.entries(form ?? {}) as [keyof Numbers & string, FormField<unknown>][];
   const numbersOf = (seed: number): Numbers => generate(randomStream(seed, `problem ${about.name}`));
+  const previous = earlier.at(-1);
+
+  const poseWith = (numbers: Numbers, options: ProblemOptions = {}): Problem => {
+    const choices = choicesOf(about, options);
+    const problem = pose(numbers, choices);
+    const parts = problem.parts.filter(({ topic }) => choices.asks(topic));
+    check(parts.length > 0, 'Choose at least one part that applies to these numbers');
+
+    return { ...problem, parts, ...(options.wording ? { wording: options.wording } : {}) };
+  };
+
   return {
     ...about,
+    version: earlier.length + 1,
+    previous: previous && defineKind({ ...definition, ...previous, earlier: earlier.slice(0, -1) }),
+    hasOriginalNumbers: earlier.every((each) => each.generate === generate),
     examples,
     fields: fields.map(([name, { label, isList = false }]) => ({ name, label, isList })),
     numbersOf,
-    generated: (seed) => pose(numbersOf(seed)),
+    generated: (seed, options) => poseWith(numbersOf(seed), options),
     textsOf(seed) {
       const numbers = numbersOf(seed);
       return Object.fromEntries(fields.map(([name, { write }]) => [name, write(numbers[name])]));
     },
-    fromTexts(texts) {
+    fromTexts(texts, options) {
       check(fields.length > 0, `“${about.title}” has only generated numbers`);
       const values = fields.map(([name, { label, read }]) => {
         try {
@@ -137,9 +197,24 @@ export function defineKind<Numbers>(definition: Definition<Numbers>): ProblemKin
           throw new LabError('bad-problem', `${label}: ${thrownMessage(cause)}`, { cause });
         }
       });
-      return pose(Object.fromEntries(values) as Numbers);
+      return poseWith(Object.fromEntries(values) as Numbers, options);
     },
   };
+}
+
+export const askedTopics = ({ topics }: About, { parts }: ProblemOptions): readonly string[] =>
+  parts ?? topics.flatMap(({ name, isOptional }) => (isOptional ? [] : name));
+
+function choicesOf(about: About, options: ProblemOptions): Choices {
+  const { anyOrder = false } = options;
+  const asked = askedTopics(about, options);
+  const names = about.topics.map(({ name }) => name);
+  const unknown = asked.find((name) => !names.includes(name));
+
+  check(unknown === undefined, `“${about.title}” has no part '${unknown}'. Its parts are ${names.join(', ')}`);
+  check(!anyOrder || about.allowsAnyOrder === true, `“${about.title}” has no replicas to accept in any order`);
+
+  return { asks: (topic) => asked.includes(topic), anyOrder };
 }
 
 /** Throws LabError `bad-problem` unless the condition holds. */

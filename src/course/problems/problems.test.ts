@@ -5,7 +5,7 @@ import { validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
 import { demonstrationOf } from '../lessons/problem-demonstration';
 import { type AnswerFormat, readAnswer } from './answers';
-import { getProblemKind, PROBLEM_KINDS } from './kinds/index';
+import { getProblemKind, PROBLEM_KINDS, versionsOf } from './kinds/index';
 import { answerKey, markAnswers } from './marking';
 import type { FormTexts } from './problem';
 import { answersOfCluster } from './testing/cluster-answers';
@@ -53,7 +53,7 @@ describe('feedback', () => {
     ['preference-list', { ...RING, keys: 'lamp 22' }, ['C A B'], 'exactly A’s token', 0],
     ['moved-keys', { ...RING, change: 'E joins at 43', n: '1' }, ['none', 'lamp E'], '', 1],
     ['moved-keys', { ...RING, change: 'D leaves', n: '1' }, ['lamp C', 'lamp A'], 'stays there', 1 / 2],
-    ['quorum-sizes', { n: '5', quorum: 'W = 3' }, ['2', '3', '2'], 'does not exceed N', 1 / 3],
+    ['quorum-sizes', { n: '5', quorum: 'W = 3' }, ['2', '3', '2'], 'does not exceed N', 2 / 3],
     [
       'sloppy-quorum',
       { ...RING, w: '2', down: 'A' },
@@ -147,14 +147,16 @@ it('write-clocks keeps two branches of several writes apart until a client reads
 
 // Submissions are graded by generating their problems again. If this fails, give the changed kind a new version.
 it('a version fixes what each seed generates', () => {
-  const digests = PROBLEM_KINDS.map((kind) => {
+  const digests = PROBLEM_KINDS.flatMap(versionsOf).map((kind) => {
     const variants = [1, 2, 3, 2 ** 40].map((seed) => [kind.numbersOf(seed), answerKey(kind.generated(seed))]);
     return `${kind.name} ${kind.version} ${hexOf(sha256Of(utf8(JSON.stringify(variants)))).slice(0, 8)}`;
   });
   expect(digests).toMatchInlineSnapshot(`
     [
       "preference-list 1 1c4b157d",
+      "moved-keys 2 0fd5e510",
       "moved-keys 1 3d96c255",
+      "quorum-sizes 2 e37ff928",
       "quorum-sizes 1 e37ff928",
       "sloppy-quorum 1 35297849",
       "write-clocks 1 86aa52cb",

@@ -2,7 +2,7 @@
 import { type AnswerFormat, answerText, clockValues, counterIn, readAnswer, sorted } from './answers';
 
 export function tappableNames(format: AnswerFormat): readonly string[] {
-  if (format.type === 'number') return [];
+  if (format.type === 'number' || format.type === 'range') return [];
   if (format.type === 'clock') return format.entries ?? format.names.map((name) => `${name}+1`);
   return [...new Set([...format.names, ...(format.type === 'pairs' ? format.targets : [])])];
 }

@@ -61,7 +61,7 @@ describe('problems', () => {
   it('need version 2 of the assignment format, a known generator and valid numbers', () => {
     const reread = (item: Item) => parseAssignment(assignmentText(assignmentOf(item)));
     expect([reread(own).version, reread(LESSON).version]).toEqual([2, 1]);
-    expect(() => reread({ ...generated, version: 2 })).toThrow('needs version 2 of its generator');
+    expect(() => reread({ ...generated, version: 9 })).toThrow('needs version 9 of its generator');
     expect(() => reread({ ...own, numbers: { n: '2', quorum: 'W = 3' } })).toThrow('W must not exceed N');
   });
 });

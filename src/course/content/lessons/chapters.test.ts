@@ -103,6 +103,7 @@ function maximalMoves({ type, name, options }: Control): readonly Move[] {
 
 function maximalAnswer(format: AnswerFormat, largest: number): string {
   if (format.type === 'number') return String(largest);
+  if (format.type === 'range') return format.range.join(' to ');
   if (format.type === 'choice') return format.names.at(-1) ?? '';
   if (format.type === 'pairs') return `${format.names.join()} ${format.targets.at(-1)}`;
   return format.names.map((name) => (format.type === 'clock' ? `${name}:${largest}` : name)).join();

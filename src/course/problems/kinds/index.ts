@@ -23,10 +23,30 @@ export const PROBLEM_KINDS: readonly ProblemKind[] = [
   READ_PATH,
 ];
 
-/** Throws LabError `bad-problem`. */
+/** Returns the newest version. Throws LabError `bad-problem`. */
 export function getProblemKind(name: string): ProblemKind {
   const kind = PROBLEM_KINDS.find((each) => each.name === name);
   const names = PROBLEM_KINDS.map((each) => each.name);
   check(kind !== undefined, `There is no kind of problem '${name}'${didYouMean(name, names)}`);
+  return kind;
+}
+
+/** Newest first. */
+export const versionsOf = (kind: ProblemKind | undefined): readonly ProblemKind[] =>
+  kind === undefined ? [] : [kind, ...versionsOf(kind.previous)];
+
+/**
+ * Returns the version that an assignment, lesson or address names. One that names none keeps the numbers of version 1.
+ * Throws LabError `bad-problem`.
+ */
+export function getProblemVersion(name: string, version: number | undefined): ProblemKind {
+  const newest = getProblemKind(name);
+  const kind = versionsOf(newest).find((each) =>
+    version === undefined ? each.hasOriginalNumbers : each.version === version,
+  );
+  check(
+    kind !== undefined,
+    `It needs version ${version} of its generator, and this Ringside has only up to version ${newest.version}`,
+  );
   return kind;
 }

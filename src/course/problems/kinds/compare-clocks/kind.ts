@@ -4,7 +4,7 @@ import { type Clock, compareClocks, mergeClocks, type Order } from '../../../../
 import { answerText, clockValues, counterIn, readAnswer, sorted, type Values } from '../../answers';
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { checkNames, namesField } from '../../form-fields';
-import { check, defineKind, type FormField, type Problem } from '../../problem';
+import { type Choices, check, defineKind, type FormField, type Problem } from '../../problem';
 
 interface Numbers {
   readonly nodes: readonly string[];
@@ -22,6 +22,8 @@ const RELATIONS: Readonly<Record<Order, string>> = {
   equal: 'equal',
   concurrent: 'concurrent',
 };
+const MERGE_RULE = 'The merged clock is the context that a read of both versions returns. No new write happens.';
+
 const clockText = (clock: Values): string => answerText({ type: 'clock' }, clock);
 
 function generate(random: RandomStream): Numbers {
@@ -59,7 +61,7 @@ function readClock(nodes: readonly string[], name: string, text: string): Values
   return reading.values;
 }
 
-function pose(numbers: Numbers): Problem {
+function pose(numbers: Numbers, { asks }: Choices): Problem {
   const { nodes } = numbers;
   checkNames(nodes);
   check(nodes.length > 0 && nodes.length <= MAX_NODES, `Name 1 to ${MAX_NODES} nodes`);
@@ -92,10 +94,10 @@ function pose(numbers: Numbers): Problem {
   const shared = { before: 'X', after: 'Y', equal: 'X = Y' }[relation] ?? 'ancestor';
   const base = common.length === 0 ? undefined : shared;
   return {
-    question: 'Two versions of a key have the clocks X and Y. How are they related?',
+    question: `Two versions of a key have the clocks X and Y. ${asks('order') ? 'How are they related?' : 'What is their merge?'}`,
     rules: [
-      'A missing entry counts as 0. “Before” means that X is an ancestor of Y.',
-      'The merged clock is the context that a read of both versions returns. No new write happens.',
+      `A missing entry counts as 0.${asks('order') ? ' “Before” means that X is an ancestor of Y.' : ''}`,
+      ...(asks('merge') ? [MERGE_RULE] : []),
     ],
     figure: {
       kind: 'tables',
@@ -112,14 +114,16 @@ function pose(numbers: Numbers): Problem {
     },
     parts: [
       {
+        topic: 'order',
         label: 'Compared with Y, X is',
         format: { type: 'choice', names: Object.values(RELATIONS) },
         expected: [relation],
         explain: () => `Compare entry by entry, not by the sums. ${verdict}`,
       },
       {
+        topic: 'merge',
         label: 'The merged clock',
-        format: { type: 'clock', names: nodes },
+        format: { type: 'clock', names: nodes.filter((node) => counterIn(merged, node) > 0), allNames: nodes },
         expected: merged,
         explain(given) {
           const node = nodes.find((each) => counterIn(given, each) !== counterIn(merged, each)) ?? '';
@@ -164,7 +168,10 @@ export const COMPARE_CLOCKS = defineKind<Numbers>({
   name: 'compare-clocks',
   title: 'Comparing clocks',
   chapter: 'vector-clocks',
-  version: 1,
+  topics: [
+    { name: 'order', title: 'The order of the clocks' },
+    { name: 'merge', title: 'The merged clock' },
+  ],
   generate,
   pose,
   form: { nodes: namesField('Nodes'), x: clockField('Clock X'), y: clockField('Clock Y') },

@@ -5,7 +5,7 @@ import { isNewer, isOverdue } from '../../../../protocol/membership/membership-r
 import { answerText, clockValues, counterIn, sorted } from '../../answers';
 import { NO_REPAIR, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';
-import { defineKind, type Problem } from '../../problem';
+import { type Choices, defineKind, type Problem } from '../../problem';
 
 /** What A and B know about a peer. Times are in seconds, and the peer's heartbeat at time t is t − `offset`. */
 interface Peer {
@@ -42,7 +42,12 @@ function generate(random: RandomStream): Numbers {
   return { peers: [sender, ...others], checkedAt: pick(random, times.slice(-2)) };
 }
 
-function pose({ peers, checkedAt }: Numbers): Problem {
+function questionOf(asks: Choices['asks']): string {
+  if (!asks('heartbeats') && !asks('times')) return 'Whom does A suspect later?';
+  return `What is in A’s table${asks('suspects') ? ', and whom does A suspect later' : ''}?`;
+}
+
+function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
   const rows = peers.map(({ name, offset, heardByA, heardByB }) => {
     const [own, sent] = [heardByA - offset, heardByB - offset];
     const rises = isNewer({ incarnation: 1, heartbeat: sent }, { incarnation: 1, heartbeat: own });
@@ -63,7 +68,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
     highlight: ['by:A'],
   };
   return {
-    question: `At ${NOW} s, A receives gossip from B. What is in A’s table, and whom does A suspect later?`,
+    question: `At ${NOW} s, A receives gossip from B. ${questionOf(asks)}`,
     rules: [
       'A row’s time is when A last saw its heartbeat increase, on A’s own clock.',
       `A suspects a node whose heartbeat has not increased for ${TIMEOUT} s. No other message arrives, and no node restarts.`,
@@ -81,6 +86,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
     },
     parts: [
       {
+        topic: 'heartbeats',
         label: 'A’s heartbeats after the message',
         format: {
           type: 'clock',
@@ -96,6 +102,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
           ),
       },
       {
+        topic: 'times',
         label: 'Rows whose time changes',
         format: { type: 'set', names },
         expected: risen,
@@ -107,6 +114,7 @@ function pose({ peers, checkedAt }: Numbers): Problem {
           ),
       },
       {
+        topic: 'suspects',
         label: `Nodes that A suspects at ${checkedAt} s`,
         format: { type: 'set', names },
         expected: suspected,
@@ -174,7 +182,11 @@ export const GOSSIP_MERGE = defineKind({
   name: 'gossip-merge',
   title: 'Merging gossip',
   chapter: 'failure-detection',
-  version: 1,
+  topics: [
+    { name: 'heartbeats', title: 'The heartbeats after the message' },
+    { name: 'times', title: 'The rows whose time changes' },
+    { name: 'suspects', title: 'The suspected nodes' },
+  ],
   generate,
   pose,
 });

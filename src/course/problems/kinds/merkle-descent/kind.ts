@@ -6,7 +6,7 @@ import { valueFrom } from '../../../../protocol/value';
 import { createVersion, EMPTY_SET, type VersionSet } from '../../../../protocol/versions/version-set';
 import { KEY_NAMES, NO_REPAIR, SMALL_RANGE, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';
-import { defineKind, type Problem } from '../../problem';
+import { type Choices, defineKind, type Problem } from '../../problem';
 
 interface Numbers {
   /** One key for each bucket. A has also written `update`, which B missed. */
@@ -41,7 +41,7 @@ function compareTrees(mine: MerkleTree, theirs: MerkleTree) {
   return { compared, exchanged: next.map((bucket) => String(BUCKETS + bucket)) };
 }
 
-function pose({ buckets }: Numbers): Problem {
+function pose({ buckets }: Numbers, { asks }: Choices): Problem {
   const trees = [new MerkleTree(BUCKETS), new MerkleTree(BUCKETS)] as const;
   for (const [i, { key, value, update }] of buckets.entries()) {
     const old = written(EMPTY_SET, value);
@@ -59,17 +59,19 @@ function pose({ buckets }: Numbers): Problem {
   const { compared, exchanged } = compareTrees(...trees);
   const put = (key: string, value: number, w: number) => ({ put: [key, value], client: 'shop', via: 'A', w });
   return {
-    question: 'A and B run anti-entropy. Which hashes do they compare?',
+    question: `A and B run anti-entropy. Which ${asks('compared') ? 'hashes do they compare' : 'buckets do they exchange'}?`,
     rules: [
       'Each box holds A’s and B’s hash of one part of the keys. Box 1 is the root, and the bottom row holds the buckets.',
       'The replicas start at the root and compare no more than they must. When they descend, they compare both children.',
     ],
     figure: {
       kind: 'tree',
+      showsAllHashes: !asks('compared'),
       boxes: all.map((box) => ({ name: String(box), hashes: [shortHash(trees[0], box), shortHash(trees[1], box)] })),
     },
     parts: [
       {
+        topic: 'compared',
         label: 'Boxes that are compared',
         format: { type: 'set', names },
         expected: compared,
@@ -82,6 +84,7 @@ function pose({ buckets }: Numbers): Problem {
         },
       },
       {
+        topic: 'exchanged',
         label: 'Buckets whose keys are exchanged',
         format: { type: 'set', names: names.slice(BUCKETS - 1) },
         expected: exchanged,
@@ -130,7 +133,10 @@ export const MERKLE_DESCENT = defineKind({
   name: 'merkle-descent',
   title: 'Descending a Merkle tree',
   chapter: 'merkle-trees',
-  version: 1,
+  topics: [
+    { name: 'compared', title: 'The boxes that are compared' },
+    { name: 'exchanged', title: 'The buckets that are exchanged' },
+  ],
   generate,
   pose,
 });

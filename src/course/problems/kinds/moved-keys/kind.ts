@@ -1,79 +1,68 @@
 // Which keys move when a node joins or leaves: with hash mod n, on a ring, and with replicas (rule 5).
 import { nodeId } from '../../../../base/ids';
-import { pick, type RandomStream } from '../../../../base/random';
 import type { RingChange } from '../../../../protocol/ring/configuration';
 import { createRing } from '../../../../protocol/ring/ring';
 import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
 import { answerText, pair, sorted } from '../../answers';
-import {
-  CLOCKWISE_RULE,
-  KEY_NAMES,
-  type RingNumbers,
-  ringConfig,
-  ringFigure,
-  SMALL_RANGE,
-  spacedTokens,
-  takeNodes,
-} from '../../clusters';
+import { CLOCKWISE_RULE, ringConfig, ringFigure } from '../../clusters';
 import { checkNames, KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingNode, wordsOf } from '../../form-fields';
-import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
+import { type Choices, check, defineKind, type FormField, type Part, type Problem } from '../../problem';
+import { movedRanges } from './moved-ranges';
+import { allNodes, generate, generateVersion1, isJoin, type Numbers, nodesAfter } from './numbers';
 
-interface Numbers extends RingNumbers {
-  /** A node that joins at these tokens, or that leaves if there are none. */
-  readonly change: RingNode;
-}
-
-function generate(random: RandomStream): Numbers {
-  const free = spacedTokens(random, 9);
-  const all = takeNodes(free, 5, 1);
-  const keys = random.sample(KEY_NAMES, 4).map((name, i) => ({ name, token: free[i] ?? 0 }));
-  const nodes = all.slice(0, 4);
-  const change = random.chance(0.5) ? { id: pick(random, nodes).id, tokens: [] } : (all[4] as RingNode);
-  const numbers = { range: SMALL_RANGE, nodes, keys: keys.toSorted((a, b) => a.token - b.token), n: 2, change };
-  const distanceTo = (token: number, from: number): number => (token - from + 64) % 64;
-  const ring = change.tokens.length > 0 ? all : nodes;
-  const ownerOf = (hash: number) =>
-    ring.toSorted((a, b) => distanceTo(a.tokens[0] ?? 0, hash) - distanceTo(b.tokens[0] ?? 0, hash))[0]?.id;
-  return keys.some(({ token }) => ownerOf(token) === change.id) ? numbers : generate(random); // some key must move
-}
-
-function pose(numbers: Numbers): Problem {
+function pose(numbers: Numbers, { asks }: Choices): Problem {
   const { range, nodes, keys, n, change } = numbers;
-  const isJoin = change.tokens.length > 0;
-  const all = isJoin ? [...nodes, change] : nodes;
+  const all = allNodes(numbers);
   const names = all.map(({ id }) => id);
   checkNames([...names, ...keys.map(({ name }) => name)]);
   check(names.includes(change.id), `${change.id} cannot leave, because it is not one of the nodes`);
-  check(isJoin || nodes.length > n, `N = ${n} needs at least ${n} nodes after ${change.id} has left`);
+  check(isJoin(numbers) || nodes.length > n, `N = ${n} needs at least ${n} nodes after ${change.id} has left`);
   settingsFrom(ringConfig({ ...numbers, nodes: all }));
+
   const single = ringConfig({ ...numbers, n: 1 });
   const modulo = { ...single, placement: 'modulo', nodes: nodes.map(({ id }) => ({ id })) } as const;
+  const onRing = stageOf(numbers, 'ring', n === 1 ? 'On the ring' : 'On the ring, N = 1', single);
   const stages = [
-    ...(range[0] < 0 ? [] : [stageOf(numbers, 'With hash mod n', modulo)]),
-    stageOf(numbers, n === 1 ? 'On the ring' : 'On the ring, N = 1', single),
-    ...(n === 1 ? [] : [stageOf(numbers, `On the ring, N = ${n}`, ringConfig(numbers))]),
-  ];
-  const numbered = (list: readonly string[]): string => list.map((id, i) => `${id}\u00a0=\u00a0${i}`).join(', ');
-  const after = isJoin ? names : names.filter((id) => id !== change.id);
+    ...(range[0] < 0 ? [] : [stageOf(numbers, 'modulo', 'With hash mod n', modulo)]),
+    onRing,
+    ...(n === 1 ? [] : [stageOf(numbers, 'replicas', `On the ring, N = ${n}`, ringConfig(numbers))]),
+  ].filter(({ part }) => asks(part.topic));
+
+  const ranges = asks('range') ? movedRanges(numbers) : [];
+  const rangeStep = { ...onRing.step, say: ranges.map(({ text }) => text).join(' ') };
+  const parts = [...stages.map(({ part }) => part), ...ranges.flatMap((moved) => moved.parts)];
+  const verb = isJoin(numbers) ? 'joins' : 'leaves';
+  const place = isJoin(numbers) ? ` at ${change.tokens.join(' and ')}` : '';
+
   return {
-    question: `${change.id} ${isJoin ? `joins at ${change.tokens.join(' and ')}` : 'leaves'}. Which keys move, and where?`,
-    rules: [
-      'List each key with the node that stores it afterwards but did not before.',
-      ...(range[0] < 0
-        ? []
-        : [
-            `Hash mod n ignores the ring: n is the number of nodes, numbered ${numbered(nodes.map(({ id }) => id))} before, and ${numbered(after)} after.`,
-          ]),
-      n === 1 ? CLOCKWISE_RULE : `${CLOCKWISE_RULE} Its N replicas are on N different nodes from there.`,
-    ],
-    figure: { ...ringFigure({ ...numbers, nodes: all }), states: new Map([[change.id, isJoin ? 'joins' : 'leaves']]) },
-    parts: stages.map(({ part }) => part),
+    question: `${change.id} ${verb}${place}. ${stages.length > 0 ? 'Which keys move, and where?' : 'Which range moves?'}`,
+    rules: rulesOf(numbers, parts),
+    figure: { ...ringFigure({ ...numbers, nodes: all }), states: new Map([[change.id, verb]]) },
+    parts,
     config: {},
-    steps: stages.map(({ step }) => step),
+    steps: [...stages.map(({ step }) => step), ...(asks('range') ? [rangeStep] : [])],
   };
 }
 
-function stageOf({ nodes, keys, change }: Numbers, label: string, config: SettingsInput) {
+function rulesOf(numbers: Numbers, parts: readonly Part[]): string[] {
+  const has = (...topics: string[]): boolean => parts.some(({ topic }) => topics.includes(topic));
+  const numbered = (nodes: readonly RingNode[]): string =>
+    nodes.map(({ id }, i) => `${id}\u00a0=\u00a0${i}`).join(', ');
+  const rules: string[] = [];
+
+  if (has('modulo', 'ring', 'replicas'))
+    rules.push('List each key with the node that stores it afterwards but did not before.');
+  if (has('modulo'))
+    rules.push(
+      `Hash mod n ignores the ring: n is the number of nodes, numbered ${numbered(numbers.nodes)} before, and ${numbered(nodesAfter(numbers))} after.`,
+    );
+  if (has('replicas')) rules.push(`${CLOCKWISE_RULE} Its N replicas are on N different nodes from there.`);
+  else if (has('ring', 'range')) rules.push(CLOCKWISE_RULE);
+
+  return rules;
+}
+
+function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string, config: SettingsInput) {
   const settings = settingsFrom(config);
   const isModulo = settings.placement === 'modulo';
   const joining = change.tokens.length === 0 ? undefined : isModulo ? { id: change.id } : change;
@@ -88,6 +77,7 @@ function stageOf({ nodes, keys, change }: Numbers, label: string, config: Settin
     return { name, token, had, has, pairs: has.filter((node) => !had.includes(node)).map((node) => pair(name, node)) };
   });
   const part: Part = {
+    topic,
     label,
     format: {
       type: 'pairs',
@@ -138,7 +128,13 @@ export const MOVED_KEYS = defineKind<Numbers>({
   name: 'moved-keys',
   title: 'Keys that move',
   chapter: 'consistent-hashing',
-  version: 1,
+  topics: [
+    { name: 'modulo', title: 'The keys that move with hash mod n' },
+    { name: 'ring', title: 'The keys that move on the ring' },
+    { name: 'replicas', title: 'The keys that move with N replicas' },
+    { name: 'range', title: 'The range that moves, and from or to whom', isOptional: true },
+  ],
+  earlier: [{ generate: generateVersion1, pose }],
   generate,
   pose,
   form: { range: RANGE_FIELD, nodes: NODES_FIELD, keys: KEYS_FIELD, change: CHANGE_FIELD, n: N_FIELD },

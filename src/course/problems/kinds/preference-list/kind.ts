@@ -2,7 +2,7 @@
 import { pick, type RandomStream } from '../../../../base/random';
 import { createRing } from '../../../../protocol/ring/ring';
 import { settingsFrom } from '../../../../protocol/settings';
-import type { Values } from '../../answers';
+import { sorted, type Values } from '../../answers';
 import {
   CLOCKWISE_RULE,
   clockwiseFrom,
@@ -16,7 +16,7 @@ import {
 } from '../../clusters';
 import { KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingKey } from '../../form-fields';
 import { commonPrefix } from '../../marking';
-import { defineKind, type Problem, type RingFigure } from '../../problem';
+import { type Choices, defineKind, type Problem, type RingFigure } from '../../problem';
 
 function generate(random: RandomStream): RingNumbers {
   const free = spacedTokens(random, 11);
@@ -27,24 +27,28 @@ function generate(random: RandomStream): RingNumbers {
   return { range: SMALL_RANGE, nodes, keys: [randomKey(random, token)], n: pick(random, [2, 3, 3, 3]) };
 }
 
-function pose(numbers: RingNumbers): Problem {
+function pose(numbers: RingNumbers, { anyOrder }: Choices): Problem {
   const { nodes, keys, n } = numbers;
   const config = ringConfig(numbers);
   const ring = createRing(settingsFrom(config));
   const figure = ringFigure(numbers);
   const lists = keys.map((key) => ({ key, expected: ring.preference(ring.tokenOf(key.name), n) }));
   const [only] = lists.length === 1 ? lists : [];
+  const order = anyOrder ? 'in any order' : 'in order';
+
   return {
     question: only
-      ? `N = ${n}, and “${only.key.name}” hashes to ${only.key.token}. Which nodes store it, in order?`
-      : `N = ${n}. Which nodes store each key, in order?`,
+      ? `N = ${n}, and “${only.key.name}” hashes to ${only.key.token}. Which nodes store it, ${order}?`
+      : `N = ${n}. Which nodes store each key, ${order}?`,
     rules: [CLOCKWISE_RULE, 'The other replicas follow clockwise. A node stores at most one replica of a key.'],
     figure: { ...figure, ...(only && { walk: walkOf(figure, only.key, only.expected) }) },
     parts: lists.map(({ key, expected }) => ({
-      label: `Preference list of “${key.name}”`,
-      format: { type: 'list', names: nodes.map(({ id }) => id) },
-      expected,
-      explain: (given) => explain(figure, key, expected, given),
+      topic: 'replicas',
+      label: `${anyOrder ? 'Replicas' : 'Preference list'} of “${key.name}”`,
+      format: { type: anyOrder ? 'set' : 'list', names: nodes.map(({ id }) => id) },
+      hasPartialCredit: true,
+      expected: anyOrder ? sorted(expected) : expected,
+      explain: (given) => explain(figure, key, expected, anyOrder ? inOrderOf(expected, given) : given),
     })),
     config,
     steps: lists.map(({ key, expected }) => ({
@@ -61,6 +65,13 @@ function walkOf(figure: RingFigure, key: RingKey, expected: Values): NonNullable
   return order
     .slice(0, firstTokenOf(expected.at(-1)) + 1)
     .map(({ node, token }, i) => ({ token, rank: firstTokenOf(node) === i ? expected.indexOf(node) + 1 : undefined }));
+}
+
+/** Puts each right node in its place in the preference list, and the wrong ones in the gaps. */
+function inOrderOf(expected: Values, given: Values): Values {
+  const wrong = given.filter((node) => !expected.includes(node));
+  const placed = expected.flatMap((node) => (given.includes(node) ? node : (wrong.shift() ?? [])));
+  return [...placed, ...wrong];
 }
 
 function explain(figure: RingFigure, key: RingKey, expected: Values, given: Values): string {
@@ -86,7 +97,8 @@ export const PREFERENCE_LIST = defineKind<RingNumbers>({
   name: 'preference-list',
   title: 'Preference lists',
   chapter: 'replication',
-  version: 1,
+  topics: [{ name: 'replicas', title: 'The replicas of each key' }],
+  allowsAnyOrder: true,
   generate,
   pose,
   form: { range: RANGE_FIELD, nodes: NODES_FIELD, keys: KEYS_FIELD, n: N_FIELD },

@@ -5,7 +5,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { countReachable, planTargets } from '../../../../protocol/ring/preference';
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { N_FIELD } from '../../form-fields';
-import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
+import { type Choices, check, defineKind, type FormField, type Part, type Problem } from '../../problem';
 
 interface Quorum {
   readonly name: 'R' | 'W';
@@ -22,7 +22,7 @@ function generate(random: RandomStream): Numbers {
   return { n, quorum: { name: pick(random, ['R', 'W']), size: random.integer(1, n) } };
 }
 
-function pose({ n, quorum }: Numbers): Problem {
+function pose({ n, quorum }: Numbers, { asks }: Choices): Problem {
   check(quorum.size <= n, `${quorum.name} must not exceed N = ${n}`);
   const nodes = letters(n).map(nodeId);
   const reached = (down: readonly NodeId[]): number =>
@@ -33,21 +33,38 @@ function pose({ n, quorum }: Numbers): Problem {
   const asked = quorum.name === 'R' ? 'W' : 'R';
   const [r, w] = asked === 'R' ? [least, quorum.size] : [quorum.size, least];
   const failures = (what: string, name: string, size: number): Part => ({
+    topic: what,
     label: `The most replicas that can be down while ${what} still succeed`,
     format: { type: 'number' },
     expected: [String(tolerated(size))],
     explain: ([given]) =>
       `${Number(given) === size ? `${name} counts the replicas that must be up, not those that may fail. ` : ''}${name} = ${size} of the ${n} replicas must respond, so N − ${name} = ${tolerated(size)} may be down.`,
+    followFrom([first]) {
+      const own = Number(first);
+      const isUsable = name === asked && asks('least') && own >= 1 && own <= n;
+      return failures(what, name, isUsable ? own : size);
+    },
   });
+
+  const asksFailures = asks('reads') || asks('writes');
+  const question = asks('least')
+    ? `How large must ${asked} be${asksFailures ? ', and how many replicas may fail' : ''}?`
+    : `${asked} = ${least}. How many replicas may fail?`;
+  const conventions = [
+    ...(asks(asked === 'R' ? 'reads' : 'writes') ? [`Use your least ${asked} to count the failures.`] : []),
+    ...(asked === 'W' ? ['Two write quorums need not overlap.'] : []),
+  ];
+
   return {
-    question: `N = ${n} and ${quorum.name} = ${quorum.size}. How large must ${asked} be, and how many replicas may fail?`,
+    question: `N = ${n} and ${quorum.name} = ${quorum.size}. ${question}`,
     rules: [
       'Quorums are strict: only the N replicas count. A read needs R responses, and a write needs W.',
-      `Use your least ${asked} for the other two answers.${asked === 'W' ? ' Two write quorums need not overlap.' : ''}`,
+      ...(asks('least') && conventions.length > 0 ? [conventions.join(' ')] : []),
     ],
     figure: { kind: 'replicas', count: n, r, w },
     parts: [
       {
+        topic: 'least',
         label: `The least ${asked} with which every read quorum overlaps every write quorum`,
         format: { type: 'number' },
         expected: [String(least)],
@@ -69,6 +86,16 @@ function pose({ n, quorum }: Numbers): Problem {
       suspectAfterMs: 60_000,
     },
     steps: stepsOf(nodes, r, w),
+  };
+}
+
+/** Version 1 marks every part against the right quorum. */
+function poseVersion1(numbers: Numbers, choices: Choices): Problem {
+  const problem = pose(numbers, choices);
+  return {
+    ...problem,
+    rules: problem.rules.map((rule) => rule.replace('your least', 'the least')),
+    parts: problem.parts.map(({ followFrom: _, ...part }) => part),
   };
 }
 
@@ -123,7 +150,12 @@ export const QUORUM_SIZES = defineKind<Numbers>({
   name: 'quorum-sizes',
   title: 'Quorum sizes',
   chapter: 'quorum-overlap',
-  version: 1,
+  topics: [
+    { name: 'least', title: 'The least quorum that overlaps' },
+    { name: 'reads', title: 'The failures that reads tolerate' },
+    { name: 'writes', title: 'The failures that writes tolerate' },
+  ],
+  earlier: [{ generate, pose: poseVersion1 }],
   generate,
   pose,
   form: { n: N_FIELD, quorum: QUORUM_FIELD },

@@ -12,7 +12,7 @@ import type { TableProbe } from '../../../../storage/storage-event';
 import { sorted, type Values } from '../../answers';
 import { NO_REPAIR, upTo } from '../../clusters';
 import { firstDifference } from '../../marking';
-import { defineKind, type Problem } from '../../problem';
+import { type Choices, defineKind, type Problem } from '../../problem';
 
 /** `value` is undefined for a tombstone. */
 interface Entry {
@@ -96,7 +96,12 @@ function serveGet({ key, layers }: Numbers) {
   return { skipped: sorted(named('no')), read: named('maybe'), result: value ? textOf(value).trim() : NOT_FOUND };
 }
 
-function pose({ key, layers }: Numbers): Problem {
+function questionOf(asks: Choices['asks']): string {
+  if (!asks('read') && !asks('skipped')) return 'What does it return?';
+  return `Which SSTables does it ${asks('read') ? 'read' : 'skip'}${asks('result') ? ', and what does it return' : ''}?`;
+}
+
+function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
   const places = layers
     .map((entries, layer) => ({
       name: layer === TABLES ? 'the memtable' : `T${TABLE_NUMBERS[layer]}`,
@@ -134,7 +139,7 @@ function pose({ key, layers }: Numbers): Problem {
       ? { delete: entry.key, client: 'shop' }
       : { put: [entry.key, `${entry.value} `.padEnd(VALUE_CHARACTERS, '.')], client: 'shop' };
   return {
-    question: `A node serves a get of ${key}. Which SSTables does it read, and what does it return?`,
+    question: `A node serves a get of ${key}. ${questionOf(asks)}`,
     rules: [
       'The SSTable T4 was flushed first, and T8 last. Nothing is cached, and no SSTables are merged.',
       'The node checks an SSTable’s Bloom filter only when the search reaches that table.',
@@ -157,18 +162,21 @@ function pose({ key, layers }: Numbers): Problem {
     },
     parts: [
       {
+        topic: 'skipped',
         label: 'SSTables that it reaches, but skips because of their filter',
         format: { type: 'set', names: sorted(names) },
         expected: skipped,
         explain: explainTables(skipped),
       },
       {
+        topic: 'read',
         label: 'SSTables that it reads, in order',
         format: { type: 'list', names: sorted(names) },
         expected: read,
         explain: explainTables(read),
       },
       {
+        topic: 'result',
         label: 'Result',
         format: {
           type: 'choice',
@@ -205,7 +213,11 @@ export const READ_PATH = defineKind({
   name: 'read-path',
   title: 'The read path',
   chapter: 'write-path',
-  version: 1,
+  topics: [
+    { name: 'skipped', title: 'The SSTables that are skipped' },
+    { name: 'read', title: 'The SSTables that are read' },
+    { name: 'result', title: 'The result' },
+  ],
   generate,
   pose,
 });

@@ -17,7 +17,7 @@ import {
   takeNodes,
 } from '../../clusters';
 import { KEYS_FIELD, N_FIELD, NODES_FIELD, namesField, numberField, RANGE_FIELD } from '../../form-fields';
-import { check, defineKind, type Part, type Problem } from '../../problem';
+import { type Choices, check, defineKind, type Part, type Problem } from '../../problem';
 
 interface Numbers extends RingNumbers {
   readonly w: number;
@@ -28,6 +28,9 @@ interface Numbers extends RingNumbers {
 
 /** Long enough for every node to suspect every unreachable one. */
 const DETECTION_MS = 8000;
+
+const FALLBACK_RULE =
+  'In a sloppy quorum, the next reachable nodes replace all unreachable home replicas, one each, both in clockwise order from the key.';
 
 function generate(random: RandomStream): Numbers {
   const free = spacedTokens(random, 7);
@@ -43,7 +46,7 @@ function generate(random: RandomStream): Numbers {
   return { ...ring, w: pick(random, [2, 2, 3]), down, cut: absent.filter((node) => !down.includes(node)) };
 }
 
-function pose(numbers: Numbers): Problem {
+function pose(numbers: Numbers, { asks }: Choices): Problem {
   const { nodes, keys, n, w, down, cut } = numbers;
   const [key, second] = keys;
   check(key !== undefined && second === undefined, 'This problem takes one key');
@@ -64,8 +67,9 @@ function pose(numbers: Numbers): Problem {
   const counted = (plan: RequestPlan): string =>
     `${joinWithAnd(plan.targets.map(({ node }) => node)) || 'no node'} can acknowledge, and W = ${w}, so the write ${outcomeOf(plan)}.`;
   const home = `The home replicas are ${joinWithAnd(strict.preference)}.`;
-  const outcomePart = (label: string, plan: RequestPlan, rule: string): Part => ({
-    label,
+  const outcomePart = (topic: string, plan: RequestPlan, rule: string): Part => ({
+    topic,
+    label: `With a ${topic} quorum, the write`,
     format: { type: 'choice', names: ['succeeds', 'fails'] },
     expected: [outcomeOf(plan)],
     explain: () => `${home} ${rule}: ${counted(plan)}`,
@@ -96,21 +100,24 @@ function pose(numbers: Numbers): Problem {
     say,
     show: { stage: 'ring', key: key.name, hide: ['gossip', 'sides'], highlight: ['hint'] },
   });
+  const asksSloppy = asks('sloppy') || asks('hints');
+
   return {
     question: `N = ${n} and W = ${w}. A client writes “${key.name}”, which hashes to ${key.token}. What happens?`,
     rules: [
       `${CLOCKWISE_RULE} The first N different nodes are its home replicas.`,
       'Nodes that are down or cut off are unreachable, and the coordinator knows it. If fewer than W can acknowledge, it stores nothing.',
-      'In a sloppy quorum, the next reachable nodes replace all unreachable home replicas, one each, both in clockwise order from the key.',
+      ...(asksSloppy ? [FALLBACK_RULE] : []),
     ],
     figure: {
       ...ringFigure(numbers),
       states: new Map(absent.map((node) => [node, down.includes(node) ? 'down' : 'cut off'])),
     },
     parts: [
-      outcomePart('With a strict quorum, the write', strict, 'Only they count in a strict quorum'),
-      outcomePart('With a sloppy quorum, the write', sloppy, 'Reachable fallbacks count too'),
+      outcomePart('strict', strict, 'Only they count in a strict quorum'),
+      outcomePart('sloppy', sloppy, 'Reachable fallbacks count too'),
       {
+        topic: 'hints',
         label: 'Hints after the sloppy write: holder → home replica',
         format: { type: 'pairs', names, targets: names },
         expected: sorted(hints.map(({ node, standsInFor = '' }) => pair(node, standsInFor))),
@@ -119,8 +126,10 @@ function pose(numbers: Numbers): Problem {
     ],
     config,
     steps: [
-      stepFor(false, `With a strict quorum, ${counted(strict)}`),
-      stepFor(true, `With a sloppy quorum, ${counted(sloppy)} ${hintsText || 'No node holds a hint'}.`),
+      ...(asks('strict') ? [stepFor(false, `With a strict quorum, ${counted(strict)}`)] : []),
+      ...(asksSloppy
+        ? [stepFor(true, `With a sloppy quorum, ${counted(sloppy)} ${hintsText || 'No node holds a hint'}.`)]
+        : []),
     ],
   };
 }
@@ -129,7 +138,11 @@ export const SLOPPY_QUORUM = defineKind<Numbers>({
   name: 'sloppy-quorum',
   title: 'Sloppy quorums and hints',
   chapter: 'hinted-handoff',
-  version: 1,
+  topics: [
+    { name: 'strict', title: 'The write with a strict quorum' },
+    { name: 'sloppy', title: 'The write with a sloppy quorum' },
+    { name: 'hints', title: 'The hints' },
+  ],
   generate,
   pose,
   form: {

@@ -8,7 +8,7 @@ import { answerText, clockValues, counterIn, sorted, type Values } from '../../a
 import { letters, NO_REPAIR, upTo } from '../../clusters';
 import { checkNames } from '../../form-fields';
 import { firstDifference } from '../../marking';
-import { check, defineKind, type FormField, type Part, type Problem } from '../../problem';
+import { type Choices, check, defineKind, type FormField, type Part, type Problem } from '../../problem';
 
 interface Write {
   readonly value: string;
@@ -102,14 +102,18 @@ function explainSiblings({ name, read, before, siblings }: Outcome, all: Values,
   return `${wrong} was not stored when ${name} was written, so it cannot be a sibling now.`;
 }
 
-function pose({ writes }: Numbers): Problem {
+function pose({ writes }: Numbers, { asks }: Choices): Problem {
   const nodes = sorted(writes.map(({ via }) => via));
   checkNames(nodes);
   const outcomes = replay(writes);
   const all = outcomes.map(({ name }) => name);
   const hasValues = writes.some(({ value }, i) => value !== versionName(i));
+  const question = asks('clocks')
+    ? `What is each version’s clock${asks('siblings') ? ', and which versions survive' : ''}?`
+    : 'Which versions survive?';
+
   return {
-    question: `Clients write one key ${writes.length} times. What is each version’s clock, and which versions survive?`,
+    question: `Clients write one key ${writes.length} times. ${question}`,
     rules: [
       writes.some(({ basedOn }) => basedOn !== undefined)
         ? 'A client’s context is the merge of the clocks that it read. “Stored” means what is left once the replicas have exchanged all writes so far.'
@@ -138,12 +142,14 @@ function pose({ writes }: Numbers): Problem {
     },
     parts: outcomes.flatMap((outcome, i): Part[] => {
       const clock: Part = {
+        topic: 'clocks',
         label: `Clock of ${outcome.name}`,
         format: { type: 'clock', names: nodes },
         expected: outcome.clock,
         explain: (given) => explainClock(outcome, nodes, given),
       };
       const siblings: Part = {
+        topic: 'siblings',
         label: `Versions stored after ${outcome.name}`,
         format: { type: 'set', names: all.slice(0, i + 1) },
         expected: outcome.siblings,
@@ -151,6 +157,7 @@ function pose({ writes }: Numbers): Problem {
       };
       return i === 0 ? [clock] : [clock, siblings];
     }),
+    ...(asks('clocks') && asks('siblings') && { writes: outcomes }),
     config: { ...NO_REPAIR, nodes: nodes.map((id) => ({ id })), n: nodes.length, r: 1, w: nodes.length },
     steps: outcomes.map(({ name, via, context, counters, clock, siblings }, i) => {
       const { value, readAfter = 0, basedOn } = writes[i] ?? {};
@@ -202,7 +209,10 @@ export const WRITE_CLOCKS = defineKind<Numbers>({
   name: 'write-clocks',
   title: 'Clocks of successive writes',
   chapter: 'vector-clocks',
-  version: 1,
+  topics: [
+    { name: 'clocks', title: 'The clock of each write' },
+    { name: 'siblings', title: 'The versions stored after each write' },
+  ],
   generate,
   pose,
   form: { writes: WRITES_FIELD },

@@ -26,6 +26,7 @@ interface AnswerFieldProps {
 function placeholderOf(format: AnswerFormat): string {
   if (format.type === 'clock') return format.names.map((name) => `${name}:?`).join(' ');
   if (format.type === 'pairs') return '? → ?, ? → ?';
+  if (format.type === 'range') return '? to ?';
   return format.type === 'number' ? '' : 'Tap or type';
 }
 

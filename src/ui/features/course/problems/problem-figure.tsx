@@ -73,7 +73,12 @@ function centreOf(box: number, levels: number) {
   return { x: `${(100 * (box - 2 ** level + 0.5)) / 2 ** level}%`, y: `${(100 * (level + 0.5)) / levels}%` };
 }
 
-function Tree({ figure: { boxes }, isSolved, opened, onTap }: ProblemFigureProps & { readonly figure: TreeFigure }) {
+function Tree({
+  figure: { boxes, showsAllHashes },
+  isSolved,
+  opened,
+  onTap,
+}: ProblemFigureProps & { readonly figure: TreeFigure }) {
   const levels = Math.log2(boxes.length + 1);
   return (
     <div className="w-full max-w-3xl">
@@ -87,7 +92,7 @@ function Tree({ figure: { boxes }, isSolved, opened, onTap }: ProblemFigureProps
         {boxes.map(({ name, hashes }, i) => {
           const { x, y } = centreOf(i + 1, levels);
           const isOpen = opened.includes(name);
-          const showsHashes = isOpen || isSolved;
+          const showsHashes = isOpen || isSolved || showsAllHashes;
           return (
             <button
               key={name}
@@ -114,7 +119,7 @@ function Tree({ figure: { boxes }, isSolved, opened, onTap }: ProblemFigureProps
           );
         })}
       </div>
-      {onTap !== undefined && (
+      {onTap !== undefined && !showsAllHashes && (
         <p className="text-center text-ink-2">Open a box to compare its hashes. The open boxes are your answer.</p>
       )}
     </div>

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment';
-import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { answerKey } from '../../../../course/problems/marking';
 import { check, type FormTexts, type Problem, type ProblemKind } from '../../../../course/problems/problem';
+import { parseAddressFields, problemFrom } from '../../../../course/problems/problem-address';
 import { navigate } from '../../../browser/address';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
@@ -33,18 +33,13 @@ function parseProblemRoute(hash: string): Practice | AssignedProblem | { readonl
   try {
     const assignmentId = fields.get('part-of');
     if (assignmentId !== null) return findAssigned(assignmentId, fields.get('item'));
-    const kind = getProblemKind(fields.get('problem') ?? '');
-    const typedSeed = fields.get('seed') ?? '1';
-    check(/^\d{1,15}$/.test(typedSeed), 'The seed must be a whole number of at most 15 digits');
-    const seed = Number(typedSeed);
-    const texts = kind.fields.some(({ name }) => fields.has(name))
-      ? Object.fromEntries(kind.fields.map(({ name }) => [name, fields.get(name) ?? '']))
-      : undefined;
+    const { kind, source } = parseAddressFields(fields);
+    const { seed, numbers: texts } = source;
     return {
       kind,
       seed,
       texts,
-      problem: texts ? kind.fromTexts(texts) : kind.generated(seed),
+      problem: problemFrom(kind, source),
       isPrint: fields.has('print'),
     };
   } catch (thrown) {

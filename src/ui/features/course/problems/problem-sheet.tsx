@@ -14,6 +14,7 @@ import { CLUSTER_ROUTE, withBackRoute } from '../../../state/routes';
 import { AnswerField } from './answer-field';
 import { MarkedAnswer } from './marked-answer';
 import { ProblemFigure } from './problem-figure';
+import { RecordedAnswers } from './recorded-answers';
 
 interface ProblemBodyProps {
   readonly kind: ProblemKind;
@@ -25,6 +26,8 @@ interface ProblemBodyProps {
   /** The answers, by part. */
   readonly typed: readonly string[];
   readonly isChecked: boolean;
+  /** Hides the marks and the right answers of a checked problem. */
+  readonly isWithheld?: boolean;
   readonly onType: (typed: readonly string[]) => void;
   /** Called only if every answer is readable. */
   readonly onCheck: (score: number) => void;
@@ -73,7 +76,7 @@ const isCompact = (figure: Figure): boolean =>
 
 /** REQUIRES: a parent that scrolls and is a size container. */
 export function ProblemBody(props: ProblemBodyProps) {
-  const { problem, heading, typed, isChecked, onType, children } = props;
+  const { problem, heading, typed, isChecked, isWithheld, onType, children } = props;
   const { question, rules, figure, parts } = problem;
   const [active, setActive] = useState(0);
   const type = (index: number, text: string): void =>
@@ -91,6 +94,9 @@ export function ProblemBody(props: ProblemBodyProps) {
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
       <div className="px-5 pt-4 pb-3">
         {heading}
+        {problem.wording !== undefined && (
+          <p className="mb-2 text-[0.9375rem] whitespace-pre-wrap">{problem.wording}</p>
+        )}
         <h1 className="text-xl leading-snug font-semibold">{question}</h1>
         {rules.map((rule) => (
           <p key={rule} className="mt-1.5 leading-snug text-ink-2">
@@ -102,7 +108,7 @@ export function ProblemBody(props: ProblemBodyProps) {
         <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh]">
           <ProblemFigure
             figure={figure}
-            isSolved={isChecked}
+            isSolved={isChecked && !isWithheld}
             opened={first && 'values' in first ? first.values : []}
             onTap={isChecked ? undefined : tap}
           />
@@ -111,7 +117,8 @@ export function ProblemBody(props: ProblemBodyProps) {
       <div
         className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 ${isPinned ? 'max-md:[&_input]:scroll-mt-88' : ''}`}
       >
-        {isChecked ? <Feedback {...props} /> : <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
+        {!isChecked && <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
+        {isChecked && (isWithheld ? <RecordedAnswers {...props} /> : <Feedback {...props} />)}
         <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>
       </div>
     </div>
@@ -123,7 +130,7 @@ interface AnswerFormProps extends ProblemBodyProps {
   readonly onActive: (index: number) => void;
 }
 
-function AnswerForm({ problem, typed, onCheck, onTypePart, onActive }: AnswerFormProps) {
+function AnswerForm({ problem, typed, isWithheld, onCheck, onTypePart, onActive }: AnswerFormProps) {
   const [showsErrors, setShowsErrors] = useState(false);
   const errors = problem.parts.map(({ format }, i) => {
     const reading = readAnswer(format, typed[i] ?? '');
@@ -153,7 +160,7 @@ function AnswerForm({ problem, typed, onCheck, onTypePart, onActive }: AnswerFor
         />
       ))}
       <Button look="primary" type="submit" className="min-h-9 px-5">
-        Check
+        {isWithheld ? 'Record answers' : 'Check'}
       </Button>
     </form>
   );
@@ -173,7 +180,12 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
   return (
     <section aria-label="Feedback" className="space-y-3">
       {problem.parts.map((part, i) => (
-        <MarkedAnswer key={part.label} part={part} given={parts[i]?.given ?? []} isRight={parts[i]?.score === 1}>
+        <MarkedAnswer
+          key={part.label}
+          part={{ ...part, ...parts[i] }}
+          given={parts[i]?.given ?? []}
+          isRight={parts[i]?.score === 1}
+        >
           {mistake?.part === i && verdictText(unbroken(mistake.text), 'mt-2')}
         </MarkedAnswer>
       ))}
