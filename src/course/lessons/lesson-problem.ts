@@ -1,14 +1,10 @@
 // A lesson step that poses a generated problem. Each try has the numbers of the next seed.
 import { getProblemVersion } from '../problems/kinds/index';
 import { check, type Problem } from '../problems/problem';
-import type { ProblemOptions } from '../problems/problem-options';
 import type { LessonProblem } from './lesson-schema';
 
 /** `round` counts the tries from 0. Throws LabError `bad-problem` or `bad-config`. */
-export function lessonProblem(
-  posed: LessonProblem & ProblemOptions & { version?: number | undefined },
-  round: number,
-): Problem {
+export function lessonProblem(posed: LessonProblem, round: number): Problem {
   const { seeds, numbers } = posed;
   const kind = getProblemVersion(posed.kind, posed.version);
   const seed = seeds[round % seeds.length] ?? 1;

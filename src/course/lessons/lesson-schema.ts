@@ -2,6 +2,7 @@
 // See docs/lessons.md.
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
+import { problemOptionsSchema } from '../problems/problem-options';
 import type { Action } from './lesson-actions';
 import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
@@ -22,6 +23,7 @@ export const LESSON_STAGES = [
   'history',
   'waterfall',
   'keys',
+  'replicas',
   'shares',
   'system',
   'day',
@@ -87,6 +89,9 @@ const captionsSchema = z.record(z.string(), z.union([boundedTextSchema(200), z.b
 
 const problemSchema = exactObject('field', {
   kind: boundedTextSchema(60),
+  /** The generator's version. Without it, the seeds have the numbers of version 1. */
+  version: z.int().min(1).optional(),
+  ...problemOptionsSchema.shape,
   /** One for each try, in rotation. */
   seeds: z.array(seedSchema).min(1).max(50),
   /** Replaces some of the generated numbers, as typed in the kind's form. */

@@ -96,6 +96,9 @@ function version5Field({ problem, show, act, task = act }: ParsedStep): string |
 }
 
 function version6Field(step: ParsedStep): string | undefined {
+  const option = ['version', 'parts', 'wording', 'anyOrder'].find((field) => field in (step.problem ?? {}));
+  if (option !== undefined) return `a problem with ${option}`;
+  if (step.show?.stage === 'replicas') return 'replicas';
   if (step.literal !== undefined) return 'literal';
   if (step.show?.stage === 'traffic' || step.show?.stage === 'designs') return step.show.stage;
   if (step.ask !== undefined && step.ask.because === undefined) return 'a question without because';

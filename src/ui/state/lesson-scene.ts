@@ -15,6 +15,7 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   history: 'Request history',
   waterfall: 'Request timing',
   keys: 'Keys on each node',
+  replicas: 'Replicas on the ring',
   shares: 'Each node’s share of the ring',
   system: 'The whole system',
   day: 'The busiest day',
