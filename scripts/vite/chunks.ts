@@ -26,6 +26,7 @@ const ON_DEMAND = [
   'src/ui/features/debugger/conflict-page.tsx',
   'src/ui/features/debugger/open-siblings.ts',
   'src/ui/features/debugger/merge-workbench.tsx',
+  'src/ui/features/laboratory/compare',
   'src/ui/embed',
   'src/ui/features/course/coding',
   'src/ui/features/course/problems',

@@ -5,6 +5,7 @@ export type ErrorCode =
   | 'bad-claim'
   | 'bad-client'
   | 'bad-clock'
+  | 'bad-comparison'
   | 'bad-config'
   | 'bad-context'
   | 'bad-data'

@@ -1,8 +1,10 @@
 // The `lab` subcommand: runs a script, replays a saved run or prints a lesson, all in this process. With --check it
 // exits non-zero if the run violates a guarantee of its settings.
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { linkedComparisonText } from '../analysis/comparison/experiments';
 import { LabError } from '../base/lab-error';
 import { RENAMED_LESSONS } from '../course/content/lessons/former-names';
 import { lessonFromRun } from '../course/lessons/lesson-from-run';
@@ -23,10 +25,11 @@ import {
   serialiseRun,
 } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
-import { parseScript, runScript, type ScriptStep } from '../lab/scripts/script';
+import { parseScript, runScript, stepText } from '../lab/scripts/script';
 import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
 import { beatsOf } from '../trace/story/story';
 import { timeSpanText } from '../trace/text/units';
+import { printComparison } from './compare';
 import {
   type Data,
   type DataOptions,
@@ -54,6 +57,8 @@ export const run: SubcommandMain = async (args, { usage }) => {
     allowPositionals: true,
     options: {
       seed: { type: 'string' },
+      vary: { type: 'string', multiple: true },
+      seeds: { type: 'string' },
       json: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
       story: { type: 'boolean', default: false },
@@ -84,6 +89,10 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const givenSeed = values.seed === undefined ? undefined : Number(values.seed);
   const linked = path === undefined ? undefined : decodeRunLink(path);
   const file = path === undefined || linked !== undefined ? undefined : await loadInput(path, values);
+  if (file?.is === 'comparison' || (values.vary ?? values.seeds) !== undefined) {
+    await printComparison(linked ?? file, givenSeed, values);
+    return;
+  }
   if (path !== undefined && file?.is === 'history') {
     await printHistoryReport(path, file, values);
     return;
@@ -154,10 +163,12 @@ const storyOf = (lab: Pick<Lab, 'events'>) =>
     .filter(({ kind }) => kind !== 'log-appended')
     .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 
-/** Loads a file, or the lesson encoded in a link. */
+/** Loads a file, or the lesson or comparison in a link. */
 async function loadInput(path: string, options: DataOptions): Promise<DetectedFile> {
   const lesson = decodeLessonLink(path);
   if (lesson !== undefined) return { is: 'lesson', text: lesson };
+  const comparison = linkedComparisonText(path);
+  if (comparison !== undefined) return { is: 'comparison', text: comparison };
   if (/^https?:/i.test(path))
     throw new LabError(
       'no-run',
@@ -248,11 +259,6 @@ async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<Pl
   const lab = await replay({ ...run, seed });
   return { lab, saved: seed === run.seed ? run : undefined, data: { steps: [] }, lines: [] };
 }
-
-const stepText = (step: ScriptStep): string =>
-  Object.entries(step)
-    .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
-    .join(' ');
 
 function operationText({ outcome, reason, note, siblings, coordinator, replicas, at }: OperationResult): string {
   const found = siblings === undefined ? '' : ` ${JSON.stringify(siblings, bytesAsHex)}`;

@@ -28,9 +28,11 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   lab: {
     summary: 'runs a script on an in-process cluster, plays a lesson, loads data, or checks a history',
     synopsis:
-      '<script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--csv FILE …]',
+      '<script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--csv FILE …]',
     options: {
       '--seed N': "overrides the script's seed",
+      '--vary NAME=A,B': 'compares designs: runs each combination of these settings and prints its figures',
+      '--seeds N': 'repeats each design with N seeds, and prints medians and ranges',
       '--json': 'prints the results as JSON',
       '--story': 'prints what happened, one sentence for each step',
       '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
@@ -47,7 +49,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--lesson FILE': 'saves the run as a draft lesson',
       '--keys-csv FILE': 'exports all keys and values as CSV',
       '--keys-json FILE': 'exports all keys and values as JSON',
-      '--csv FILE': 'exports the requests as CSV',
+      '--csv FILE': 'exports the requests, or the figures of a comparison, as CSV',
       '--perfetto FILE': 'exports a Perfetto trace',
       '--shiviz FILE': 'exports a ShiViz log',
       '--jepsen FILE': 'exports the client operations as a Jepsen history',

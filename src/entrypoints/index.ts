@@ -5,6 +5,8 @@ import type { CreateOptions, Lab } from '../lab/api/lab-api';
 import { create as createLab } from '../lab/node-lab';
 import type { SettingsInput } from '../protocol/settings';
 
+export { type CompareOptions, compare } from '../analysis/comparison/compare';
+export type { ComparisonReport, DesignReport } from '../analysis/comparison/report';
 export type { ErrorCode } from '../base/error-code';
 export type { Reason } from '../base/reasons';
 export type {

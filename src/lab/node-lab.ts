@@ -9,7 +9,7 @@ import type { CreateOptions, ObservableLab } from './api/lab-api';
 import { ConductorService } from './conductor-client/conductor-service';
 import { createInProcessExecutor } from './conductor-client/in-process';
 import { RingLab } from './facade/ring-lab';
-import type { Run } from './runs/run-file';
+import { endOfRun, type Run } from './runs/run-file';
 import { rejectMisplacedOptions, warnOnSetupOptions } from './warnings/warnings';
 
 /**
@@ -27,18 +27,20 @@ export async function create(config: unknown = {}, options: CreateOptions = {}):
 }
 
 /** Replays a run to its end and returns a lab that can continue from there. */
-export async function replay({ settings, seed, commands, until, sessions }: Run): Promise<ObservableLab> {
-  const cluster = { settings, seed, executor: 'in-process' } as const;
-  const lab = await openInProcessLab({
+export async function replay(run: Run): Promise<ObservableLab> {
+  const lab = await openReplay(run);
+  await lab.runFor((endOfRun(run) - lab.now()) / 1000);
+  return lab;
+}
+
+/** Returns a lab at the start of the run's last session. It applies the run's commands as its clock advances. */
+export const openReplay = ({ settings, seed, commands, sessions }: Run): Promise<ObservableLab> =>
+  openInProcessLab({
     name: 'lab',
-    cluster,
+    cluster: { settings, seed, executor: 'in-process' },
     log: commands,
     ...(sessions === undefined ? {} : { sessions }),
   });
-  const end = until ?? (commands.at(-1)?.at ?? 0) + 1;
-  await lab.runFor((end - lab.now()) / 1000);
-  return lab;
-}
 
 const openInProcessLab = (options: OpenOptions): Promise<ObservableLab> =>
   RingLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>

@@ -180,6 +180,8 @@ const settingsSchema = exactObject('setting', {
   interDcLink: interDcLinkSchema.optional(),
 });
 
+export const SETTING_NAMES: readonly string[] = Object.keys(settingsSchema.shape);
+
 /** Returns the bounds of a numeric setting, named by its path, such as `link.loss`. */
 export function settingBounds(path: string): { readonly min: number; readonly max: number | undefined } {
   let schema: unknown = settingsSchema;

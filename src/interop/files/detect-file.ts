@@ -31,7 +31,7 @@ export type DetectedFile =
   | { readonly is: 'data'; readonly data: DataFile };
 
 export interface RingsideFile {
-  readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script';
+  readonly is: 'run' | 'lesson' | 'result' | 'progress' | 'script' | 'comparison';
   readonly text: string;
 }
 
@@ -97,6 +97,7 @@ const startsLikeJsonObject = (text: string): boolean => /^\s*\{\s*[^:\s]/.test(t
 function detectRingsideFileKind(text: string): RingsideFile['is'] | undefined {
   const format = readFormatField(text);
   if (format === 'run' || format === 'result' || format === 'progress' || format === 'lesson') return format;
+  if (format === 'comparison') return format;
   if (format === 'assignment' || format === 'submission')
     return rejectData(
       'it belongs to an assignment: open it on the assignment’s page, or under “Grade submissions” on the course page',

@@ -1,6 +1,6 @@
 // Replays a run in the browser on separate disks, alongside the user's own cluster. The user can then continue it.
 
-import { type LabTime, labTime } from '../../base/ids';
+import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Command } from '../../cluster/conductor/commands/command';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
@@ -8,7 +8,7 @@ import { settingsFrom } from '../../protocol/settings';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
-import { matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
+import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
 import { restoreHistory } from './restore-history';
 import { allocateRunDisks, removeOrphanedRunDisks } from './run-disks';
 
@@ -37,8 +37,6 @@ export interface PageRun {
 /** Longer runs are replayed in process rather than on workers. That avoids disk I/O and is over ten times as fast. */
 const MAX_WORKER_REPLAY_US = 600_000_000;
 
-const endOf = ({ until, commands }: Run): LabTime => until ?? labTime((commands.at(-1)?.at ?? 0) + 1);
-
 /** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
   run: Run,
@@ -46,7 +44,7 @@ export async function openPageRun(
 ): Promise<PageRun> {
   const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
   const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
-  const end = endOf(run);
+  const end = endOfRun(run);
   const cancel = (): void => void lab.close();
   signal?.addEventListener('abort', cancel);
   const offStatus = lab.on('status', ({ now }) => onProgress?.(now, end));
@@ -80,7 +78,7 @@ type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: RingLab };
  * has too many nodes or spans page reloads, or storage is unavailable.
  */
 async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
-  if (run.sessions !== undefined || endOf(run) > MAX_WORKER_REPLAY_US) return undefined;
+  if (run.sessions !== undefined || endOfRun(run) > MAX_WORKER_REPLAY_US) return undefined;
   try {
     settingsFrom({ ...run.settings, nodes: [...run.settings.nodes] }, 'workers');
     await removeOrphanedRunDisks();

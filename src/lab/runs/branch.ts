@@ -34,24 +34,33 @@ export async function branchOf(
   const settings = settingsFrom({ ...config, nodes: [...config.nodes], ...changes });
   const hasNewSettings = quorums === 'cluster' || JSON.stringify(settings) !== JSON.stringify(config);
   const sessions = (await sessionsOf(lab)).filter(({ standing }) => standing === undefined || standing.at <= at);
-  const played = hasNewSettings ? sessions : sessions.slice(-1);
-  const begun = hasNewSettings ? sessions.slice(0, 1) : sessions;
-  return {
+  const branch: Run = {
     name: undefined,
     settings,
     seed,
-    commands: played
-      .flatMap(({ commands }, i) => [
-        ...(i === 0 ? commands : commands.map(withClientsOwnContext)),
-        ...stopsAtReload(commands, played[i + 1]),
-      ])
-      .filter((logged) => logged.at <= at)
-      .map((logged) => (quorums === 'cluster' ? withClusterQuorum(logged) : logged)),
+    commands: (sessions.at(-1)?.commands ?? []).filter((logged) => logged.at <= at),
     until: addTime(at, 1),
     trace: undefined,
     shown: undefined,
-    ...(begun.length > 1 || hasInitialDiskData({ sessions }) ? { sessions: begun.map(withoutLastCommands) } : {}),
+    ...(sessions.length > 1 || hasInitialDiskData({ sessions }) ? { sessions: sessions.map(withoutLastCommands) } : {}),
   };
+  if (!hasNewSettings) return branch;
+
+  const rerun = withoutReloads(branch);
+  return quorums === 'cluster' ? { ...rerun, commands: rerun.commands.map(withClusterQuorum) } : rerun;
+}
+
+/** Joins the commands of all sessions into one session that starts from the run's initial disks. */
+export function withoutReloads({ sessions, ...run }: Run): Run {
+  if (sessions === undefined) return run;
+
+  const commands = sessions.flatMap((session, i) => {
+    const next = sessions[i + 1];
+    const own = next === undefined ? run.commands : session.commands;
+    return [...(i === 0 ? own : own.map(withClientsOwnContext)), ...stopsAtReload(own, next)];
+  });
+  const start = hasInitialDiskData({ sessions }) && { sessions: sessions.slice(0, 1).map(withoutLastCommands) };
+  return { ...run, ...start, commands, trace: undefined };
 }
 
 /** A reload ends every load. A rerun has no reload, so it stops those that would otherwise never end. */

@@ -142,6 +142,8 @@ const isStepList = (given: unknown): boolean =>
 const isRecord = (given: unknown): given is object =>
   typeof given === 'object' && given !== null && !Array.isArray(given);
 
+export const endOfRun = ({ until, commands }: Run): LabTime => until ?? labTime((commands.at(-1)?.at ?? 0) + 1);
+
 /** True if the hash matches the run's recorded hash or prefix, or if the run has none. */
 export const matchesTraceHash = ({ trace = '' }: Run, hash: string): boolean => hash.startsWith(trace);
 

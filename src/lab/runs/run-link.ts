@@ -50,7 +50,8 @@ export function encodeRunLink(run: Run): string {
 export const encodeLessonLink = (text: string): string => `own-lesson=${packPayload(utf8(text), 'lesson')}`;
 
 /** Returns the URL parameter `name=1…` for any text. Throws LabError `long-link`. */
-export const encodeLinkParameter = (name: string, text: string): string => `${name}=${packPayload(utf8(text), name)}`;
+export const encodeLinkParameter = (name: string, text: string, what = name): string =>
+  `${name}=${packPayload(utf8(text), what)}`;
 
 /** The inverse of `encodeLinkParameter`; undefined if the address has no such parameter. Throws LabError `bad-link`. */
 export function decodeLinkParameter(name: string, address: string): string | undefined {

@@ -203,3 +203,8 @@ function requestOptions(
     ...(step.blind === undefined || step.client === undefined ? {} : { blind: step.blind }),
   };
 }
+
+export const stepText = (step: ScriptStep): string =>
+  Object.entries(step)
+    .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
+    .join(' ');

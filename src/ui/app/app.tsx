@@ -39,6 +39,9 @@ const GradingPage = lazyComponent(
 );
 const ProblemPage = lazyComponent(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
 const ConflictPage = lazyComponent(async () => (await import('../features/debugger/conflict-page')).ConflictPage);
+const ComparePage = lazyComponent(
+  async () => (await import('../features/laboratory/compare/compare-page')).ComparePage,
+);
 const HandoutPage = lazyComponent(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
 
 export function App() {
@@ -62,6 +65,7 @@ export function App() {
       {route.is === 'builder' && <BuilderPage />}
       {route.is === 'grading' && <GradingPage />}
       {route.is === 'debug-conflict' && <ConflictPage />}
+      {route.is === 'compare' && <ComparePage replayProgress={<ReplayProgress />} />}
       {route.is === 'handout' && <HandoutPage name={route.lesson} />}
       {isCluster && state.is === 'open' && (
         // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.

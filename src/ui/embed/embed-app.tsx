@@ -1,7 +1,7 @@
 // The root component of an embed. It loads the lesson, exercise or run when the embed first becomes visible.
 
 import { ExternalLink } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
 import { useAppearance } from '../app/use-appearance';
@@ -21,7 +21,7 @@ import { lessonOf, shownLessonOf } from '../session/session';
 import { startLesson } from '../session/start-lesson';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
-import { parseLessonRoute } from '../state/routes';
+import { isCompareRoute, parseLessonRoute } from '../state/routes';
 import { openRun, shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
 import { EmbedPage } from './embed-page';
@@ -42,7 +42,7 @@ const PAGE: Page = {
 export function EmbedApp({ hash }: { readonly hash: string }) {
   useRemovePlaceholder();
   const theme = useAppearance();
-  const error = useOpenEmbedContent(hash);
+  const { error, comparison } = useOpenEmbedContent(hash);
   const run = useRuns(shownRun);
   const isLoading = useScreen(({ starting }) => starting === 'lesson');
   const isLesson = useSession(shownLessonOf) !== undefined; // its page outlasts its runs, and so keeps its live region
@@ -50,9 +50,14 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   return (
     <PageContext value={PAGE}>
       {run === undefined || isLoading ? (
-        <NoticePage title={error === undefined ? 'Starting the cluster' : 'This embed could not start'} actions={link}>
-          {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
-        </NoticePage>
+        (comparison ?? (
+          <NoticePage
+            title={error === undefined ? 'Starting the cluster' : 'This embed could not start'}
+            actions={link}
+          >
+            {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
+          </NoticePage>
+        ))
       ) : (
         <LabProvider key={isLesson ? 'lesson' : run.id} lab={run.lab}>
           <EmbedPage link={link} />
@@ -64,17 +69,25 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   );
 }
 
-/** Returns an error message if the content could not be opened. */
-function useOpenEmbedContent(hash: string): string | undefined {
+/** Opens the content as a run, or returns it if it is a comparison. `error` says why that failed. */
+function useOpenEmbedContent(hash: string) {
   const isVisible = useIsVisible();
   const hasStarted = useRef(false);
   const [error, setError] = useState<string>();
+  const [comparison, setComparison] = useState<ReactNode>();
+
   useEffect(() => {
     if (!isVisible || hasStarted.current) return;
     hasStarted.current = true;
-    openContent(hash).catch((thrown: unknown) => setError(thrownMessage(thrown)));
+    const opened = isCompareRoute(hash) ? loadComparison(hash).then(setComparison) : openContent(hash);
+    opened.catch((thrown: unknown) => setError(thrownMessage(thrown)));
   }, [isVisible, hash]);
-  return error;
+  return { error, comparison };
+}
+
+async function loadComparison(hash: string): Promise<ReactNode> {
+  const { embedComparison } = await withChunkRetry(() => import('./embedded-comparison'));
+  return embedComparison(hash, <FullPageLink hash={hash} />);
 }
 
 /** A link that opens the embedded content in the full app, in a new tab. A lesson opens at its current step. */

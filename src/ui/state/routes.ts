@@ -12,6 +12,13 @@ export const BUILDER_ROUTE = '#assign';
 export const GRADING_ROUTE = '#grade';
 export const DEBUG_CONFLICT_ROUTE = '#debug-conflict';
 export const CLUSTER_ROUTE = '#cluster';
+export const COMPARE_ROUTE = '#compare';
+export const experimentRoute = (name: string): string => `${COMPARE_ROUTE}/${name}`;
+/** The comparison that this tab showed last. */
+export const LAST_COMPARISON_ROUTE = experimentRoute('last');
+/** A design of that comparison, open in the laboratory. */
+export const DESIGN_ROUTE = '#design';
+export const isCompareRoute = (hash: string): boolean => /^#compare($|[/=%])/.test(hash);
 export const lessonRoute = (name: string): string => `#lesson=${name}`;
 export const chapterRoute = (number: number): string => `#chapter=${number}`;
 export const DEMO_ROUTE = lessonRoute('demo');
@@ -36,13 +43,14 @@ export function parseBackRoute(hash: string): { readonly hash: string; readonly 
 
 /** The top-level page selected by the URL hash. */
 export type Route =
-  | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' | 'debug-conflict' }
+  | { readonly is: 'cluster' | 'course' | 'builder' | 'grading' | 'debug-conflict' | 'compare' }
   | { readonly is: 'assignment' | 'coding' | 'problem'; readonly hash: string }
   | { readonly is: 'handout'; readonly lesson: string };
 
 function parseRoute(hash: string): Route {
   if (hash === BUILDER_ROUTE) return { is: 'builder' };
   if (hash.split('&', 1)[0] === DEBUG_CONFLICT_ROUTE) return { is: 'debug-conflict' };
+  if (isCompareRoute(hash)) return { is: 'compare' };
   if (hash === GRADING_ROUTE) return { is: 'grading' };
   if (hash.startsWith('#assignment')) return { is: 'assignment', hash };
   if (hash.startsWith('#code=')) return { is: 'coding', hash };

@@ -13,6 +13,7 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
 import { autoPause, autoResume } from './auto-pause';
 import { clearLastResponses } from './clients';
+import { isCompareRoute } from './routes';
 import { type UiState, useUiStore, type ViewPosition } from './ui-store';
 
 /** Run id of the main cluster. */
@@ -353,7 +354,8 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   const isCompared = comparedRunIds(useRuns.getState()).includes(id); // compared runs share one selection
   const before = labOf(shown);
   const next = labOf(id);
-  if (before !== undefined && useUiStore.getState().viewPosition === 'live') autoPause(before);
+  const isLive = useUiStore.getState().viewPosition === 'live';
+  if (before !== undefined && isLive && !isCompareRoute(currentHash())) autoPause(before); // Compare has paused it
   exposeDisplayedRun(id === MAIN_RUN ? undefined : next);
   // Showing a run that is not in the list of compared runs ends that comparison.
   useRuns.setState(({ compares }) => ({ shown: id, compares: compares === true || (isCompared && compares) }));

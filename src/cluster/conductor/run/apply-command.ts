@@ -202,7 +202,7 @@ function notifyEndpoints({ roster }: ClusterState, change: LinkChange): void {
   roster.enqueue(roster.recordOf(change.to), { kind: 'Link', change });
 }
 
-function nodesNamedIn(command: Command): NodeId[] {
+export function nodesNamedIn(command: Command): NodeId[] {
   switch (command.kind) {
     case 'Message':
     case 'StopLoad':

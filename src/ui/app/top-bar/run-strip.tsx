@@ -1,6 +1,7 @@
 // Strip below the top bar that identifies the displayed run and shows replay progress.
 
 import { GitBranch, Loader, X } from 'lucide-react';
+import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
@@ -12,7 +13,7 @@ import { experimentRunOf, lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
-import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { DEBUG_CONFLICT_ROUTE, DESIGN_ROUTE, LAST_COMPARISON_ROUTE } from '../../state/routes';
 import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -101,9 +102,15 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
           Play from the beginning
         </Button>
       )}
-      <Button className={SECOND_LINE} onClick={showMainRun}>
-        Back to my cluster
-      </Button>
+      {run.route === DESIGN_ROUTE ? (
+        <Button look="primary" className={SECOND_LINE} onClick={() => navigate(LAST_COMPARISON_ROUTE)}>
+          Back to the comparison
+        </Button>
+      ) : (
+        <Button className={SECOND_LINE} onClick={showMainRun}>
+          Back to my cluster
+        </Button>
+      )}
       <IconButton icon={X} label="Close this run" onClick={() => closeRun(id)} />
       {run.mergeConclusion !== undefined && (
         <p className="basis-full wrap-anywhere">

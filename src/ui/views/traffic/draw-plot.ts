@@ -26,8 +26,9 @@ export function drawPlot(context: Context, scene: PlotScene, theme: ResolvedThem
 
   drawPanels(context, scene, theme);
   drawAxes(context, scene, theme);
-  drawDetections(context, scene, theme);
-  drawBacklog(context, scene, theme);
+  if (scene.only === undefined) drawDetections(context, scene, theme);
+  else drawFaultNames(context, scene, theme);
+  if (scene.only !== 'latency') drawBacklog(context, scene, theme);
   for (const slice of scene.aggregates) drawAggregate(context, scene, slice, theme);
 
   const byKind = group(scene.marks, kindOfMark);
@@ -61,23 +62,40 @@ function drawPanels(
   }
 }
 
-function drawAxes(context: Context, { left, right, x, latency, repairs }: PlotScene, theme: ResolvedTheme): void {
+function drawAxes(context: Context, { left, right, x, latency, repairs, only }: PlotScene, theme: ResolvedTheme): void {
   const labelX = left - 6;
   context.textAlign = 'right';
-  for (let us = MIN_LATENCY_US; us <= (latency.y.domain()[1] ?? 0); us *= 10) {
+  context.fillStyle = theme.ink2;
+
+  const topUs = only === 'repairs' ? 0 : (latency.y.domain()[1] ?? 0);
+  for (let us = MIN_LATENCY_US; us <= topUs; us *= 10) {
     const y = Math.round(latency.y(us));
     context.fillStyle = theme.line;
     context.fillRect(left, y, right - left, 1);
     context.fillStyle = theme.ink2;
     context.fillText(`${us === MIN_LATENCY_US ? '≤' : ''}${durationText(us / 1000)}`, labelX, y);
   }
-  context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
-  for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
+  if (only === undefined) context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
+  if (only !== 'latency')
+    for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
 
   for (const us of x.ticks((right - left) / (TIME_TICK_PX * theme.scale))) {
     const text = `${us / 1e6} s`;
     context.textAlign = x(us) + context.measureText(text).width / 2 > right ? 'right' : 'center';
     context.fillText(text, x(us), repairs.bottom + FONT_PX * theme.scale);
+  }
+}
+
+function drawFaultNames(context: Context, { bands, x, right, latency }: PlotScene, theme: ResolvedTheme): void {
+  const named = bands.filter(({ kind }) => kind !== 'healthy');
+  context.textAlign = 'left';
+
+  for (const [i, { kind, label, shortLabel, from }] of named.entries()) {
+    const next = named[i + 1];
+    const room = (next === undefined ? right : x(next.from)) - x(from) - 6;
+    const text = [label, shortLabel].find((each) => context.measureText(each).width <= room);
+    context.fillStyle = kind === 'fault' ? theme.bad : theme.accent;
+    if (text !== undefined) context.fillText(text, x(from) + 4, latency.top + 0.8 * FONT_PX * theme.scale);
   }
 }
 

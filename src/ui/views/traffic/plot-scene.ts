@@ -38,7 +38,16 @@ export interface Panel {
   readonly y: Scale;
 }
 
+/** A plot that is one of several rows. It has one panel, and names its faults inside it. */
+export interface RowLayout {
+  readonly panel: 'latency' | 'repairs';
+  /** The data of all rows, which share one vertical scale. */
+  readonly all: readonly PlotData[];
+}
+
 export interface PlotScene extends PlotData {
+  /** Set if only this panel is drawn. */
+  readonly only: RowLayout['panel'] | undefined;
   readonly left: number;
   readonly right: number;
   readonly x: Scale;
@@ -61,7 +70,7 @@ const MIN_TOP_LATENCY_US = 1_000_000;
 const MIN_BACKLOG = 10;
 
 /** In px at the default text size. */
-const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8 };
+const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8, rowLabels: 14 };
 const NARROW_PX = 560;
 const AGGREGATE_PX = 5;
 const HIT_RADIUS_PX = 16;
@@ -112,8 +121,8 @@ export function plotDataOf(view: TrafficFacts, range: TimeRange, at: number, mar
   };
 }
 
-export function layoutPlot(data: PlotData, { width, height }: Size, scale: number): PlotScene {
-  const { range, marks, backlog } = data;
+export function layoutPlot(data: PlotData, { width, height }: Size, scale: number, row?: RowLayout): PlotScene {
+  const { range } = data;
   const isNarrow = width < NARROW_PX * scale;
   const left = MARGIN.left * scale;
   const right = width - 1;
@@ -123,33 +132,45 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     sliceWidthFor(range.to - range.from, Math.max(1, (right - left) / AGGREGATE_PX)),
   );
 
-  const top = (isNarrow ? MARGIN.narrowLabels : MARGIN.labels) * scale;
+  const labelsHeight = (isNarrow ? MARGIN.narrowLabels : MARGIN.labels) * scale;
+  const top = row ? 1 : labelsHeight;
   const bottom = height - MARGIN.axis * scale;
-  const repairsTop = Math.round(bottom - REPAIRS_SHARE * (bottom - top - MARGIN.between * scale));
-  const latencyBottom = repairsTop - MARGIN.between * scale;
+  const repairsTop = row ? top : Math.round(bottom - REPAIRS_SHARE * (bottom - top - MARGIN.between * scale));
+  const latencyBottom = row ? bottom : repairsTop - MARGIN.between * scale;
+  const headroom = row ? MARGIN.rowLabels * scale : 0;
 
-  const slowest = Math.max(
-    MIN_TOP_LATENCY_US,
-    max(marks, ({ latencyUs }) => latencyUs) ?? 0,
-    max(aggregates, ({ latencies }) => quantileUs(latencies, 0.99)) ?? 0,
-  );
-  const latencyY = scaleLog([MIN_LATENCY_US, slowest], [latencyBottom - MARGIN.inner, top + MARGIN.inner]).clamp(true);
-
-  const peak = max(backlog, ({ hints, differing = 0 }) => Math.max(hints, differing)) ?? 0;
-  const repairsY = scaleLinear([0, Math.max(MIN_BACKLOG, peak)], [bottom - 2, repairsTop + 4]).nice(3);
+  const scaled = row?.all ?? [{ ...data, aggregates }];
+  const latencyY = scaleLog(
+    [MIN_LATENCY_US, Math.max(MIN_TOP_LATENCY_US, ...scaled.map(slowestUsOf))],
+    [latencyBottom - MARGIN.inner, top + MARGIN.inner + headroom],
+  ).clamp(true);
+  const repairsY = scaleLinear(
+    [0, Math.max(MIN_BACKLOG, ...scaled.map(peakBacklogOf))],
+    [bottom - 2, repairsTop + 4 + headroom],
+  ).nice(3);
 
   return {
     ...data,
-    aggregates,
+    ...(row?.panel === 'repairs' ? { marks: [], aggregates: [] } : { aggregates }),
+    only: row?.panel,
     left,
     right,
     x,
     latency: { top, bottom: latencyBottom, y: latencyY },
     repairs: { top: repairsTop, bottom, y: repairsY },
     isNarrow,
-    markSize: (isNarrow ? 0.75 : 1) * scale,
+    markSize: (isNarrow || row ? 0.75 : 1) * scale,
   };
 }
+
+const slowestUsOf = ({ marks, aggregates }: PlotData): number =>
+  Math.max(
+    max(marks, ({ latencyUs }) => latencyUs) ?? 0,
+    max(aggregates, ({ latencies }) => quantileUs(latencies, 0.99)) ?? 0,
+  );
+
+const peakBacklogOf = ({ backlog }: PlotData): number =>
+  max(backlog, ({ hints, differing = 0 }) => Math.max(hints, differing)) ?? 0;
 
 export const positionOf = ({ x, latency }: PlotScene, mark: TrafficMark) => ({
   x: x(mark.at),

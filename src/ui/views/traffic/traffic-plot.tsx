@@ -8,15 +8,18 @@ import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
 import { BandLabels } from './band-labels';
 import { drawPlot } from './draw-plot';
-import { layoutPlot, markNear, type PlotData, type PlotScene, positionOf } from './plot-scene';
+import { layoutPlot, markNear, type PlotData, type PlotScene, positionOf, type RowLayout } from './plot-scene';
 
 interface TrafficPlotProps {
   readonly data: PlotData;
   readonly mark: TrafficMark | undefined;
   readonly onSelectMark: (mark: TrafficMark | undefined) => void;
   /** The start of the selected period. */
-  readonly period: LabTime | undefined;
-  readonly onSelectPeriod: (from: LabTime | undefined) => void;
+  readonly period?: LabTime | undefined;
+  readonly onSelectPeriod?: (from: LabTime | undefined) => void;
+  /** Called for a click on a mark, instead of selecting it, and for Enter on the selected one. */
+  readonly onOpenMark?: ((mark: TrafficMark) => void) | undefined;
+  readonly row?: RowLayout;
   /** Describes the selected mark, and is placed beside it. */
   readonly children?: ReactNode;
 }
@@ -24,11 +27,20 @@ interface TrafficPlotProps {
 const CARD_PX = 350;
 const CARD_GAP_PX = 14;
 
-export function TrafficPlot({ data, mark, onSelectMark, period, onSelectPeriod, children }: TrafficPlotProps) {
+export function TrafficPlot({
+  data,
+  mark,
+  onSelectMark,
+  period,
+  onSelectPeriod,
+  onOpenMark,
+  row,
+  children,
+}: TrafficPlotProps) {
   const [container, size] = useSize<HTMLDivElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useTheme();
-  const scene = useMemo(() => size && layoutPlot(data, size, theme.scale), [data, size, theme]);
+  const scene = useMemo(() => size && layoutPlot(data, size, theme.scale, row), [data, size, theme, row]);
 
   useLayoutEffect(() => {
     if (canvas.current === null || scene === undefined || size === undefined) return;
@@ -39,15 +51,22 @@ export function TrafficPlot({ data, mark, onSelectMark, period, onSelectPeriod, 
   const markAt = ({ nativeEvent }: MouseEvent) =>
     scene && markNear(scene, { x: nativeEvent.offsetX, y: nativeEvent.offsetY });
 
+  const onClick = (event: MouseEvent) => {
+    const clicked = markAt(event);
+    if (clicked && onOpenMark) onOpenMark(clicked);
+    else onSelectMark(clicked);
+  };
+
   const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'Enter' && mark) onOpenMark?.(mark);
     if (!STEP_KEYS.includes(event.key) || event.altKey || event.metaKey) return;
     event.preventDefault();
-    onSelectMark(stepFrom(mark, data.marks, event) ?? mark);
+    onSelectMark(stepFrom(mark, scene?.marks ?? [], event) ?? mark);
   };
 
   return (
-    <div ref={container} className="relative min-h-48 grow">
-      {scene && <BandLabels scene={scene} selected={period} onSelect={onSelectPeriod} />}
+    <div ref={container} className={`relative grow ${row ? 'min-h-25' : 'min-h-48'}`}>
+      {scene && onSelectPeriod && <BandLabels scene={scene} selected={period} onSelect={onSelectPeriod} />}
       <div
         role="application"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the plot handles the arrow keys
@@ -55,12 +74,12 @@ export function TrafficPlot({ data, mark, onSelectMark, period, onSelectPeriod, 
         aria-label="Requests by time and latency. The left and right arrow keys step through the anomalies, or with Shift through all requests."
         className="absolute inset-0"
         onKeyDown={onKeyDown}
-        onClick={(event) => onSelectMark(markAt(event))}
+        onClick={onClick}
         onMouseMove={(event) => event.currentTarget.classList.toggle('cursor-pointer', markAt(event) !== undefined)}
       >
         <canvas ref={canvas} className="size-full" />
       </div>
-      {scene && <BacklogTitle scene={scene} />}
+      {scene && !row && <BacklogTitle scene={scene} />}
       <div aria-live="polite">
         {scene && mark && (
           <Callout scene={scene} mark={mark} width={CARD_PX * theme.scale}>

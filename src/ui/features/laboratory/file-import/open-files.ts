@@ -14,7 +14,7 @@ import { toast } from '../../../browser/toast';
 import type { Page } from '../../../context/page-context';
 import { startLesson } from '../../../session/start-lesson';
 import { importProgress } from '../../../state/course-progress';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
+import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
@@ -45,7 +45,7 @@ async function withErrorToast(name: string, work: () => Promise<void>): Promise<
 
 function showInDialog(file: SelectedFile): void {
   useSelectedFile.setState(({ count }) => ({ file, count: count + 1 }));
-  if (currentHash() === COURSE_ROUTE) navigate(CLUSTER_ROUTE);
+  if (currentHash() === COURSE_ROUTE || isCompareRoute(currentHash())) navigate(CLUSTER_ROUTE);
   openDialog('data');
 }
 
@@ -94,7 +94,10 @@ async function openContent(
   }
   const { is, text } = opened;
   if (is === 'lesson') await startLesson(text);
-  else if (is === 'progress') {
+  else if (is === 'comparison' || (is !== 'progress' && isCompareRoute(currentHash()))) {
+    const { compareFile } = await withChunkRetry(() => import('../compare/comparison-source'));
+    compareFile(text);
+  } else if (is === 'progress') {
     importProgress(text);
     toast('The progress in this file was merged with your progress in this browser.');
   } else {

@@ -18,6 +18,16 @@ export interface NodeFormValues {
   readonly tokens?: string | undefined;
 }
 
+export interface ClusterForm {
+  readonly values: FormValues;
+  readonly nodes: readonly NodeFormValues[];
+}
+
+export const clusterFormOf = (settings: Settings): ClusterForm => ({
+  values: toFormValues(settings),
+  nodes: toNodeFormValues(settings),
+});
+
 const settingsForDatacenters = (datacenters: readonly string[]) =>
   settingGroupsFor(datacenters).flatMap((group) => group.settings);
 

@@ -29,7 +29,7 @@ export const runLink = (run: Run): RunLink => buildShareLink(() => encodeRunLink
 
 export const lessonLink = (text: string): RunLink => buildShareLink(() => encodeLessonLink(text));
 
-function buildShareLink(part: () => string): RunLink {
+export function buildShareLink(part: () => string): RunLink {
   try {
     const address = pageUrl(`#${part()}`);
     return { address, note: linkWarning(address) };

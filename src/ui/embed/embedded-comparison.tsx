@@ -1,0 +1,35 @@
+// A comparison in another page's frame. Its designs open in the full page, in a new tab.
+import { type ReactNode, useState } from 'react';
+import { type Comparison, parseComparison } from '../../analysis/comparison/comparison';
+import { linkedComparisonText } from '../../analysis/comparison/experiments';
+import { LabError } from '../../base/lab-error';
+import type { Run } from '../../lab/runs/run-file';
+import { toast } from '../browser/toast';
+import { ComparisonView } from '../features/laboratory/compare/comparison-view';
+import { useResults } from '../features/laboratory/compare/design-runner';
+import { runLink } from '../features/laboratory/sharing/run-names-and-links';
+
+/** Returns the content for a link to a comparison. Throws a LabError. */
+export function embedComparison(hash: string, link: ReactNode): ReactNode {
+  const text = linkedComparisonText(hash);
+  if (text === undefined) throw new LabError('bad-link', 'The URL has no comparison. Copy the embed code from Share.');
+  return <EmbeddedComparison initial={parseComparison(text)} link={link} />;
+}
+
+function EmbeddedComparison({ initial, link }: { readonly initial: Comparison; readonly link: ReactNode }) {
+  const [comparison, setComparison] = useState(initial);
+  const results = useResults(comparison);
+  return (
+    <div className="flex h-full flex-col">
+      <ComparisonView comparison={comparison} results={results} onChange={setComparison} onOpenRun={openInNewTab}>
+        {link}
+      </ComparisonView>
+    </div>
+  );
+}
+
+function openInNewTab(run: Run): void {
+  const { address, note = '' } = runLink(run);
+  if (address === undefined) toast.error(note);
+  else window.open(address, '_blank', 'noopener');
+}

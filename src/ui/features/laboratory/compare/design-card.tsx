@@ -1,0 +1,43 @@
+// A design's name, the settings in which it differs, and its actions.
+import type { ReactNode } from 'react';
+import type { DesignSummary } from '../../../../analysis/comparison/report';
+import { countText } from '../../../format/numbers';
+
+interface DesignCardProps {
+  readonly design: DesignSummary;
+  readonly actions: ReactNode;
+}
+
+export function DesignCard({ design: { name, differences }, actions }: DesignCardProps) {
+  const inName = name.split(', ');
+  const others = differences.filter((difference) => !inName.includes(difference));
+  return (
+    <div className="min-w-0 text-left font-normal wrap-anywhere">
+      <h3 className="text-base leading-tight font-semibold">{name}</h3>
+      {others.length > 0 && <p className="mt-0.5 text-xs text-ink-2">{others.join(' · ')}</p>}
+      <div data-controls="" className="mt-1 flex flex-wrap gap-x-3 text-xs">
+        {actions}
+      </div>
+    </div>
+  );
+}
+
+/** Says what the figures leave out. */
+export function Omissions({ design: { skipped, figures } }: { readonly design: DesignSummary }) {
+  const [first, ...more] = skipped;
+  const unanswered = Math.round(figures?.unanswered ?? 0);
+  return (
+    <div className="col-span-full text-left text-xs font-normal wrap-anywhere empty:hidden">
+      {first !== undefined && <p className="text-warn">Skipped {first}</p>}
+      {more.length > 0 && (
+        <details className="text-warn">
+          <summary>{countText(more.length, 'more skipped command')}</summary>
+          <p className="max-h-32 overflow-y-auto whitespace-pre-line">{more.join('\n')}</p>
+        </details>
+      )}
+      {unanswered > 0 && (
+        <p className="text-ink-2">Not counted: {countText(unanswered, 'request')} still open at the end.</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+// Opens a design in the laboratory, at the request behind a mark, a figure or a cell.
+import { least } from 'd3';
+import type { Metric } from '../../../../analysis/comparison/metrics';
+import type { Cell } from '../../../../analysis/comparison/outcomes';
+import type { Measurement } from '../../../../analysis/comparison/run-design';
+import { labTime } from '../../../../base/ids';
+import { endOfRun, type Run } from '../../../../lab/runs/run-file';
+import { kindOfMark } from '../../../../trace/traffic/outcomes';
+import type { TrafficMark } from '../../../../trace/views/views';
+import { navigate } from '../../../browser/address';
+import { DESIGN_ROUTE } from '../../../state/routes';
+import { closeRun, openRun, setRunRoute, useRuns } from '../../../state/runs';
+import { openSharedRun } from '../sharing/shared-view-state';
+
+export type Target = Cell['place'] & { readonly mark?: TrafficMark | undefined };
+
+/** A replay stops this far after its request, so that the trace retains it and the Traffic view still shows it. */
+const MAX_LATER_US = 90_000_000;
+const MAX_LATER_REQUESTS = 3_000;
+
+/** Returns the first request that a count includes, or the one whose latency is nearest to a percentile. */
+export function markFor({ name, mark: kind }: Metric, { facts, figures }: Measurement): TrafficMark | undefined {
+  const marks = facts.traffic.slices.flatMap((slice) => slice.marks);
+  if (kind !== undefined) return marks.find((mark) => kindOfMark(mark) === kind);
+  if (name !== 'p50Ms' && name !== 'p99Ms') return undefined;
+
+  const successes = marks.filter(({ response }) => response !== 'failed');
+  return least(successes, ({ latencyUs }) => Math.abs(latencyUs - 1000 * (figures[name] ?? 0)));
+}
+
+/** Returns the design's run with the view and selection that show the target. */
+export function runShowing({ run, facts, outcomes }: Measurement, name: string, { mark, ...place }: Target): Run {
+  const { at, request, key } = mark ?? place;
+  if (outcomes !== undefined) {
+    const isFinalValue = key !== undefined && request === undefined;
+    return { ...run, name, shown: { at, request, key, stage: isFinalValue ? 'versions' : undefined } };
+  }
+
+  let until = endOfRun(run);
+  let laterRequests = 0;
+  for (const { from, counts } of facts.traffic.slices) {
+    if (at === undefined || from <= at) continue;
+    laterRequests += counts.requests;
+    if (from > at + MAX_LATER_US || laterRequests > MAX_LATER_REQUESTS) {
+      until = labTime(from);
+      break;
+    }
+  }
+  return { ...run, name, until, shown: { request, stage: 'traffic' } };
+}
+
+/** Replaces the design that was opened last, unless the user has given it commands. Rejects with a LabError. */
+export async function openInLaboratory(run: Run): Promise<void> {
+  for (const { id, route, lab, source } of useRuns.getState().runs) {
+    if (route !== DESIGN_ROUTE) continue;
+    if (lab.commandLog().length <= source.commands.length) closeRun(id);
+    else setRunRoute(id, '');
+  }
+
+  const isOpen = await openSharedRun((shared, options) => openRun(shared, { ...options, executor: 'in-process' }), run);
+  if (!isOpen) return;
+
+  // The address changes only now, in a new history entry, so that Back returns to the comparison.
+  setRunRoute(useRuns.getState().shown, DESIGN_ROUTE);
+  navigate(DESIGN_ROUTE);
+}

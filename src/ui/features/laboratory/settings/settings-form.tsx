@@ -1,0 +1,194 @@
+// The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
+import type { ReactNode } from 'react';
+import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
+import { Input, Select } from '../../../components/fields';
+import { Heading } from '../../../components/heading';
+import { type ClusterForm, datacentersInForm, type NodeFormValues, resizedNodes } from './cluster-form';
+import { MergeFunctionField } from './merge-function-field';
+import { isInRange, type NumberSetting, type Setting } from './setting';
+import { SettingField } from './setting-field';
+import { NODE_COUNT, REPLICAS_PREFIX, settingGroupsFor } from './settings-catalogue';
+import { isErrorAboutSetting } from './validation-text';
+
+interface SettingsFormProps {
+  readonly form: ClusterForm;
+  readonly check: SettingsCheck;
+  readonly onChange: (form: ClusterForm) => void;
+  /** Further fields, after the main settings and at the top of the folded ones. */
+  readonly children?: ReactNode;
+  readonly folded?: ReactNode;
+}
+
+const MAIN_SETTINGS = ['n', 'r', 'w', 'consistency', 'conflicts'];
+const MAX_CUSTOM_NODES = 128;
+const GRID = 'grid gap-x-5 gap-y-3 sm:grid-cols-2 md:grid-cols-3';
+const RING_NUMBERS = [
+  {
+    name: 'tokenRange',
+    label: 'Token range',
+    example: '0 to 63',
+    description: 'Optional. Replaces 64-bit hashes, so that you can choose the positions.',
+  },
+  {
+    name: 'keyTokens',
+    label: 'Key positions',
+    example: 'lamp = 41, pen = 7',
+    description: 'Other keys hash into the token range.',
+  },
+] as const;
+
+const isMain = ({ name }: Setting): boolean => MAIN_SETTINGS.includes(name) || name.startsWith(REPLICAS_PREFIX);
+
+export function SettingsForm({ form, check, onChange, children, folded }: SettingsFormProps) {
+  const { values, nodes } = form;
+  const datacenters = datacentersInForm(values);
+  const groups = settingGroupsFor(datacenters);
+  const error = check.accepted ? undefined : check.message;
+
+  const setValue = (name: string, value: string | boolean) => {
+    const count = Math.min(MAX_CUSTOM_NODES, Math.max(0, Math.floor(Number(value)) || 0));
+    onChange({
+      values: { ...values, [name]: value },
+      nodes: name === NODE_COUNT.name ? resizedNodes(nodes, count, datacenters) : nodes,
+    });
+  };
+
+  const fieldOf = (setting: Setting) => (
+    <SettingField
+      key={setting.name}
+      setting={setting}
+      value={values[setting.name] ?? ''}
+      refused={setting !== NODE_COUNT && isErrorAboutSetting(error, setting.name)}
+      onChange={(value) => setValue(setting.name, value)}
+    />
+  );
+
+  return (
+    <>
+      <div className={`${GRID} grid-cols-2`}>
+        {groups.flatMap(({ settings }) => settings.filter(isMain)).map(fieldOf)}
+        {fieldOf(NODE_COUNT)}
+        <MergeFunctionField values={values} onChange={(text) => setValue('mergeFunction', text)} />
+        {children}
+      </div>
+      <details className="mt-3">
+        <summary className="cursor-pointer py-1 font-medium">More settings</summary>
+        {folded && <Group title="Run">{folded}</Group>}
+        {groups.map(({ title, settings }) => (
+          <Group key={title} title={title}>
+            {settings.filter((setting) => !isMain(setting)).map(fieldOf)}
+          </Group>
+        ))}
+        <Group title="Racks and positions">
+          <NodeFields
+            nodes={nodes}
+            datacenters={datacenters}
+            onChange={(changed) => onChange({ values, nodes: changed })}
+          />
+          {RING_NUMBERS.map(({ name, label, example, description }) => (
+            <div key={name}>
+              <p className="mb-1">{label}</p>
+              <Input
+                aria-label={label}
+                value={String(values[name] ?? '')}
+                placeholder={example}
+                onChange={(typed) => setValue(name, typed)}
+              />
+              <p className="mt-1 text-ink-2 text-xs">{description}</p>
+            </div>
+          ))}
+        </Group>
+      </details>
+    </>
+  );
+}
+
+const Group = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+  <fieldset className="mt-5 min-w-0">
+    <legend>
+      <Heading>{title}</Heading>
+    </legend>
+    <div className={`mt-2 ${GRID}`}>{children}</div>
+  </fieldset>
+);
+
+interface NodeFieldsProps {
+  readonly nodes: readonly NodeFormValues[];
+  readonly datacenters: readonly string[];
+  readonly onChange: (nodes: readonly NodeFormValues[]) => void;
+}
+
+const MAX_NODES = 12;
+const CAPACITY: NumberSetting = {
+  kind: 'number',
+  name: 'capacity',
+  label: 'Capacity',
+  description: 'The node’s relative share of the ring.',
+  unit: 'count',
+  min: 1,
+  max: 64,
+};
+
+function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
+  if (nodes.length === 0 || nodes.length > MAX_NODES) return null;
+
+  const changeNode = (index: number, part: Partial<NodeFormValues>) =>
+    onChange(nodes.map((node, i) => (i === index ? { ...node, ...part } : node)));
+
+  return (
+    <div className="col-span-full">
+      <p className="mb-1 text-ink-2">
+        Name, capacity (1 to 64){datacenters.length > 0 && ', datacenter'}, and optional rack and ring positions of each
+        node
+      </p>
+      <div className="flex flex-wrap gap-x-12 gap-y-2">
+        {nodes.map(({ id: name, capacity, rack, dc, tokens = '' }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the name is being edited, and rows never move
+          <div key={index} className="flex items-center gap-1.5 font-mono text-xs">
+            <Input
+              value={name}
+              maxLength={32}
+              aria-label={`Name of node ${index + 1}`}
+              onChange={(typed) => changeNode(index, { id: typed })}
+              className="h-7 max-w-16"
+            />
+            <Input
+              type="number"
+              min={CAPACITY.min}
+              max={CAPACITY.max}
+              value={capacity}
+              aria-label={`Capacity of ${name}`}
+              aria-invalid={!isInRange(CAPACITY, capacity)}
+              onChange={(typed) => changeNode(index, { capacity: typed })}
+              className="h-7 max-w-16"
+            />
+            {dc !== undefined && (
+              <Select
+                value={dc}
+                aria-label={`Datacenter of ${name}`}
+                options={datacenters}
+                onChange={(chosen) => changeNode(index, { dc: chosen })}
+                className="h-7 max-w-24"
+              />
+            )}
+            <Input
+              value={rack}
+              maxLength={32}
+              placeholder="rack"
+              aria-label={`Rack of ${name}`}
+              onChange={(typed) => changeNode(index, { rack: typed })}
+              className="h-7 max-w-20"
+            />
+            <Input
+              value={tokens}
+              placeholder="positions"
+              aria-label={`Positions of ${name}`}
+              onChange={(typed) => changeNode(index, { tokens: typed })}
+              className="h-7 max-w-24"
+            />
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
