@@ -19,7 +19,6 @@ import type { Operation } from '../../trace/events/event';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
-import { describeSettingsDiff } from '../format/settings-summary';
 import { toValueInput } from '../format/values';
 import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
 import { branchFromLesson, shownLesson } from '../session/commands';
@@ -351,7 +350,7 @@ function branchActions(lab: ObservableLab) {
     try {
       const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));
       const run = await branchOf(lab, at, changes, quorums);
-      const settingsDiffer = quorums === 'cluster' || describeSettingsDiff(lab.config, run.settings) !== '';
+      const settingsDiffer = quorums === 'cluster' || JSON.stringify(lab.config) !== JSON.stringify(run.settings);
       const isOpen = await openRun(run, {
         ...options,
         name: name ?? `from ${clockText(at)}`,

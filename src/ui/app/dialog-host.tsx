@@ -4,7 +4,6 @@ import { useEffect } from 'react';
 import { lazyComponent } from '../browser/lazy-component';
 import { useViewSelector } from '../context/lab-context';
 import { ResolveDialog } from '../features/debugger/resolve-dialog';
-import { BranchDialog } from '../features/laboratory/branching/branch-dialog';
 import { CommandPalette } from '../features/laboratory/command-palette/command-palette';
 import { ClockAndDiskDialog } from '../features/laboratory/faults/clock-and-disk-dialog';
 import { CutLinkDialog } from '../features/laboratory/faults/cut-link-dialog';
@@ -39,7 +38,6 @@ const DIALOGS = {
   share: ShareDialog,
   runs: SavedRunsDialog,
   data: ImportDialog,
-  branch: BranchDialog,
   cut: CutLinkDialog,
   partition: PartitionDialog,
   'switch-executor': SwitchExecutorDialog,

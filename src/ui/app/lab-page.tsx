@@ -10,7 +10,6 @@ import { useEndFirstScreenOnAction } from '../context/use-first-screen';
 import { PlainPlayer } from '../features/laboratory/playback/player';
 import { useScreen } from '../session/use-screen';
 import { parseDialogRoute } from '../state/routes';
-import { comparedRunIds, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
@@ -27,7 +26,6 @@ const Announcer = prefetchedComponent(async () => (await import('./announcer')).
 const Narration = prefetchedComponent(async () => (await import('../features/laboratory/story/narration')).Narration);
 const LessonLayout = prefetchedComponent(async () => (await import('./layout/lesson-layout')).LessonLayout);
 const PracticeLayout = prefetchedComponent(async () => (await import('./layout/practice-layout')).PracticeLayout);
-const ComparisonLayout = prefetchedComponent(async () => (await import('./layout/comparison-layout')).ComparisonLayout);
 const ClassBar = lazyComponent(async () => (await import('../features/teaching/live-class/class-bar')).ClassBar);
 
 export function LabPage() {
@@ -41,7 +39,6 @@ export function LabPage() {
     useShallow(({ layout, size, guide, hasLargeType }) => ({ layout, size, guide, hasLargeType })),
   );
   const shows = useScreen(useShallow((screen) => screen.shows));
-  const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
   const { isTeaching } = useTeaching();
   useLargeType(hasLargeType);
 
@@ -49,7 +46,7 @@ export function LabPage() {
     <div className="flex h-full flex-col">
       <AccessibleNodeList />
       {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
-      {shows['lesson-bar'] && <LessonBar isCompared={compares} />}
+      {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
       {shows['run-strip'] && <RunStrip />}
       <StatusBanner />
       {isTeaching && <ClassBar />}
@@ -57,7 +54,6 @@ export function LabPage() {
         {layout === 'ring-only' && <StagePanel only="ring" />}
         {guide !== undefined && <LessonLayout lesson={guide} />}
         {layout === 'practice' && <PracticeLayout />}
-        {layout === 'comparison' && <ComparisonLayout />}
         {layout === 'phone' && <PhoneLayout />}
         {layout === 'laboratory' && <LabLayout />}
       </main>

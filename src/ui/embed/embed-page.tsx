@@ -17,7 +17,6 @@ import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
 import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
-import { SideBySide } from '../features/laboratory/branching/side-by-side';
 import { LabClock } from '../features/laboratory/playback/lab-clock';
 import { PlaybackControls } from '../features/laboratory/playback/playback-controls';
 import { SpeedControl } from '../features/laboratory/playback/speed-control';
@@ -25,7 +24,7 @@ import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { SideColumn, SideTabs } from '../features/laboratory/side-column/side-column';
 import { useScreen, useShows } from '../session/use-screen';
 import { autoPause, autoResume } from '../state/auto-pause';
-import { comparedRunIds, shownRun, useRuns } from '../state/runs';
+import { shownRun, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { TimelineDiagram } from '../views/timeline/timeline-diagram';
@@ -49,10 +48,9 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   const [frame, size] = useSize<HTMLDivElement>();
   const run = useRuns(shownRun);
   const inCourse = useShows('course-card');
-  const compares = useRuns((runs) => comparedRunIds(runs).length > 0);
   const isWide = (size?.width ?? window.innerWidth) >= MIN_SPLIT_WIDTH_PX;
   const stage = useUiStore((ui) => ui.stage);
-  const isSplit = isWide && !compares && (stage === 'ring' || inCourse);
+  const isSplit = isWide && (stage === 'ring' || inCourse);
   const defaultPanel = inCourse ? 'client' : 'inspect';
   const panel = useUiStore(({ phoneTab }) => (isSplit && phoneTab === 'ring' ? defaultPanel : phoneTab));
   const lesson = useScreen(({ guide }) => guide);
@@ -67,8 +65,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
           <>
             {inCourse ? <CourseCard className="embed-caption" /> : run && <RunCaption run={run} />}
             <div className="flex min-h-0 flex-1">
-              {(isSplit || panel === 'ring') &&
-                (compares ? <SideBySide /> : inCourse ? <StagePanel /> : <StageSection stage={stage} />)}
+              {(isSplit || panel === 'ring') && (inCourse ? <StagePanel /> : <StageSection stage={stage} />)}
               {panel !== 'ring' && (
                 <div className="embed-panel">
                   {panel === 'client' && <SideColumn />}

@@ -6,7 +6,7 @@ import { LabError } from '../../base/lab-error';
 import type { Run } from '../../lab/runs/run-file';
 import { toast } from '../browser/toast';
 import { ComparisonView } from '../features/laboratory/compare/comparison-view';
-import { useResults } from '../features/laboratory/compare/design-runner';
+import { useResults } from '../features/laboratory/compare/use-results';
 import { runLink } from '../features/laboratory/sharing/run-names-and-links';
 
 /** Returns the content for a link to a comparison. Throws a LabError. */

@@ -13,16 +13,3 @@ export const summarizeSettings = (s: Settings) => ({
   mode: s.consistency === 'ap' && s.replication === 'primary-secondary' ? s.replication : modeText(s),
   nodes: countText(s.nodes.length, 'node'),
 });
-
-/** Lists the quorum, consistency and conflict settings that differ in `to`, e.g. `CP strict, W = 1`. */
-export function describeSettingsDiff(from: Settings, to: Settings): string {
-  const isForced = to.consistency === 'ca' && from.consistency !== 'ca'; // CA implies R = W = N
-  const quorum = (isForced ? (['n'] as const) : (['n', 'r', 'w'] as const)).flatMap((name) =>
-    from[name] === to[name] ? [] : [`${name.toUpperCase()} = ${to[name]}`],
-  );
-  const mode = from.consistency === to.consistency ? [] : [MODES[to.consistency]];
-  const hasCustomMerge = to.mergeFunction !== undefined && to.mergeFunction !== from.mergeFunction;
-  const conflictsDiffer = from.conflicts !== to.conflicts || from.mergeFunction !== to.mergeFunction;
-  const conflicts = conflictsDiffer ? [hasCustomMerge ? 'custom merge' : to.conflicts] : [];
-  return [...mode, ...quorum, ...conflicts].join(', ');
-}

@@ -62,8 +62,6 @@ async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
       return playRun(effect.run);
     case 'CloseRuns':
       return closeRun(...effect.runs);
-    case 'Compare':
-      return useRuns.setState({ compares: effect.runs });
     case 'SetAddress':
       return setRunRoute(effect.run, effect.route);
 

@@ -39,7 +39,6 @@ export class LessonTransition {
 
   start(): Transition {
     this.saveAttempts();
-    this.updateComparison();
     this.showScene();
     this.enterStep(this.lesson.step);
     return this.result();
@@ -114,8 +113,6 @@ export class LessonTransition {
       case 'RunAttempt':
         this.runAttempt(action.attempt, 'last-move');
         break;
-      case 'Branch':
-        this.effects.push({ kind: 'Compare', runs: false });
     }
   }
 
@@ -146,7 +143,6 @@ export class LessonTransition {
     if (lesson.attempts !== before.attempts) this.saveAttempts();
     if (lesson.step !== before.step) {
       this.effects.push({ kind: 'SetAddress', run: lesson.run, route: stepRoute(lesson) });
-      if (lesson.beside.length > 0) this.updateComparison();
     }
   }
 
@@ -374,10 +370,7 @@ export class LessonTransition {
 
   private beginExperiment(): void {
     const run = this.session.shown;
-    if (run === undefined || this.isShown) {
-      this.updateComparison(); // branching was cancelled or failed
-      return;
-    }
+    if (run === undefined || this.isShown) return; // branching was cancelled or failed
 
     // The branch takes the step's address, so that a reload returns to the step.
     this.activity = { ...this.activity, experimentRun: run };
@@ -391,7 +384,6 @@ export class LessonTransition {
 
     this.effects.push({ kind: 'ShowRun', run: lesson.run });
     if (experimentRun !== undefined) this.effects.push({ kind: 'CloseRuns', runs: [experimentRun] });
-    this.updateComparison();
     this.showScene();
     this.seekToPicture();
   }
@@ -419,11 +411,5 @@ export class LessonTransition {
     const step = displayedStep(this.lesson);
     if (this.isShown && step !== undefined)
       this.effects.push({ kind: 'ShowScene', scene: currentScene(this.lesson), step });
-  }
-
-  /** Comparison runs do not receive the user's actions, so they disappear when the lesson hands over its cluster. */
-  private updateComparison(): void {
-    const isCompared = this.lesson.beside.length > 0 && displayedStep(this.lesson) !== undefined;
-    if (this.isShown) this.effects.push({ kind: 'Compare', runs: isCompared && runsOf(this.activity) });
   }
 }

@@ -62,7 +62,6 @@ export type Effect =
   | { kind: 'ShowScene'; scene: Scene; step: NarratedStep }
   | { kind: 'ShowRun' | 'PlayRun'; run: string }
   | { kind: 'CloseRuns'; runs: readonly string[] }
-  | { kind: 'Compare'; runs: readonly string[] | false }
   | { kind: 'SetAddress'; run: string; route: string }
   | { kind: 'SaveAttempts' | 'SaveCompletion'; lesson: ActiveLesson }
   | { kind: 'SaveTask'; name: string; result: 'solved' | 'skipped' }

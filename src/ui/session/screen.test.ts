@@ -10,7 +10,6 @@ const DESK: Viewport = {
   isEmbed: false,
   stage: 'ring',
   isStageTab: true,
-  isComparing: false,
   isWatching: false,
   hasSelectedRequest: false,
   isUntouched: false,
@@ -23,8 +22,7 @@ it.each<[Partial<Viewport>, string, object]>([
   [{ isDouble: true, stage: 'gossip' }, 'laboratory', { 'second-ring': true, 'small-ring': false }],
   [{ isDouble: true, stage: 'traffic' }, 'laboratory', { 'second-ring': false, 'small-ring': true }],
   [{ size: 'phone', stage: 'traffic' }, 'phone', { 'small-ring': true, 'quick-form': false }],
-  [{ isComparing: true }, 'comparison', { 'view-tabs': false, 'plain-player': true }],
-  [{ hidesStudentText: true, isComparing: true }, 'ring-only', { 'user-text': false, announcer: false }],
+  [{ hidesStudentText: true }, 'ring-only', { 'user-text': false, announcer: false }],
 ])('the main cluster with %o has the %s layout', (viewport, layout, shows) => {
   expect(screenOf(INITIAL_SESSION, { ...DESK, ...viewport })).toMatchObject({ layout, shows });
 });

@@ -26,7 +26,6 @@ export interface Viewport {
   readonly stage: Stage;
   /** Whether a phone shows the stage rather than the side column. */
   readonly isStageTab: boolean;
-  readonly isComparing: boolean;
   /** Whether the user is watching one request of a load. */
   readonly isWatching: boolean;
   readonly hasSelectedRequest: boolean;
@@ -37,7 +36,7 @@ export interface Viewport {
   readonly opening: Activity['is'] | undefined;
 }
 
-type Layout = 'laboratory' | 'phone' | 'comparison' | 'lesson' | 'practice' | 'ring-only';
+type Layout = 'laboratory' | 'phone' | 'lesson' | 'practice' | 'ring-only';
 
 export interface Screen {
   readonly layout: Layout;
@@ -107,12 +106,11 @@ function situationOf(session: Session, viewport: Viewport): Situation {
   };
 }
 
-function layoutOf({ lesson, task, size, isPresenting, isComparing, hidesStudentText }: Situation): Layout {
+function layoutOf({ lesson, task, size, isPresenting, hidesStudentText }: Situation): Layout {
   if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
   // Only the ring is free of what students typed, and so are lessons, which run their own cluster.
   if (hidesStudentText && lesson === undefined) return 'ring-only';
   if ((lesson ?? task) !== undefined && size !== 'phone') return 'practice';
-  if (isComparing) return 'comparison';
   return size === 'phone' ? 'phone' : 'laboratory';
 }
 
@@ -130,14 +128,14 @@ function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[
 }
 
 function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
-  const { lesson, task, isComparing, isPresenting, isEmbed, isMainRun, isExperiment } = situation;
+  const { lesson, task, isPresenting, isEmbed, isMainRun, isExperiment } = situation;
 
   return {
     'top-bar': layout !== 'lesson',
-    'view-tabs': !isComparing && layout !== 'ring-only',
+    'view-tabs': layout !== 'ring-only',
     'lesson-bar': layout === 'lesson' && !isPresenting,
     'run-strip': !isPresenting,
-    'run-title': !isMainRun && !isExperiment && lesson === undefined && (isComparing || task === undefined),
+    'run-title': !isMainRun && !isExperiment && lesson === undefined && task === undefined,
     'replay-progress': situation.opening !== undefined,
     'course-card': situation.isCourseRun,
     'course-links': !isEmbed,
@@ -146,8 +144,8 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     welcome: situation.isFirstScreen,
     'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
     'history-label': lesson === undefined,
-    'plain-player': layout === 'ring-only' || layout === 'comparison',
-    narration: !isComparing,
+    'plain-player': layout === 'ring-only',
+    narration: layout !== 'lesson' || !lesson?.beside.length,
     announcer: layout !== 'ring-only' && layout !== 'lesson',
   };
 }
@@ -202,9 +200,9 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
 }
 
 function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
-  const { stage, size, isStageTab, hasSelectedRequest, isComparing } = situation;
+  const { stage, size, isStageTab, hasSelectedRequest } = situation;
 
   if (layout === 'phone') return stage === 'traffic' && isStageTab && !hasSelectedRequest;
-  if (layout === 'practice') return stage !== 'ring' && size === 'desk' && !isComparing;
+  if (layout === 'practice') return stage !== 'ring' && size === 'desk';
   return layout === 'laboratory' && stage !== 'ring';
 }

@@ -42,7 +42,6 @@ function cleanUp(activity: Activity): readonly Effect[] {
   return [
     { kind: 'CancelReplay' },
     { kind: 'StopNarrator' },
-    { kind: 'Compare', runs: false },
     { kind: 'CloseRuns', runs: runsOf(activity).concat(activity.experimentRun ?? []) },
   ];
 }

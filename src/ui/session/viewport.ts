@@ -1,7 +1,7 @@
 // Reads the viewport from the window and the page's stores.
 
 import { IS_EMBED } from '../browser/embedding';
-import { comparedRunIds, useRuns } from '../state/runs';
+import { useRuns } from '../state/runs';
 import { useStoryStore } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
@@ -33,7 +33,6 @@ export function readViewport(): Viewport {
     isEmbed: IS_EMBED,
     stage: ui.stage,
     isStageTab: ui.phoneTab === 'ring',
-    isComparing: comparedRunIds(runs).length > 0,
     isWatching: useStoryStore.getState().watched !== undefined,
     hasSelectedRequest: ui.selectedRequest !== undefined,
     isUntouched: !ui.promptDismissed && selection === undefined,

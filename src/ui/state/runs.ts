@@ -64,8 +64,6 @@ export interface Runs {
   readonly shown: string;
   /** The run that is being opened. Opening another run, or navigating to another URL, cancels it. */
   readonly opening: Opening | undefined;
-  /** Side-by-side mode: false for off, true for the first few runs, or a list of run ids. */
-  readonly compares: boolean | readonly string[];
 }
 
 export const useRuns = create<Runs>()(() => ({
@@ -73,22 +71,10 @@ export const useRuns = create<Runs>()(() => ({
   runs: [],
   shown: MAIN_RUN,
   opening: undefined,
-  compares: false,
 }));
 
 /** Returns the displayed run, or undefined if it is the main cluster. */
 export const shownRun = ({ runs, shown }: Runs): OpenRun | undefined => runs.find(({ id }) => id === shown);
-
-const MAX_COLUMNS = 3;
-
-/** Returns the ids of the runs shown side by side, including the displayed run. Empty when not comparing. */
-export function comparedRunIds({ mainLab, runs, shown, compares }: Runs): readonly string[] {
-  const open = [...(mainLab === undefined ? [] : [MAIN_RUN]), ...runs.map(({ id }) => id)];
-  const all = typeof compares === 'boolean' ? open : open.filter((id) => compares.includes(id));
-  if (compares === false || all.length < 2) return [];
-  const others = all.filter((id) => id !== shown).slice(0, MAX_COLUMNS - 1);
-  return all.filter((id) => id === shown || others.includes(id));
-}
 
 export const runName = ({ runs }: Runs, id: string): string => runs.find((run) => run.id === id)?.name ?? 'my cluster';
 
@@ -351,15 +337,13 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   if (routeOf(id) !== '' || currentHash() === routeOf(shown)) replaceHash(routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];
-  const isCompared = comparedRunIds(useRuns.getState()).includes(id); // compared runs share one selection
   const before = labOf(shown);
   const next = labOf(id);
   const isLive = useUiStore.getState().viewPosition === 'live';
   if (before !== undefined && isLive && !isCompareRoute(currentHash())) autoPause(before); // Compare has paused it
   exposeDisplayedRun(id === MAIN_RUN ? undefined : next);
-  // Showing a run that is not in the list of compared runs ends that comparison.
-  useRuns.setState(({ compares }) => ({ shown: id, compares: compares === true || (isCompared && compares) }));
-  if (from !== to && !isCompared) swapRunUiState(from, to);
+  useRuns.setState({ shown: id });
+  if (from !== to) swapRunUiState(from, to);
   useUiStore
     .getState()
     .select({ selectedMessage: undefined, selectedRequest: undefined, selectedEventIndex: undefined });

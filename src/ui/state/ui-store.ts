@@ -64,7 +64,6 @@ export type Dialog =
   | 'share'
   | 'runs'
   | 'data'
-  | 'branch'
   | 'cut'
   | 'partition'
   | 'switch-executor'

@@ -53,7 +53,6 @@ const workspaceSchema = z.object({
     }),
   ),
   shown: z.string(),
-  compares: z.boolean(),
   view: z.object({
     at: time.optional(),
     stage: z.enum(STAGES),
@@ -76,7 +75,7 @@ export async function resumeWorkspace(): Promise<void> {
 }
 
 function save(): void {
-  const { mainLab, runs: all, shown, compares } = useRuns.getState();
+  const { mainLab, runs: all, shown } = useRuns.getState();
   if (mainLab === undefined) return;
   // Lessons and exercises reopen from their address, so their runs and branches are not saved.
   const isOwn = (id: string): boolean => all.find((run) => run.id === rootRunId(id))?.activity === undefined;
@@ -97,7 +96,6 @@ function save(): void {
       executor: lab.executor,
     })),
     shown,
-    compares: compares === true,
     view: { at, stage, phoneTab, selectedKey, selectedNode, selectedRequest, responses },
   };
   writeStored(RUNS_KEY, [], 'sessionStorage'); // older runs must not remain if the new ones do not fit
@@ -153,7 +151,6 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
         toast.error(`The run “${run.name}” could not be reopened after the reload. ${thrownMessage(thrown)}`);
     }
   }
-  if (saved.compares && isSamePage) useRuns.setState({ compares: true });
 }
 
 async function restoreRun(

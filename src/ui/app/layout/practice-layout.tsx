@@ -3,14 +3,11 @@
 
 import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
-import { SideBySide } from '../../features/laboratory/branching/side-by-side';
 import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
-import { PlainPlayer } from '../../features/laboratory/playback/player';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
-import { comparedRunIds, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { CourseCard } from './course-card';
 import { PlayerWithLanes, SmallRing } from './lab-layout';
@@ -18,8 +15,7 @@ import { StagePanel } from './stage-panel';
 
 export function PracticeLayout() {
   const exercise = useSession(shownExerciseOf)?.task.exercise;
-  const compared = useRuns((runs) => comparedRunIds(runs).length);
-  const hasColumn = useScreen(({ size }) => size === 'desk') && compared < 3;
+  const hasColumn = useScreen(({ size }) => size === 'desk');
   const [hasSide, setSide] = useState(exercise?.show?.panels?.includes('client') ?? true);
   const hasSmallRing = useShows('small-ring');
   // Shortcuts and menus ask for the side column as they do on a phone.
@@ -50,9 +46,11 @@ export function PracticeLayout() {
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <div className="flex min-w-0 flex-1 flex-col">
-          <div className="flex min-h-0 flex-1">{compared > 0 ? <SideBySide /> : <StagePanel />}</div>
-          {compared === 0 && <HistoryBanner />}
-          {compared > 0 ? <PlainPlayer /> : <PlayerWithLanes />}
+          <div className="flex min-h-0 flex-1">
+            <StagePanel />
+          </div>
+          <HistoryBanner />
+          <PlayerWithLanes />
         </div>
         {hasSide && !hasColumn && <div className="w-72 shrink-0 border-l border-line">{side}</div>}
       </div>

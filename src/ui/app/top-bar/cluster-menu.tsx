@@ -10,7 +10,7 @@ import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useScreen } from '../../session/use-screen';
 import { useLastFault } from '../../state/fault-history';
-import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { type Dialog, useUiStore } from '../../state/ui-store';
 import { AppearanceItems } from './appearance-menu';
 
@@ -53,11 +53,11 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <MenuItem onSelect={createDialogOpener('settings')}>All settings</MenuItem>
         </MenuGroup>
         <MenuGroup label="Investigate">
+          <MenuItem onSelect={() => navigate(COMPARE_ROUTE)}>Compare designs</MenuItem>
           <MenuItem onSelect={() => navigate(DEBUG_CONFLICT_ROUTE)}>Debug a conflict</MenuItem>
           <MenuItem onSelect={() => void branchHere()} hint="b">
             Branch from here
           </MenuItem>
-          <MenuItem onSelect={createDialogOpener('branch')}>Rerun with other settings…</MenuItem>
           <MenuItem onSelect={createDialogOpener('find-seed')}>Find a seed in which …</MenuItem>
           <MenuItem onSelect={createDialogOpener('what-if')}>What if …</MenuItem>
           <MenuItem onSelect={createDialogOpener('placement')}>Compare placement strategies</MenuItem>

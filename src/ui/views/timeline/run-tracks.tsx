@@ -2,8 +2,7 @@
 import { X } from 'lucide-react';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../../components/icon-button';
-import { firstTraceDifference } from '../../state/run-differences';
-import { closeRun, comparedRunIds, labOf, MAIN_RUN, showRun, useRuns } from '../../state/runs';
+import { closeRun, labOf, MAIN_RUN, showRun, useRuns } from '../../state/runs';
 import { type Plot, type TimeWindow, xAtTime } from './timeline-scale';
 
 const ROW = matchMedia('(pointer: coarse)').matches ? 44 : 20;
@@ -31,8 +30,6 @@ export function RunTracks({ drawer }: RunTracksProps) {
   const hasMainRun = useRuns((state) => state.mainLab !== undefined);
   const list = useRef<HTMLUListElement>(null);
   const lines = useRef<SVGGElement>(null);
-  const marks = useRef<SVGGElement>(null);
-  const first = useRuns((state) => comparedRunIds(state)[0]);
 
   const ids = [...(hasMainRun ? [MAIN_RUN] : []), ...runs.map(({ id }) => id)];
   const tracks = ids.map((id, row): Track => {
@@ -54,9 +51,6 @@ export function RunTracks({ drawer }: RunTracksProps) {
       const end = Math.min(right, place(labOf(id)?.now() ?? 0));
       const line = lines.current?.children[row];
       line?.setAttribute('d', trackPath(row, fork, { left, end, place }));
-      const divergence = first === undefined ? undefined : firstTraceDifference(first, id);
-      const x0 = divergence === undefined ? -1 : place(divergence.at);
-      marks.current?.children[row]?.setAttribute('d', x0 < left || x0 > right ? '' : diamondPath(x0, row));
       const measured = labels[row];
       if (measured === undefined) continue;
       const x = Math.max(left, Math.min(end + GAP, right - measured.width));
@@ -83,11 +77,6 @@ export function RunTracks({ drawer }: RunTracksProps) {
             />
           ))}
         </g>
-        <g ref={marks} fill="var(--panel)" stroke="var(--warn)" strokeWidth="2">
-          {tracks.map(({ id }) => (
-            <path key={id} />
-          ))}
-        </g>
       </svg>
       <ul ref={list} aria-label="Runs" className="text-xs">
         {tracks.map(({ id, name, row }) => (
@@ -112,9 +101,6 @@ export function RunTracks({ drawer }: RunTracksProps) {
     </div>
   );
 }
-
-/** Returns the diamond that marks where a run first diverges from the run that it is compared with. */
-const diamondPath = (x: number, row: number): string => `M${x} ${row * ROW + 5}l5 5l-5 5l-5 -5Z`;
 
 interface TrackScale {
   readonly left: number;

@@ -5,8 +5,6 @@ import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { Popover } from '../../components/popover';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
-import { shownLessonOf } from '../../session/session';
-import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
 import { useRuns } from '../../state/runs';
 import { beginDrawing } from '../common/canvas';
@@ -24,13 +22,9 @@ export function TimelineDiagram() {
   const { backToNow } = useActions();
   const lab = useLab();
   const inCourse = useShows('course-card');
-  const compares = useRuns((runs) => runs.compares !== false);
-  // Lessons and exercises hide the run list to enlarge the node lanes, unless they have runs to compare.
-  const lesson = useSession(shownLessonOf);
+  // Lessons and exercises hide the run list to enlarge the node lanes, unless they have branches.
   const showsRuns = useRuns(({ runs, shown }) =>
-    inCourse
-      ? compares || Boolean(lesson?.beside.length) || runs.some(({ fork }) => fork?.run === shown)
-      : runs.length > 0,
+    inCourse ? runs.some(({ fork }) => fork?.run === shown) : runs.length > 0,
   );
   const hasControls = useShows('timeline-controls');
   const { transport } = useStatus();
@@ -70,16 +64,6 @@ export function TimelineDiagram() {
             }}
           >
             whole run
-          </Button>
-        )}
-        {showsRuns && (
-          <Button
-            look="link"
-            aria-pressed={compares}
-            className="shrink-0 text-xs"
-            onClick={() => useRuns.setState({ compares: !compares })}
-          >
-            {compares ? 'one at a time' : 'side by side'}
           </Button>
         )}
         <TimelineLegend />

@@ -26,8 +26,8 @@ export function drawPlot(context: Context, scene: PlotScene, theme: ResolvedThem
 
   drawPanels(context, scene, theme);
   drawAxes(context, scene, theme);
-  if (scene.only === undefined) drawDetections(context, scene, theme);
-  else drawFaultNames(context, scene, theme);
+  if (scene.namesFaults) drawFaultNames(context, scene, theme);
+  else drawDetections(context, scene, theme);
   if (scene.only !== 'latency') drawBacklog(context, scene, theme);
   for (const slice of scene.aggregates) drawAggregate(context, scene, slice, theme);
 
@@ -62,7 +62,11 @@ function drawPanels(
   }
 }
 
-function drawAxes(context: Context, { left, right, x, latency, repairs, only }: PlotScene, theme: ResolvedTheme): void {
+function drawAxes(
+  context: Context,
+  { left, right, x, latency, repairs, only, namesFaults }: PlotScene,
+  theme: ResolvedTheme,
+): void {
   const labelX = left - 6;
   context.textAlign = 'right';
   context.fillStyle = theme.ink2;
@@ -75,7 +79,7 @@ function drawAxes(context: Context, { left, right, x, latency, repairs, only }: 
     context.fillStyle = theme.ink2;
     context.fillText(`${us === MIN_LATENCY_US ? '≤' : ''}${durationText(us / 1000)}`, labelX, y);
   }
-  if (only === undefined) context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
+  if (!namesFaults) context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
   if (only !== 'latency')
     for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
 

@@ -41,6 +41,8 @@ export interface Panel {
 /** A plot that is one of several rows. It has one panel, and names its faults inside it. */
 export interface RowLayout {
   readonly panel: 'latency' | 'repairs';
+  /** Leaves room above the panel for the periods' names and counts instead. */
+  readonly hasBandLabels?: boolean;
   /** The data of all rows, which share one vertical scale. */
   readonly all: readonly PlotData[];
 }
@@ -48,6 +50,7 @@ export interface RowLayout {
 export interface PlotScene extends PlotData {
   /** Set if only this panel is drawn. */
   readonly only: RowLayout['panel'] | undefined;
+  readonly namesFaults: boolean;
   readonly left: number;
   readonly right: number;
   readonly x: Scale;
@@ -133,11 +136,12 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
   );
 
   const labelsHeight = (isNarrow ? MARGIN.narrowLabels : MARGIN.labels) * scale;
-  const top = row ? 1 : labelsHeight;
+  const namesFaults = row !== undefined && !row.hasBandLabels;
+  const top = namesFaults ? 1 : labelsHeight;
   const bottom = height - MARGIN.axis * scale;
   const repairsTop = row ? top : Math.round(bottom - REPAIRS_SHARE * (bottom - top - MARGIN.between * scale));
   const latencyBottom = row ? bottom : repairsTop - MARGIN.between * scale;
-  const headroom = row ? MARGIN.rowLabels * scale : 0;
+  const headroom = namesFaults ? MARGIN.rowLabels * scale : 0;
 
   const scaled = row?.all ?? [{ ...data, aggregates }];
   const latencyY = scaleLog(
@@ -153,6 +157,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     ...data,
     ...(row?.panel === 'repairs' ? { marks: [], aggregates: [] } : { aggregates }),
     only: row?.panel,
+    namesFaults,
     left,
     right,
     x,

@@ -15,6 +15,7 @@ import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { TrafficControls } from '../../features/laboratory/traffic/traffic-controls';
 import { useShows } from '../../session/use-screen';
+import { COMPARE_ROUTE } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { BusyNodes } from './busy-nodes';
@@ -36,6 +37,7 @@ export function TrafficView() {
   const { trace, config } = useLab();
   const { view, at, live } = useView();
   const hasActions = useShows('view-actions');
+  const hasLinks = useShows('course-links');
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const [selectedFrom, setSelectedFrom] = useState<LabTime>();
   const [span, setSpan] = useState<'recent' | 'all'>('recent');
@@ -87,6 +89,11 @@ export function TrafficView() {
         <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
           {data.marks.length > 0 && (
             <span className="@max-3xl:hidden">Select a mark to see why, or a node to kill it.</span>
+          )}
+          {hasActions && hasLinks && period !== undefined && (
+            <a href={COMPARE_ROUTE} className="font-medium text-accent underline">
+              Compare designs
+            </a>
           )}
           {whole.to - whole.from > RECENT_US && (
             <SegmentedControl small label="Time span" value={span} options={SPANS} onChange={setSpan} />

@@ -8,7 +8,13 @@ import { Button } from '../../../components/button';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
-import { type ActiveLesson, hasOpenTask, isBuiltInLesson, isLessonFinished, mustAnswer } from '../../../session/active-lesson';
+import {
+  type ActiveLesson,
+  hasOpenTask,
+  isBuiltInLesson,
+  isLessonFinished,
+  mustAnswer,
+} from '../../../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,

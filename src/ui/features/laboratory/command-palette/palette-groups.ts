@@ -12,8 +12,7 @@ import { truncateMiddle } from '../../../format/truncate';
 import { summarizeKey } from '../../../selectors/key-summary';
 import { DEFAULT_FORM, MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, focusClientForm } from '../../../state/clients';
-import { COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
-import { useRuns } from '../../../state/runs';
+import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
 import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../../state/ui-store';
 import { clientRequestHandlers } from '../client-panel/use-client';
@@ -70,8 +69,7 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
   { label: 'Play from the beginning', run: () => void actions.playFromStart() },
   { label: 'Back to now', key: 'Esc', run: () => actions.backToNow() },
   { label: 'Branch from here', key: 'b', run: () => void actions.branchHere() },
-  ...sideBySideItems(),
-  { label: 'Rerun with other settings…', run: () => openDialog('branch') },
+  { label: 'Compare designs', words: ['rerun', 'side by side', 'experiment'], run: () => navigate(COMPARE_ROUTE) },
   ...STEP_MODES.map(([stride, each]) => ({
     label: `Step by ${each}`,
     words: ['step'],
@@ -79,12 +77,6 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
   })),
   ...SPEEDS.map((speed) => ({ label: `Speed ${speedText(speed)}`, run: () => void actions.setSpeed(speed) })),
 ];
-
-function sideBySideItems(): readonly PaletteItem[] {
-  const { runs, compares } = useRuns.getState();
-  const label = compares ? 'Show runs one at a time' : 'Show runs side by side';
-  return runs.length === 0 ? [] : [{ label, run: () => useRuns.setState({ compares: !compares }) }];
-}
 
 function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const disabled = !canAct;

@@ -18,9 +18,9 @@ import { labOf, MAIN_RUN, useRuns } from '../../../state/runs';
 import { openTextFile } from '../../teaching/assignments/text-files';
 import { compareFile, comparisonOfRun, openComparison, useComparison } from './comparison-source';
 import { ComparisonView } from './comparison-view';
-import { useResults } from './design-runner';
 import { openInLaboratory } from './open-design';
 import { ShareComparisonDialog } from './share-comparison-dialog';
+import { useResults } from './use-results';
 
 const showError = (thrown: unknown): void => void toast.error(thrownMessage(thrown));
 

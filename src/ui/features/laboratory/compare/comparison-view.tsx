@@ -16,9 +16,9 @@ import { SegmentedControl } from '../../../components/segmented-control';
 import { countText } from '../../../format/numbers';
 import { DesignDialog } from './design-dialog';
 import { DesignRows } from './design-rows';
-import type { Results } from './design-runner';
 import { runShowing, type Target } from './open-design';
 import { OutcomeTable } from './outcome-table';
+import type { Results } from './use-results';
 
 interface ComparisonViewProps {
   readonly comparison: Comparison;

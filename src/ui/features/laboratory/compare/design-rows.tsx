@@ -11,8 +11,8 @@ import { MarkLegend } from '../../../views/traffic/mark-legend';
 import { type PlotData, plotDataOf, type RowLayout } from '../../../views/traffic/plot-scene';
 import { TrafficPlot } from '../../../views/traffic/traffic-plot';
 import { DesignCard, Omissions } from './design-card';
-import { type Results, useResults } from './design-runner';
 import { markFor, type Target } from './open-design';
+import { type Results, useResults } from './use-results';
 
 export interface PictureProps {
   readonly summary: Summary;

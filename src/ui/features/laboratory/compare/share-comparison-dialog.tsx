@@ -15,7 +15,7 @@ import { SaveImageButtons } from '../image-export/save-image-buttons';
 import { embedCode } from '../sharing/embed-form';
 import { LinkField } from '../sharing/link-field';
 import { buildShareLink, type RunLink } from '../sharing/run-names-and-links';
-import type { Results } from './design-runner';
+import type { Results } from './use-results';
 
 interface ShareComparisonDialogProps {
   readonly comparison: Comparison;
