@@ -177,8 +177,7 @@ test('on a phone, the ring stays in view while the last field is answered', asyn
 test('the scripts that every visit loads do not contain the problems', () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const holders = readdirSync(assets).filter(
-    (name) =>
-      name.endsWith('.js') && readFileSync(new URL(name, assets), 'utf8').includes('Which SSTables does it'),
+    (name) => name.endsWith('.js') && readFileSync(new URL(name, assets), 'utf8').includes('Which SSTables does it'),
   );
   expect(holders).toEqual([expect.not.stringMatching(/^(next|common|page-common|mount|main)/)]);
 });
