@@ -1,7 +1,8 @@
 // Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
 import { lastDrawingOf } from '../../../views/common/canvas';
 import { toHexColour } from './colours';
-import { embeddedFontRules } from './fonts';
+import { embeddedFontRules, setFallbackFonts } from './fonts';
+import { PAPER_COLOUR, type Recolouring, recolour, withPaperTheme } from './paper-theme';
 import { SVG, SvgContext, svgElement } from './svg-context';
 
 const COPIED = [
@@ -39,14 +40,21 @@ export interface SvgImage {
 
 const MARGIN = 12;
 
+/** Controls, and the side panels of Versions and Merkle. */
+const OMITTED = '.sr-only, [data-controls], [data-part="details"], [data-part="tree"] ~ *';
+
 /** The element must be in the document. */
 export async function elementToSvg(part: Element): Promise<SvgImage> {
   const box = part.getBoundingClientRect();
-  const width = Math.ceil(box.width) + 2 * MARGIN;
-  const height = Math.ceil(box.height) + 2 * MARGIN;
+  const drawing = svgElement('g', {});
+  withPaperTheme((recolouring) => new DomConverter(box.left, box.top, recolouring).convertElement(part, drawing));
+  setFallbackFonts(drawing);
+
+  const { left, top, width, height } = frameOf(drawing, box);
   const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
-  root.append(svgElement('rect', { width, height, fill: backgroundOf(part) }));
-  new DomConverter(box.left - MARGIN, box.top - MARGIN).convertElement(part, root);
+  drawing.setAttribute('transform', `translate(${-left} ${-top})`);
+  root.append(svgElement('rect', { width, height, fill: PAPER_COLOUR }), drawing);
+
   const style = document.createElementNS(SVG, 'style');
   style.textContent = await embeddedFontRules(root);
   root.prepend(style);
@@ -58,13 +66,19 @@ const replaceControlCharacters = (text: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern deliberately matches control characters
   text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd');
 
-/** Returns the first opaque background colour of the element or its ancestors. */
-function backgroundOf(part: Element): string {
-  for (let ancestor: Element | null = part; ancestor !== null; ancestor = ancestor.parentElement) {
-    const { hex, alpha } = toHexColour(getComputedStyle(ancestor).backgroundColor);
-    if (alpha === 1) return hex;
-  }
-  return '#ffffff';
+/** Returns the area of `box` in which something is drawn, with a margin. */
+function frameOf(drawing: SVGElement, box: DOMRect) {
+  const probe = document.createElementNS(SVG, 'svg');
+  probe.append(drawing);
+  document.body.append(probe); // only an element in the document can be measured
+  const drawn = probe.getBBox();
+  probe.remove();
+
+  const left = Math.floor(Math.max(0, drawn.x)) - MARGIN;
+  const top = Math.floor(Math.max(0, drawn.y)) - MARGIN;
+  const right = Math.ceil(Math.min(box.width, drawn.x + drawn.width)) + MARGIN;
+  const bottom = Math.ceil(Math.min(box.height, drawn.y + drawn.height)) + MARGIN;
+  return { left, top, width: right - left, height: bottom - top };
 }
 
 class DomConverter {
@@ -73,13 +87,14 @@ class DomConverter {
   constructor(
     private readonly left: number,
     private readonly top: number,
+    private readonly recolouring: Recolouring,
   ) {}
 
   convertElement(element: Element, into: SVGElement): void {
     const style = getComputedStyle(element);
     const box = element.getBoundingClientRect();
     const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
-    if (isHidden || element.matches('.sr-only, [data-controls]')) return;
+    if (isHidden || element.matches(OMITTED)) return;
     if (element instanceof SVGSVGElement) {
       into.append(this.positionSvg(inlineSvgStyles(element), box));
       return;
@@ -89,6 +104,7 @@ class DomConverter {
       // The cast is safe: SvgContext implements the canvas methods that the diagrams use.
       const context = new SvgContext(group, () => `clip${this.ids++}`) as unknown as CanvasRenderingContext2D;
       lastDrawingOf(element)?.(context);
+      recolour(group, this.recolouring);
       into.append(group);
       return;
     }
@@ -198,6 +214,7 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
     if (style.display === 'none' && element.closest('defs') === null) hidden.push(clone);
     for (const { name } of [...clone.attributes]) if (DROPPED.test(name)) clone.removeAttribute(name);
     if (style.opacity !== '1') clone.setAttribute('opacity', style.opacity);
+    if (element === original && style.overflow === 'visible') clone.setAttribute('overflow', 'visible');
     if (!element.matches(SHAPES)) continue;
     setPaint(clone, 'fill', style.fill, style.fillOpacity);
     setPaint(clone, 'stroke', style.stroke, style.strokeOpacity);

@@ -1,6 +1,21 @@
 // Embeds the page's fonts in an exported SVG, limited to the families and Unicode subsets it uses.
 import { getOrInsert } from '../../../../base/collections';
 
+const SANS_FALLBACKS = 'Arial, Helvetica, "Liberation Sans", sans-serif';
+const MONO_FALLBACKS = 'Menlo, "DejaVu Sans Mono", "Liberation Mono", "Courier New", monospace';
+
+/**
+ * Converters such as rsvg-convert ignore embedded fonts. These fallbacks are no wider than the page's fonts, whereas
+ * labels in a system's default font can overlap and leave their boxes.
+ */
+export function setFallbackFonts(drawing: Element): void {
+  for (const element of drawing.querySelectorAll('[font-family]')) {
+    const families = element.getAttribute('font-family') ?? '';
+    const fallbacks = families.includes('monospace') ? MONO_FALLBACKS : SANS_FALLBACKS;
+    element.setAttribute('font-family', `${families.split(',')[0]}, ${fallbacks}`);
+  }
+}
+
 export async function embeddedFontRules(drawing: Element): Promise<string> {
   const used = charactersByFamily(drawing);
   const rules = [...document.styleSheets]
