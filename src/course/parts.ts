@@ -12,7 +12,7 @@ export const DIAGRAM_PARTS = {
   versionStatuses: ['current', 'sibling', 'superseded', 'losing', 'overruled', 'lost', 'reaped', 'unheld'],
   gossip: ['network', 'matrix', 'plot', 'detector', 'exchange', 'confirmation'],
   gossipStates: ['heartbeat', 'silence', 'suspected', 'down'],
-  merkle: ['tree', 'root', 'bucket', 'differing', 'skipped', 'keys', 'cost', 'difference-count'],
+  merkle: ['tree', 'root', 'bucket', 'differing', 'skipped', 'keys', 'cost', 'difference-count', 'bucket-numbers'],
   storage: ['log', 'memtable', 'table', 'bloom', 'false-positive', 'compaction', 'disk', 'legend'],
   storageDetails: ['entry', 'entries', 'table-entries', 'metadata', 'numbers', 'unsearched'],
   keys: ['moved'],

@@ -8,7 +8,7 @@ const MAX_SAY_CHARACTERS = 400;
 
 export const demonstrationOf = ({ name, title }: ProblemKind, { config, steps }: Problem) => ({
   format: LESSON_FORMAT,
-  version: 5,
+  version: 6,
   name: `problem-${name}`,
   title,
   about: 'A cluster with the numbers of the problem plays its answer.',

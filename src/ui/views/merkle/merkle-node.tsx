@@ -75,6 +75,11 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
         className="transition-colors duration-300"
       />
       <Hashes {...shape} />
+      {scene.numbersBoxes && !isBucket && (
+        <text x={id === 1 ? box.x - 12 : box.x + 2} y={id === 1 ? 0 : box.y - 7} fontWeight={600} fill="var(--ink)">
+          {id}
+        </text>
+      )}
     </g>
   );
 }
@@ -156,7 +161,7 @@ function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
   );
   if (isBucket) {
     const long = `${what} ${verb}`;
-    return renderTwoLines(0, top + 12, treeNodeName(node.id, scene.depth), long.length <= MAX_CAPTION ? long : what);
+    return renderTwoLines(0, top + 12, treeNodeName(node.id, scene), long.length <= MAX_CAPTION ? long : what);
   }
   if (node.triangleX === undefined) return null;
   const [x, base, half] = [node.triangleX - node.x, layout.rowHeight - top + 4, node.width / 2 - 4];

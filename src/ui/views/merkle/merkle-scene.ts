@@ -5,6 +5,8 @@ import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 
 /** Tree nodes are numbered in heap order: the root is 1, and node i has children 2i and 2i+1. */
 export interface TreeScene {
+  /** Names each node by its heap number, as a problem does, instead of by its buckets. */
+  readonly numbersBoxes?: boolean;
   readonly pair: readonly [NodeId, NodeId];
   /** The level of the buckets; the root is level 0. */
   readonly depth: number;

@@ -98,7 +98,8 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
 export const roundLabel = ({ node, peer, startedAt, outcome, keysDiffering }: MerkleRoundView): string =>
   `${clockText(startedAt)} ${node} → ${peer}: ${outcome === 'exchanged' ? countText(keysDiffering, 'key') : OUTCOMES[outcome]}`;
 
-export function treeNodeName(id: number, depth: number): string {
+export function treeNodeName(id: number, { depth, numbersBoxes }: TreeScene): string {
+  if (numbersBoxes) return `box ${id}`;
   if (id === 1) return 'root';
   const [first, end] = bucketsUnder(id, depth);
   return end - first === 1 ? `bucket ${first}` : `buckets ${first}–${end - 1}`;
@@ -125,13 +126,13 @@ export function inlineCaption(scene: TreeScene, id: number): { readonly long: st
   if (treeNodeState(scene, id) !== 'differs') return { long, short: what };
   if (levelOf(id) < scene.depth)
     return { long, short: verb.startsWith('differ') ? `${what.split(' ')[0]} ${verb}` : what };
-  const name = treeNodeName(id, scene.depth);
+  const name = treeNodeName(id, scene);
   return { long: what.includes('key') ? `${name}: ${long}` : name, short: name };
 }
 
 /** A tree node's text alternative and tooltip. */
 export function describeTreeNode(scene: TreeScene, id: number): string {
-  const name = treeNodeName(id, scene.depth);
+  const name = treeNodeName(id, scene);
   const hashes = scene.hashes.get(id);
   if (hashes === undefined) return `${name}: not compared yet`;
   const caption = captionOf(scene, id).join(' ').trim();

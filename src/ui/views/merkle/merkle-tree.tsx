@@ -2,7 +2,7 @@
 
 import { type KeyboardEvent, useContext, useMemo, useState } from 'react';
 import { useSize } from '../../browser/use-size';
-import { MainDiagram } from '../../session/use-screen';
+import { MainDiagram, useHiddenParts } from '../../session/use-screen';
 import {
   CAPTION_HEIGHT,
   countVisibleLevels,
@@ -33,7 +33,9 @@ interface MerkleTreeProps {
   readonly onOpen: (bucket: number) => void;
 }
 
-export function MerkleTree({ scene, focus, isOpened, onOpen }: MerkleTreeProps) {
+export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleTreeProps) {
+  const numbersBoxes = useHiddenParts().includes('bucket-numbers');
+  const scene = useMemo(() => ({ ...compared, numbersBoxes }), [compared, numbersBoxes]);
   const [ref, size] = useSize<HTMLDivElement>();
   const rows = countVisibleLevels(scene, isOpened ? focus : undefined);
   const stripHeight = rows > ALWAYS_ROOMY_ROWS ? STRIP_HEIGHT : 0;

@@ -92,6 +92,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
       }));
   const common = clockValues(nodes.map((node) => [node, Math.min(counterIn(x, node), counterIn(y, node))]));
   const shared = { before: 'X', after: 'Y', equal: 'X = Y' }[relation] ?? 'ancestor';
+  const writers = nodes.filter((node) => counterIn(merged, node) > 0);
   const base = common.length === 0 ? undefined : shared;
   return {
     question: `Two versions of a key have the clocks X and Y. ${asks('order') ? 'How are they related?' : 'What is their merge?'}`,
@@ -123,7 +124,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
       {
         topic: 'merge',
         label: 'The merged clock',
-        format: { type: 'clock', names: nodes.filter((node) => counterIn(merged, node) > 0), allNames: nodes },
+        format: { type: 'clock', names: writers, allNames: nodes },
         expected: merged,
         explain(given) {
           const node = nodes.find((each) => counterIn(given, each) !== counterIn(merged, each)) ?? '';
@@ -136,9 +137,9 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
     ],
     config: {
       ...NO_REPAIR,
-      nodes: sorted(nodes).map((id) => ({ id })),
-      n: nodes.length,
-      r: nodes.length,
+      nodes: sorted(writers).map((id) => ({ id })),
+      n: writers.length,
+      r: writers.length,
       w: 1,
       suspectAfterMs: 600_000,
     },
@@ -148,13 +149,13 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
         setup: [
           ...writes(shared, [], common, undefined),
           { whenIdle: true },
-          { partition: nodes.map((node) => [node]) },
+          ...(writers.length > 1 ? [{ partition: writers.map((node) => [node]) }] : []),
           ...writes('X', common, x, base),
           ...writes('Y', common, y, base),
           { whenIdle: true },
           { heal: [] },
         ],
-        do: [{ get: 'cart', via: nodes[0] }],
+        do: [{ get: 'cart', via: writers[0] }],
         say: `${verdict} A read of all replicas returns ${{ before: 'only Y', after: 'only X', equal: 'one version' }[relation] ?? 'both as siblings'}, with the context ${clockText(merged)}.`,
         show: { stage: 'ring', key: 'cart', panels: ['clocks'], hide: ['ranges', 'gossip', 'role', 'status'] },
       },

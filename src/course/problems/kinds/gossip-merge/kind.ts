@@ -136,11 +136,11 @@ function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
     steps: [
       {
         setup: setupOf(peers),
-        say: 'Row A is A’s table, and row B is what B will send. All other gossip is blocked, so B has not heard from A.',
+        say: 'Row A is A’s table, and row B is the message that B has just sent. All other gossip is blocked, so B has not heard from A.',
         show,
       },
       {
-        do: [...open('B', 'A'), { at: NOW * 1000 + 100 }, { cut: ['B', 'A'] }, { runFor: 1 }],
+        do: [{ at: NOW * 1000 + 100 }, { cut: ['B', 'A'] }, { runFor: 1 }],
         say: `A merges B’s message, and has the heartbeats ${answerText({ type: 'clock' }, merged)}. Only the rows of ${joinWithAnd(risen)} get a new time.`,
         show,
       },
@@ -170,7 +170,9 @@ function setupOf(peers: readonly Peer[]): unknown[] {
       { ms: time * 1000 - 100, actions: open(from, to) },
       { ms: time * 1000 + 100, actions: [{ cut: [from, to] }] },
     ]),
-    { ms: NOW * 1000 - 100, actions: [] },
+    { ms: NOW * 1000 - 100, actions: open('B', 'A') },
+    // B has raised its heartbeat and sent its table, which has not arrived yet.
+    { ms: NOW * 1000 + 1.5, actions: [] },
   ];
   return [
     { partition: nodes.map(({ name }) => [name]) },

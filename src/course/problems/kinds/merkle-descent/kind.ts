@@ -58,6 +58,8 @@ function pose({ buckets }: Numbers, { asks }: Choices): Problem {
   const names = all.map(String);
   const { compared, exchanged } = compareTrees(...trees);
   const put = (key: string, value: number, w: number) => ({ put: [key, value], client: 'shop', via: 'A', w });
+  const show = { stage: 'merkle', node: 'B', hide: ['cost', 'keys', 'bucket-numbers'] };
+
   return {
     question: `A and B run anti-entropy. Which ${asks('compared') ? 'hashes do they compare' : 'buckets do they exchange'}?`,
     rules: [
@@ -117,13 +119,13 @@ function pose({ buckets }: Numbers, { asks }: Choices): Problem {
           { heal: [] },
         ],
         do: [{ until: 'MerkleLevelCompared(level = 3)' }],
-        say: `The replicas compare ${compared.length} of the ${all.length} hashes, and skip everything below a pair of equal ones.`,
-        show: { stage: 'merkle', node: 'B', hide: ['cost', 'keys'] },
+        say: `The replicas compare ${compared.length} of the ${all.length} hashes, in the boxes ${compared.join(', ')}. They skip everything below a pair of equal ones.`,
+        show,
       },
       {
         do: [{ until: 'AntiEntropyEnded' }],
-        say: `They exchange the keys of ${countOf(exchanged.length, 'bucket')}, and then their roots agree.`,
-        show: { stage: 'merkle', node: 'B', hide: ['cost'] },
+        say: `They exchange the keys of ${countOf(exchanged.length, 'bucket')} (box ${exchanged.join(', ')}), and then their roots agree.`,
+        show,
       },
     ],
   };

@@ -10,6 +10,9 @@ import { type Choices, check, defineKind, type FormField, type Part, type Proble
 import { movedRanges } from './moved-ranges';
 import { allNodes, generate, generateVersion1, isJoin, type Numbers, nodesAfter } from './numbers';
 
+/** The `keys` stage draws no more nodes than this. */
+const MAX_COLUMNS = 8;
+
 function pose(numbers: Numbers, { asks }: Choices): Problem {
   const { range, nodes, keys, n, change } = numbers;
   const all = allNodes(numbers);
@@ -105,7 +108,7 @@ function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string,
     do: [joining ? { addNode: joining } : { removeNode: change.id }, { whenIdle: true }],
     captions: { '*': false, 'keys-sent': true },
     say: `${label}, these keys move: ${answerText(part.format, part.expected)}.`,
-    show: { stage: 'keys', panels: ['transfers'] },
+    show: { stage: isModulo && nodes.length < MAX_COLUMNS ? 'keys' : 'replicas', panels: ['transfers'] },
   };
   return { part, step };
 }

@@ -1,9 +1,11 @@
 // A problem's ring, with its tokens and keys. The owners of the ranges and the search appear only with the feedback.
+import type { ReactNode } from 'react';
 import { sorted } from '../../../../course/problems/answers';
+import { figureText } from '../../../../course/problems/figure-text';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { nodeColour } from '../../../format/node-colours';
 
-const RADIUS = 210;
+export const RADIUS = 210;
 const NODE_RADIUS = 21;
 const WALK_RADIUS = RADIUS - 52;
 /** The share of a turn that a node's circle needs. */
@@ -14,14 +16,16 @@ interface NumberedRingProps {
   readonly figure: RingFigure;
   readonly isSolved: boolean;
   readonly onTap: ((name: string) => void) | undefined;
+  /** Draws inside the ring, in place of its notes. `turnOf` places a token or a hash, from 0 to 1. */
+  readonly inside?: (turnOf: (number: number) => number) => ReactNode;
 }
 
-const pointAt = (turn: number, radius: number) => ({
+export const pointAt = (turn: number, radius: number) => ({
   x: radius * Math.sin(2 * Math.PI * turn),
   y: -radius * Math.cos(2 * Math.PI * turn),
 });
 
-function arcPath(from: number, to: number, radius: number): string {
+export function arcPath(from: number, to: number, radius: number): string {
   const length = (to - from + 1) % 1;
   const [start, end] = [pointAt(from, radius), pointAt(to, radius)];
   return `M${start.x} ${start.y}A${radius} ${radius} 0 ${Number(length > 0.5)} 1 ${end.x} ${end.y}`;
@@ -53,25 +57,21 @@ function labelAnchor(turn: number, turns: readonly number[]): 'start' | 'middle'
   return hasLeft ? 'start' : 'end';
 }
 
-export function NumberedRing({ figure, isSolved, onTap }: NumberedRingProps) {
+export function NumberedRing({ figure, isSolved, onTap, inside }: NumberedRingProps) {
   const { range, tokens, keys, states, walk = [] } = figure;
   const { turnOf, isToScale } = layOut(figure);
   const names = sorted(tokens.map(({ node }) => node));
   const size = range[1] - range[0] + 1;
   const ticks = isToScale && size <= MAX_TICKS ? Array.from({ length: size }, (_, i) => i / size) : [];
-  const description = [
-    ...tokens.map(({ node, token }) => `${node} at ${token}${states?.has(node) ? ` (${states.get(node)})` : ''}`),
-    ...keys.map(({ name, token }) => `key ${name} at ${token}`),
-  ].join(', ');
   const tapProps = (name: string) => onTap && { onClick: () => onTap(name), className: 'cursor-pointer' };
   return (
     <svg
       role="img"
-      aria-label={`A ring from ${range.join(' to ')}: ${description}`}
+      aria-label={figureText(figure)}
       viewBox="-345 -292 690 584"
       textAnchor="middle"
       dominantBaseline="central"
-      className="max-h-full w-full max-w-4xl fill-ink text-[19px] select-none max-sm:text-[23px]"
+      className="max-h-full w-full max-w-4xl overflow-visible fill-ink text-[19px] select-none max-sm:text-[23px]"
     >
       <circle r={RADIUS} fill="none" strokeWidth={9} className="stroke-line-strong" />
       {isSolved &&
@@ -93,7 +93,7 @@ export function NumberedRing({ figure, isSolved, onTap }: NumberedRingProps) {
           className="stroke-line-strong"
         />
       ))}
-      <text className="fill-ink-2">{range.join(' to ')}, clockwise</text>
+      {inside?.(turnOf) ?? <text className="fill-ink-2">{range.join(' to ')}, clockwise</text>}
       {isSolved && walk.length > 0 && (
         <path
           d={arcPath(turnOf(keys[0]?.token ?? 0), turnOf(walk.at(-1)?.token ?? 0), WALK_RADIUS)}
@@ -152,7 +152,7 @@ export function NumberedRing({ figure, isSolved, onTap }: NumberedRingProps) {
               {node}
             </text>
             <text {...pointAt(turn, RADIUS + 42)}>{token}</text>
-            {state !== undefined && (
+            {state !== undefined && inside === undefined && (
               <text
                 {...pointAt(turn, RADIUS - 40 - (26 * Math.abs(x)) / RADIUS)}
                 fontWeight={600}

@@ -1,0 +1,119 @@
+// Draws every replica of a running cluster on its numbered ring, beside a list of what each node stores.
+import { countOf } from '../../../../base/text/count-of';
+import { clockwiseFrom } from '../../../../course/problems/clusters';
+import type { RingFigure } from '../../../../course/problems/problem';
+import { type PlacedReplica, replicaPlacement } from '../../../../course/problems/replica-placement';
+import { useLab, useView } from '../../../context/lab-context';
+import { arcPath, NumberedRing, pointAt, RADIUS } from './numbered-ring';
+
+const OUTER_LANE = RADIUS - 40;
+const LANE_WIDTH = 27;
+const ALL_LANES_WIDTH = 125;
+
+const LOOKS = {
+  kept: { chip: 'border-ink-2 bg-panel', disc: 'fill-panel stroke-ink-2', text: 'fill-ink' },
+  new: { chip: 'border-accent bg-accent text-accent-ink', disc: 'fill-accent', text: 'fill-accent-ink' },
+  former: {
+    chip: 'border-dashed border-ink-2 text-ink-2 line-through',
+    disc: 'fill-stage stroke-ink-2 [stroke-dasharray:3_3]',
+    text: 'fill-ink-2 line-through',
+  },
+} as const;
+
+export function ReplicaRing() {
+  const { nodes, states, replicas, figure, omittedKeys } = replicaPlacement(useView().view, useLab().config);
+
+  return (
+    <div
+      data-diagram="replicas"
+      className="flex min-h-0 flex-1 items-center justify-center gap-x-6 p-2 max-sm:flex-col sm:px-6"
+    >
+      {figure !== undefined && (
+        <div className="flex size-full min-h-0 max-w-4xl min-w-0 flex-1 justify-center">
+          <NumberedRing
+            figure={figure}
+            isSolved={false}
+            onTap={undefined}
+            inside={(turnOf) => <Lanes figure={figure} replicas={replicas} turnOf={turnOf} />}
+          />
+        </div>
+      )}
+      <div className="max-h-full overflow-y-auto text-xs sm:w-1/3 sm:max-w-sm lg:text-base">
+        <ul aria-label="Keys on each node" className="flex flex-wrap gap-x-4 gap-y-1 sm:flex-col sm:gap-y-3">
+          {nodes.map((node) => (
+            <li key={node} data-node={node} className="flex flex-wrap items-center gap-1">
+              <strong className="font-semibold sm:min-w-5">
+                {node} {states.get(node)}
+              </strong>
+              {replicas
+                .filter((replica) => replica.node === node)
+                .map(({ key, state }) => (
+                  <span key={key} className={`rounded-md border px-1.5 ${LOOKS[state].chip}`}>
+                    {key}
+                    <span className="sr-only"> ({state})</span>
+                  </span>
+                ))}
+            </li>
+          ))}
+        </ul>
+        <p className="mt-1 text-xs text-ink-2 sm:mt-4">
+          Filled: a new replica. Struck out: a former one.{' '}
+          {omittedKeys > 0 && `Not drawn: ${countOf(omittedKeys, 'key')}.`}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+interface LanesProps {
+  readonly figure: RingFigure;
+  readonly replicas: readonly PlacedReplica[];
+  readonly turnOf: (number: number) => number;
+}
+
+/** Each key has a line that runs clockwise from its hash, with a disc at each node that stores it. */
+function Lanes({ figure, replicas, turnOf }: LanesProps) {
+  const width = Math.min(LANE_WIDTH, ALL_LANES_WIDTH / figure.keys.length);
+  const lanes = figure.keys.map(({ name, token }, i) => {
+    const order = clockwiseFrom(figure, token).filter(
+      ({ node }, j, all) => all.findIndex((each) => each.node === node) === j,
+    );
+    const stops = order.flatMap((place) =>
+      replicas
+        .filter(({ key, node }) => key === name && node === place.node)
+        .map((replica) => ({ ...replica, turn: turnOf(place.token) })),
+    );
+    return { name, start: turnOf(token), radius: OUTER_LANE - (figure.keys.length - 1 - i) * width, stops };
+  });
+
+  return (
+    <>
+      {lanes.map(({ name, start, radius, stops }) => {
+        const { x, y } = pointAt(start, RADIUS);
+        const arc = arcPath(start, stops.at(-1)?.turn ?? start, radius);
+        const colour = stops.some(({ state }) => state === 'new') ? 'stroke-accent' : 'stroke-line-strong';
+        return (
+          <path key={name} d={`M${x} ${y}${arc.replace('M', 'L')}`} fill="none" strokeWidth={2.5} className={colour} />
+        );
+      })}
+      {lanes.flatMap(({ radius, stops }) =>
+        stops.map(({ key, node, state, turn }) => {
+          const { x, y } = pointAt(turn, radius);
+          return (
+            <g
+              key={`${key} ${node}`}
+              data-replica={`${key}→${node}`}
+              data-state={state}
+              transform={`translate(${x} ${y})`}
+            >
+              <circle r={width / 2} className={LOOKS[state].disc} />
+              <text fontSize={(1.3 * width) / (node.length + 1)} fontWeight={600} className={LOOKS[state].text}>
+                {node}
+              </text>
+            </g>
+          );
+        }),
+      )}
+    </>
+  );
+}
