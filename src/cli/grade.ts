@@ -8,6 +8,7 @@ import { type Assignment, parseAssignment } from '../course/assignments/assignme
 import type { JobRunner } from '../course/grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
 import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
+import { answersText } from '../interop/gradebook/answers-report';
 import { fillSheet, findGradeColumn } from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
 import { reconcileWithSheet } from '../interop/gradebook/match-rows';
@@ -33,7 +34,7 @@ const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
   reason: 'reason',
 };
 
-const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'gradescope'] as const;
+const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'answers', 'gradescope'] as const;
 const NEEDS_ASSIGNMENT = 'It is a submission for an assignment. Grade it with --assignment and the teacher’s file.';
 
 const parseGradeArguments = (args: readonly string[]) =>
@@ -48,6 +49,7 @@ const parseGradeArguments = (args: readonly string[]) =>
       sheet: { type: 'string' },
       column: { type: 'string' },
       files: { type: 'string' },
+      answers: { type: 'string' },
       gradescope: { type: 'string' },
       'all-seeds': { type: 'boolean' },
       jobs: { type: 'string', default: String(availableParallelism()) },
@@ -58,7 +60,9 @@ const parseGradeArguments = (args: readonly string[]) =>
 
 type Arguments = ReturnType<typeof parseGradeArguments>;
 
-export const run: SubcommandMain = async (args, { usage }) => {
+export const run: SubcommandMain = (args, { usage }) => runGrade(args, usage, threadPool);
+
+export async function runGrade(args: readonly string[], usage: string, createPool: typeof threadPool): Promise<void> {
   const parsed = parseGradeArguments(args);
   const { positionals, values } = parsed;
   if (positionals.length === 0 && values.gradescope === undefined) throw new LabError('usage', usage);
@@ -67,7 +71,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   for (const option of ['jobs', 'timeout', 'deadline'] as const)
     if (!/^[1-9]\d{0,5}$/.test(values[option]))
       throw new LabError('usage', `--${option} takes a whole number from 1 to 999999.`);
-  const pool = threadPool(Number(values.jobs), Number(values.timeout));
+  const pool = createPool(Number(values.jobs), Number(values.timeout));
   if (values.assignment === undefined) {
     const option = ASSIGNMENT_OPTIONS.find((name) => values[name] !== undefined);
     if (option !== undefined) throw new LabError('usage', `--${option} requires --assignment. ${usage}`);
@@ -77,7 +81,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   if (values.gradescope === undefined) return gradeAssignment(assignment, parsed, pool);
   const limits = { timeoutSeconds: Number(values.timeout), deadlineSeconds: Number(values.deadline) };
   return gradeForGradescope(assignment, values.gradescope, limits);
-};
+}
 
 /** Removes control characters, so that text written by a student cannot send escape sequences to the terminal. */
 const stripControlCharacters = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
@@ -125,6 +129,7 @@ async function gradeAssignment(
   const gradebook = sheet === undefined ? graded : reconcileWithSheet(graded, sheet);
   await writeTable(gradesCsv(gradebook, values.separator), values.save);
   if (values.files !== undefined) await writeTable(filesCsv(gradebook, values.separator), values.files);
+  if (values.answers !== undefined) await writeOutputFile(values.answers, answersText(gradebook));
   printGradingSummary(gradebook);
   if (sheet === undefined || column === undefined) return;
   const { text, filled, notes } = fillSheet(sheet, column, graded);

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { LabError } from '../base/lab-error';
 import { parseFile } from '../base/text/parse-file';
-import { type Assignment, normalizeStudentId, sumPoints } from '../course/assignments/assignment';
+import { showsAnswersAfter } from '../course/assignments/assigned-problem';
+import { type Assignment, type Item, normalizeStudentId, sumPoints } from '../course/assignments/assignment';
+import type { ProblemGrade } from '../course/assignments/problem-tries';
 import type { GradingJob, Outcome } from '../course/grading/grading-job';
 import { type Gradebook, gradeClass, type StudentGrade } from '../interop/gradebook/gradebook';
 import { sharesNoNameWord } from '../interop/gradebook/participant';
@@ -85,16 +87,21 @@ async function gradescopeResults(
     score: sumPoints(student.items),
     output: [`Submission of ${student.name} (${student.id}).`, ...flags, ...files].join('\n'),
     extra_data: { id: student.id, flags },
-    tests: student.items.map(({ title, points, maxPoints, status, reason }, i) => ({
+    tests: student.items.map(({ title, points, maxPoints, status, reason, marked }, i) => ({
       number: String(i + 1),
       name: title,
       score: points,
       max_score: maxPoints,
       status: status === 'solved' ? 'passed' : 'failed',
       output: reason,
+      ...(isWithheld(roster.assignment.items[i], marked) && { visibility: 'after_published' }),
     })),
   };
 }
+
+/** Students see a result at once and can upload again, so it must not reveal an answer that the page withholds. */
+const isWithheld = (item: Item | undefined, marked: ProblemGrade | undefined): boolean =>
+  item?.kind === 'problem' && marked !== undefined && !showsAnswersAfter(item, marked.tryCount - 1, marked.score);
 
 /**
  * Flags a submission whose student id does not match the uploading account. The autograder sees only one submission, so

@@ -67,6 +67,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--assignment FILE': "the teacher's assignment file; the table then has points and feedback per student",
       '--sheet FILE': 'a Canvas or Moodle grade sheet to fill in; the copy is saved as NAME-graded.csv',
       '--column NAME': "the sheet's grade column, if it is not detected",
+      '--answers FILE': 'saves each student’s problems, answers and tries as text',
       '--files FILE': 'saves a CSV that says what happened to each file',
       '--all-seeds': 'replays all 40 seeds of each solution in an assignment instead of a sample',
       '--gradescope FOLDER': "grades FOLDER/submission and writes Gradescope's results.json",

@@ -17,12 +17,24 @@ import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { validateLesson } from '../lessons/lesson';
 import { getProblemKind, getProblemVersion } from '../problems/kinds/index';
+import { problemFrom } from '../problems/problem-address';
+import { problemOptionsSchema } from '../problems/problem-options';
 
 const FORMAT = 'ringside-assignment';
 const MAX_ITEMS = 100;
+export const MAX_TRIES = 20;
 
 const slug = z.string().regex(/^[a-z0-9-]{1,60}$/, 'must be 1 to 60 lowercase letters, digits or hyphens');
 const common = { name: slug, points: z.number().min(0).max(1000) };
+
+/** The fields that version 3 adds to a problem. */
+const problemSettings = {
+  ...problemOptionsSchema.shape,
+  /** Default: one with the teacher's numbers, and otherwise no limit. */
+  tries: z.int().min(1).max(MAX_TRIES).optional(),
+  /** Whether students see the right answers. Default: withheld if there is one try. */
+  answers: z.enum(['shown', 'withheld']).optional(),
+};
 
 export const itemSchema = z.discriminatedUnion('kind', [
   exactObject('field', { kind: z.literal('lesson'), ...common }),
@@ -48,6 +60,7 @@ export const itemSchema = z.discriminatedUnion('kind', [
     version: z.int().min(1),
     /** The teacher's numbers, as typed in the form. Without them, each student gets generated ones. */
     numbers: z.record(z.string(), z.string().max(2000)).optional(),
+    ...problemSettings,
   }),
   /** `lesson` is the content of a teacher's lesson file. */
   exactObject('field', {
@@ -59,7 +72,7 @@ export const itemSchema = z.discriminatedUnion('kind', [
 
 export const assignmentSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal([1, 2], 'is not supported: this Ringside reads versions 1 and 2'),
+  version: z.literal([1, 2, 3], 'is not supported: this Ringside reads versions 1 to 3'),
   id: slug,
   title: z.string().trim().min(1, 'must not be empty').max(120),
   hints: z.enum(['all', 'all-but-last', 'none']).default('all'),
@@ -151,18 +164,22 @@ export function parseAssignment(text: string): Assignment {
 function checkContents(item: Item): void {
   try {
     if (item.kind === 'own-lesson') validateLesson(item.lesson);
-    if (item.kind !== 'problem') return;
-    const kind = getProblemVersion(item.problem, item.version);
-    if (item.numbers !== undefined) kind.fromTexts(item.numbers);
+    if (item.kind === 'problem') problemFrom(getProblemVersion(item.problem, item.version), { ...item, seed: 1 });
   } catch (cause) {
     throw new LabError('bad-assignment', `Invalid assignment: item '${item.name}': ${thrownMessage(cause)}`, { cause });
   }
 }
 
-/** Sets the lowest version that has all the items' kinds, so that earlier releases read what they can. */
+function lowestVersion(items: readonly Item[]): Assignment['version'] {
+  const fields = items.flatMap((item) => Object.entries(item));
+  if (fields.some(([name, value]) => name in problemSettings && value !== undefined)) return 3;
+  return items.some(({ kind }) => kind === 'problem' || kind === 'own-lesson') ? 2 : 1;
+}
+
+/** Sets the lowest version that can express the items, so that earlier releases read what they can. */
 const withLowestVersion = (assignment: Assignment): Assignment => ({
   ...assignment,
-  version: assignment.items.some(({ kind }) => kind === 'problem' || kind === 'own-lesson') ? 2 : 1,
+  version: lowestVersion(assignment.items),
 });
 
 export const assignmentText = (assignment: Assignment): string =>

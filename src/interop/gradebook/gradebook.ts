@@ -3,7 +3,6 @@ import { assertUnreachable } from '../../base/assert';
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
-import { gradeProblem } from '../../course/assignments/assigned-problem';
 import {
   type Assignment,
   type Item,
@@ -14,6 +13,7 @@ import {
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
+import { gradeProblem, type ProblemGrade } from '../../course/assignments/problem-tries';
 import { resultFileFromAnswer, workOnItem } from '../../course/assignments/submission';
 import type { JobRunner, Outcome } from '../../course/grading/grading-job';
 import { truncatedNameList } from '../../course/grading/similarity';
@@ -29,6 +29,8 @@ export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 't
   readonly maxPoints: number;
   /** The text of the result file that was replayed for this item. */
   readonly result: string | undefined;
+  /** The student's tries, if the item is a problem. */
+  readonly marked?: ProblemGrade;
 }
 
 export interface StudentGrade {
@@ -117,8 +119,10 @@ function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: 
     case 'own-lesson':
       return { ...base, status: 'solved' };
     case 'problem': {
-      const { score, reason } = gradeProblem({ assignment, item, studentId }, answer);
-      return { ...base, status: score === 1 ? 'solved' : 'failed', reason, points: roundPoints(score * item.points) };
+      const marked = gradeProblem({ assignment, item, studentId }, { solution, attempt });
+      const { score, reason } = marked;
+      const points = roundPoints(score * item.points);
+      return { ...base, status: score === 1 ? 'solved' : 'failed', reason, points, marked };
     }
     case 'code':
     case 'exercise':
@@ -159,6 +163,25 @@ export const uploaderMismatchFlag = ({ name, participant }: StudentGrade): strin
     ? `The file names ${name}, but ${participant?.name} uploaded it.`
     : undefined;
 
+/** A former id that is a classmate's suggests a copied submission rather than a typing mistake. */
+function changedIdFlags(student: StudentGrade, students: readonly StudentGrade[]): readonly string[] {
+  const tries = student.items.flatMap(
+    ({ title, marked }) => marked?.tries.map(({ formerId }) => ({ title, formerId })) ?? [],
+  );
+
+  return [...groupBy(tries, ({ formerId }) => formerId)].map(([formerId = '', answered]) => {
+    const titles = [...new Set(answered.map(({ title }) => `“${title}”`))];
+    const owners = students.filter(
+      (other) => other !== student && normalizeStudentId(other.id) === normalizeStudentId(formerId),
+    );
+    const change = `The student id was changed from ${formerId} to ${student.id} after answering ${titles.join(', ')}.`;
+
+    return owners.length === 0
+      ? change
+      : `${change} The former id belongs to ${truncatedNameList(owners.map(studentLabel))}.`;
+  });
+}
+
 function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
   const createDuplicateFinder = (keyOf: (student: StudentGrade) => string | undefined) => {
     const groups = groupBy(students, keyOf);
@@ -171,6 +194,7 @@ function withFlags(assignment: Assignment, students: readonly StudentGrade[]): r
   return students.map((student) => {
     const flags = [
       ...student.flags,
+      ...changedIdFlags(student, students),
       ...flagWithNames('Same student id as', sameId(student)),
       ...sameTiming.flatMap((others, i) =>
         flagWithNames(`“${student.items[i]?.title}” has the same command timing as`, others(student)),

@@ -49,7 +49,7 @@ export function solvedSubmission(assignment: Assignment, name: string, id: strin
     if (item.kind === 'problem') {
       const assigned = { assignment, item, studentId: id };
       const answers = answerKey(problemOfRound(assigned, 0));
-      return { round: 0, seed: seedOfRound(assigned, 0), answers };
+      return { round: 0, seed: seedOfRound(assigned, 0), answers, parts: item.parts };
     }
     if (item.kind === 'code') return { source: findCodingExercise(item.name)?.solution };
     return pickAnswerFields(JSON.parse(resultWithJitter(knownSolutionFor(assignment, item, id), timing)));

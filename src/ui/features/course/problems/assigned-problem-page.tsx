@@ -1,14 +1,16 @@
-// A problem of an assignment. Feedback ends a round, and only generated problems have further rounds.
+// A problem of an assignment. Committing the answers ends a try.
 import { useEffect, useMemo, useState } from 'react';
 import {
   type AssignedProblem,
-  gradeProblem,
-  type ProblemAttempt,
-  type ProblemWork,
-  problemOfRound,
+  allowedTries,
+  problemOfSeed,
   seedOfRound,
+  showsAnswersAfter,
+  withholdsAnswers,
+  withholdsPoints,
 } from '../../../../course/assignments/assigned-problem';
-import { roundPoints } from '../../../../course/assignments/assignment';
+import { type ProblemItem, roundPoints } from '../../../../course/assignments/assignment';
+import { gradeProblem, type ProblemTry, type ProblemWork } from '../../../../course/assignments/problem-tries';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { navigate } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
@@ -22,35 +24,43 @@ export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedP
   const { assignment, item } = assigned;
   const [work, setWork] = useState<ProblemWork>();
   useEffect(() => void readProblemWork(assigned).then(setWork, showError), [assigned]);
-  const { round = 0, answers } = work?.attempt ?? {};
-  const seed = seedOfRound(assigned, round);
-  const problem = useMemo(() => problemOfRound(assigned, round), [assigned, round]);
-  const best = useMemo(() => gradeProblem(assigned, work?.solution).score, [assigned, work]);
-  const [{ typed }, setDraft] = useDraftAnswers(String(seed));
+
+  const tries = allowedTries(item);
+  const { round, seed, answers } = currentTry(assigned, work);
+  const problem = useMemo(() => problemOfSeed(item, seed), [item, seed]);
+  const best = useMemo(() => gradeProblem(assigned, work).score, [assigned, work]);
+  const [{ typed }, setDraft] = useDraftAnswers([seed, ...(item.parts ?? [])].join());
   if (work === undefined) return null;
+
   // A write that fails stays in memory, so the work is read back either way.
-  const save = (attempt: ProblemAttempt): void =>
+  const save = (attempt: ProblemTry): void =>
     void addProblemWork(assigned, { attempt })
       .catch(showError)
       .then(() => readProblemWork(assigned))
       .then(setWork);
   const back = assignmentRoute(assignment.id);
+  const worth = `${item.points} ${item.points === 1 ? 'point' : 'points'}`;
+  const earned = `${roundPoints(best * item.points)} of ${worth}`;
+  const isWithheld = !showsAnswersAfter(item, round, best);
+
   return (
     <ProblemSheet
       key={round}
       kind={getProblemKind(item.problem)}
       problem={problem}
       origin={{ label: 'Assignment', hash: back }}
-      status={`${roundPoints(best * item.points)} of ${item.points} ${item.points === 1 ? 'point' : 'points'}`}
+      status={withholdsPoints(item) ? worth : earned}
+      isWithheld={isWithheld}
       typed={answers ?? typed}
       isChecked={answers !== undefined}
       onType={(changed) => setDraft({ typed: changed, isChecked: false })}
-      onCheck={() => save({ round, seed, answers: [...typed] })}
+      onCheck={() => save({ round, seed, answers: [...typed], parts: item.parts })}
       next={
         <>
-          {item.numbers === undefined && (
+          {isWithheld && !withholdsPoints(item) && <p className="basis-full">Your best try has {earned}.</p>}
+          {round + 1 < tries && (
             <Button onClick={() => save({ round: round + 1, seed: seedOfRound(assigned, round + 1) })}>
-              New numbers
+              {item.numbers === undefined ? 'New numbers' : 'Try again'}
             </Button>
           )}
           <Button onClick={() => navigate(back)}>Back to the assignment</Button>
@@ -58,10 +68,25 @@ export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedP
       }
     >
       <p className="text-ink-2">
-        {item.numbers === undefined
-          ? 'After Check you can try again with new numbers. Your best try counts.'
-          : 'You have one try.'}
+        {triesText(item, round)} {withholdsAnswers(item) && 'The right answers are not shown.'}
       </p>
     </ProblemSheet>
   );
+}
+
+/** Returns the last allowed try if the teacher has lowered the limit since the current one began. */
+function currentTry(assigned: AssignedProblem, work: ProblemWork | undefined): ProblemTry {
+  const { attempt, solution } = work ?? {};
+  if (attempt === undefined) return { round: 0, seed: seedOfRound(assigned, 0) };
+
+  const tries = [solution, ...(attempt.earlier ?? []), attempt];
+  return tries.findLast((each) => each !== undefined && each.round < allowedTries(assigned.item)) ?? attempt;
+}
+
+function triesText(item: ProblemItem, round: number): string {
+  const tries = allowedTries(item);
+  if (tries === 1) return 'You have one try.';
+
+  const count = Number.isFinite(tries) ? `Try ${round + 1} of ${tries}.` : 'You can try again with new numbers.';
+  return `${count} Your best try counts.`;
 }

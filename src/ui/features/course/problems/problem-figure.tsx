@@ -12,6 +12,15 @@ interface ProblemFigureProps {
   readonly onTap?: ((name: string) => void) | undefined;
 }
 
+/** Shows all givens and no answer, for a reader who cannot open a tree's boxes. */
+export const StaticFigure = ({ figure }: { readonly figure: Figure }) => (
+  <ProblemFigure
+    figure={figure.kind === 'tree' ? { ...figure, showsAllHashes: true } : figure}
+    isSolved={false}
+    opened={[]}
+  />
+);
+
 export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
   switch (figure.kind) {
     case 'ring':
@@ -34,7 +43,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
       );
     case 'tables':
       return (
-        <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl print:text-sm">
+        <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl">
           {figure.tables.map(({ title, columns, rows }) => (
             <table key={title} className="text-left tabular-nums">
               <caption className="pb-1.5 text-left font-semibold">{title}</caption>
@@ -82,7 +91,7 @@ function Tree({
   const levels = Math.log2(boxes.length + 1);
   return (
     <div className="w-full max-w-3xl">
-      <div className="relative h-80 md:h-96 print:h-72">
+      <div className="relative h-80 md:h-96">
         <svg aria-hidden className="size-full stroke-line-strong">
           {boxes.slice(1).map(({ name }, i) => {
             const [from, to] = [centreOf((i + 2) >> 1, levels), centreOf(i + 2, levels)];

@@ -3,9 +3,15 @@ import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment';
+import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { answerKey } from '../../../../course/problems/marking';
-import { check, type FormTexts, type Problem, type ProblemKind } from '../../../../course/problems/problem';
-import { parseAddressFields, problemFrom } from '../../../../course/problems/problem-address';
+import { check, type Problem, type ProblemKind } from '../../../../course/problems/problem';
+import {
+  addressFields,
+  type ProblemSource,
+  parseAddressFields,
+  problemFrom,
+} from '../../../../course/problems/problem-address';
 import { navigate } from '../../../browser/address';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
@@ -13,18 +19,17 @@ import { NoticePage } from '../../../components/notice-page';
 import { findEnrolment } from '../../../state/enrolments';
 import { COURSE_ROUTE, problemRoute } from '../../../state/routes';
 import { AssignedProblemPage } from './assigned-problem-page';
-import { NumbersDialog } from './numbers-dialog';
+import { FigureDialog } from './figure-dialog';
+import { ProblemDialog } from './problem-dialog';
 import { ProblemSheet } from './problem-sheet';
 import { markProblemSolved, solvedCount } from './solved-problems';
 import { useDraftAnswers } from './use-draft-answers';
-import { WorksheetPage } from './worksheet-page';
+import { Worksheet } from './worksheet';
 
 interface Practice {
   readonly kind: ProblemKind;
   readonly problem: Problem;
-  readonly seed: number;
-  /** Undefined if the numbers are generated. */
-  readonly texts: FormTexts | undefined;
+  readonly source: ProblemSource;
   readonly isPrint: boolean;
 }
 
@@ -34,14 +39,7 @@ function parseProblemRoute(hash: string): Practice | AssignedProblem | { readonl
     const assignmentId = fields.get('part-of');
     if (assignmentId !== null) return findAssigned(assignmentId, fields.get('item'));
     const { kind, source } = parseAddressFields(fields);
-    const { seed, numbers: texts } = source;
-    return {
-      kind,
-      seed,
-      texts,
-      problem: problemFrom(kind, source),
-      isPrint: fields.has('print'),
-    };
+    return { kind, source, problem: problemFrom(kind, source), isPrint: fields.has('print') };
   } catch (thrown) {
     return { error: thrownMessage(thrown) };
   }
@@ -72,12 +70,46 @@ export function ProblemPage({ hash }: { readonly hash: string }) {
   return opened.isPrint ? <WorksheetPage {...opened} /> : <PracticePage {...opened} hash={hash} />;
 }
 
+const openProblem = (kind: ProblemKind, source: ProblemSource): void =>
+  navigate(problemRoute(kind.name, addressFields(kind, source)));
+
+function WorksheetPage({ kind, source }: Practice) {
+  const varies = source.numbers === undefined;
+  const variantOf = (number: number) => {
+    const seed = source.seed + number - 1;
+    const problem = problemFrom(kind, { ...source, seed });
+    return { seed: varies ? seed : undefined, problems: [{ name: kind.name, problem }] };
+  };
+
+  return (
+    <Worksheet
+      title={kind.title}
+      varies={varies}
+      variantOf={variantOf}
+      origin="problem"
+      onBack={() => openProblem(kind, source)}
+    />
+  );
+}
+
 const LINK_CLASS = 'rounded-sm text-accent hover:underline';
 
-function PracticePage({ kind, problem, seed, texts, hash }: Practice & { readonly hash: string }) {
+function PracticePage({ kind, problem, source, hash }: Practice & { readonly hash: string }) {
   const [draft, setDraft] = useDraftAnswers(hash);
-  const [isEditing, setEditing] = useState(false);
+  const [edited, setEdited] = useState<ProblemSource>();
+  const [isSavingFigure, setSavingFigure] = useState(false);
+  const { seed, numbers: texts } = source;
   const solved = solvedCount(kind.name);
+
+  // Wording that was written for a teacher's numbers may not fit generated ones.
+  const renew = (): void =>
+    openProblem(getProblemKind(kind.name), {
+      ...source,
+      seed: seed + 1,
+      numbers: undefined,
+      wording: texts === undefined ? source.wording : undefined,
+    });
+
   return (
     <>
       <ProblemSheet
@@ -96,16 +128,26 @@ function PracticePage({ kind, problem, seed, texts, hash }: Practice & { readonl
             {texts !== undefined && (
               <Button onClick={() => setDraft({ typed: [], isChecked: false })}>Try again</Button>
             )}
-            <Button onClick={() => navigate(problemRoute(kind.name, { seed: String(seed + 1) }))}>New numbers</Button>
+            <Button onClick={renew}>New numbers</Button>
           </>
         }
       >
         {kind.fields.length > 0 && (
-          <button type="button" className={LINK_CLASS} onClick={() => setEditing(true)}>
+          <button
+            type="button"
+            className={LINK_CLASS}
+            onClick={() => setEdited({ ...source, numbers: texts ?? kind.textsOf(seed) })}
+          >
             Use my own numbers
           </button>
         )}
-        <a href={problemRoute(kind.name, { ...(texts ?? { seed: String(seed) }), print: '1' })} className={LINK_CLASS}>
+        <button type="button" className={LINK_CLASS} onClick={() => setEdited(source)}>
+          Edit parts and wording
+        </button>
+        <button type="button" className={LINK_CLASS} onClick={() => setSavingFigure(true)}>
+          Save the figure
+        </button>
+        <a href={problemRoute(kind.name, { ...addressFields(kind, source), print: '1' })} className={LINK_CLASS}>
           Print a worksheet
         </a>
         {Object.entries(kind.examples).map(([title, example]) => (
@@ -123,14 +165,17 @@ function PracticePage({ kind, problem, seed, texts, hash }: Practice & { readonl
           </button>
         )}
       </ProblemSheet>
-      {isEditing && (
-        <NumbersDialog
+      {edited !== undefined && (
+        <ProblemDialog
           kind={kind}
-          initial={texts ?? kind.textsOf(seed)}
+          initial={edited}
           action="Open problem"
-          onSubmit={(typed) => navigate(problemRoute(kind.name, typed))}
-          onClose={() => setEditing(false)}
+          onSubmit={(changed) => openProblem(kind, changed)}
+          onClose={() => setEdited(undefined)}
         />
+      )}
+      {isSavingFigure && (
+        <FigureDialog figure={problem.figure} name={kind.title.toLowerCase()} onClose={() => setSavingFigure(false)} />
       )}
     </>
   );

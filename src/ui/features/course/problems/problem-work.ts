@@ -1,17 +1,12 @@
-// Stores a student's work on an assigned problem: the current round, and the best answers of any round.
+// Stores a student's work on an assigned problem: the current try, the earlier ones and the best.
 import { tryParseJson } from '../../../../base/text/json-text';
-import {
-  type AssignedProblem,
-  mergeProblemWork,
-  type ProblemWork,
-  parseProblemWork,
-  seedOfRound,
-} from '../../../../course/assignments/assigned-problem';
+import { type AssignedProblem, seedOfRound } from '../../../../course/assignments/assigned-problem';
+import { mergeProblemWork, type ProblemWork, parseProblemWork } from '../../../../course/assignments/problem-tries';
 import { readAttempt, writeAttempt } from '../../../state/work-store';
 
 const keyOf = (assigned: AssignedProblem): string => {
-  const { problem, version, numbers } = assigned.item;
-  return `problem=${JSON.stringify([problem, version, numbers, seedOfRound(assigned, 0)])}`;
+  const { problem, version, numbers, parts = [] } = assigned.item;
+  return `problem=${JSON.stringify([problem, version, numbers, seedOfRound(assigned, 0), ...parts])}`;
 };
 
 export const readProblemWork = async (assigned: AssignedProblem): Promise<ProblemWork> =>

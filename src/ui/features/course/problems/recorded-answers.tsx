@@ -1,4 +1,4 @@
-// A student's committed answers to a problem whose marks the teacher withholds.
+// A student's committed answers to a problem whose right answers the teacher withholds.
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { Problem } from '../../../../course/problems/problem';
 
@@ -23,7 +23,7 @@ export function RecordedAnswers({ problem, typed, next }: RecordedAnswersProps) 
         </div>
       ))}
       <p ref={status} role="status" tabIndex={-1} className="scroll-my-16 text-[0.9375rem] outline-none">
-        Your answers are recorded. Your teacher marks them when you hand in your submission.
+        Your answers are recorded.
       </p>
       <div className="flex flex-wrap gap-2 pt-1">{next}</div>
     </section>

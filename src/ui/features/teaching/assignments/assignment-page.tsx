@@ -5,7 +5,7 @@ import { type FormEvent, useCallback, useEffect, useState } from 'react';
 import { assertUnreachable } from '../../../../base/assert';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
-import { gradeProblem } from '../../../../course/assignments/assigned-problem';
+import { withholdsPoints } from '../../../../course/assignments/assigned-problem';
 import {
   type Assignment,
   hintParameter,
@@ -17,6 +17,7 @@ import {
   studentTaskLink,
   sumPoints,
 } from '../../../../course/assignments/assignment';
+import { gradeProblem } from '../../../../course/assignments/problem-tries';
 import { type Student, submissionText, type Work } from '../../../../course/assignments/submission';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { redirect } from '../../../browser/address';
@@ -30,7 +31,7 @@ import { assignmentRoute, codingRoute, lessonRoute, problemRoute, withBackRoute 
 import { requestPersistence } from '../../../state/work-store';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
+import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
 import { openTextFile, saveTextFile } from './text-files';
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
@@ -96,6 +97,8 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
           </div>
           <p className="text-ink-2">
             Check your id: it determines your variant of each exercise, and solutions do not carry over to another id.
+            {assignment.items.some(({ kind }) => kind === 'problem') &&
+              ' Tries at problems do carry over, and your teacher sees the former id. On a shared computer, use your own browser profile.'}
           </p>
           <Button type="submit" look="primary">
             Start
@@ -140,24 +143,36 @@ function itemRoute(assignment: Assignment, item: Item, { id }: Student): string 
   }
 }
 
+/** `points` are those that the student may know of, and `prefix` precedes the item's maximum. */
+function itemProgress(assignment: Assignment, item: Item, student: Student, work: Work) {
+  const { attempt, solution } = work[itemKey(item)] ?? {};
+  if (solution === undefined) return { points: 0, isDone: false, prefix: attempt === undefined ? '' : 'Started · ' };
+  if (item.kind !== 'problem') return { points: item.points, isDone: true, prefix: 'Done · ' };
+  if (withholdsPoints(item)) return { points: 0, isDone: true, isUnmarked: true, prefix: 'Answered · ' };
+
+  const { score } = gradeProblem({ assignment, item, studentId: student.id }, { attempt, solution });
+  const points = roundPoints(score * item.points);
+  return { points, isDone: score === 1, prefix: score === 1 ? 'Done · ' : `${points} of ` };
+}
+
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
   const [work, setWork] = useState<Work>();
   useEffect(syncProgressAcrossTabs, []);
   useEffect(() => {
     const refresh = (): void => void collectWork(assignment, student.id).then(setWork, showError);
-    void enrol(assignment, student).catch(showError).then(refresh);
+    void carryTriesTo(assignment, student.id)
+      .catch(showError)
+      .then(() => enrol(assignment, student))
+      .catch(showError)
+      .then(refresh);
     window.addEventListener('focus', refresh); // exercises may be open in other tabs
     return () => window.removeEventListener('focus', refresh);
   }, [assignment, student]);
   if (work === undefined) return null;
   const { items, title } = assignment;
-  const scoreOf = (item: Item): number => {
-    const { solution } = work[itemKey(item)] ?? {};
-    if (solution === undefined) return 0;
-    return item.kind === 'problem' ? gradeProblem({ assignment, item, studentId: student.id }, solution).score : 1;
-  };
-  const earned = (item: Item) => ({ points: roundPoints(scoreOf(item) * item.points) });
-  const done = items.filter((item) => scoreOf(item) === 1);
+  const rows = items.map((item) => ({ item, ...itemProgress(assignment, item, student, work) }));
+  const done = rows.filter(({ isDone }) => isDone);
+  const unmarked = rows.flatMap(({ item, isUnmarked }) => (isUnmarked ? item : []));
   const save = async (): Promise<void> => {
     const latest = await collectWork(assignment, student.id);
     whenDownloadStarts(() => {
@@ -173,15 +188,12 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
   return (
     <section aria-label="Progress" className={PANEL_CLASS}>
       <h2 className={HEADING_CLASS}>
-        {done.length} of {items.length} done · {sumPoints(items.map(earned))} of {sumPoints(items)} points
+        {done.length} of {items.length} done · {sumPoints(rows)} of {sumPoints(items)} points
+        {unmarked.length > 0 && ` · ${sumPoints(unmarked)} still to be marked`}
       </h2>
       <ol className="divide-y divide-line border-y border-line">
-        {items.map((item) => {
-          const isDone = done.includes(item);
+        {rows.map(({ item, isDone, prefix }) => {
           const Icon = isDone ? CircleCheck : Circle;
-          const { attempt, solution } = work[itemKey(item)] ?? {};
-          const started =
-            solution !== undefined ? `${earned(item).points} of ` : attempt === undefined ? '' : 'Started · ';
           return (
             <li key={itemKey(item)}>
               <a
@@ -191,7 +203,7 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
                 <Icon aria-hidden size="1.125rem" className={`shrink-0 ${isDone ? 'text-ok' : 'text-ink-2'}`} />
                 <span className="min-w-0 flex-1 font-medium">{itemTitle(item)}</span>
                 <span className="text-ink-2">
-                  {isDone ? 'Done · ' : started}
+                  {prefix}
                   {item.points} {item.points === 1 ? 'point' : 'points'}
                 </span>
               </a>

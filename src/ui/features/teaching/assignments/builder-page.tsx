@@ -28,10 +28,12 @@ import { IconButton } from '../../../components/icon-button';
 import { GRADING_ROUTE } from '../../../state/routes';
 import { LinkField } from '../../laboratory/sharing/link-field';
 import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
+import { AssignmentWorksheet } from './assignment-worksheet';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { ProblemPicker } from './problem-picker';
+import { ProblemSettings, problemNote } from './problem-settings';
 import { openTextFile, saveTextFile } from './text-files';
 import { useVerification } from './use-verification';
 
@@ -54,6 +56,11 @@ export function BuilderPage() {
   const draft = useDraft();
   const { title, hints, items } = draft;
   const [isWriting, setWriting] = useState(false);
+  const [isPrinting, setPrinting] = useState(false);
+  const hasProblems = items.some(({ kind }) => kind === 'problem');
+
+  if (isPrinting) return <AssignmentWorksheet assignment={draft} onBack={() => setPrinting(false)} />;
+
   return (
     <PageFrame title="Build an assignment" onDrop={({ files }) => openAssignmentFile(files)}>
       <div className="flex flex-wrap gap-2">
@@ -96,9 +103,16 @@ export function BuilderPage() {
             />
           ))}
         </ol>
+        {hasProblems && (
+          <p className="text-ink-2">
+            The practice page can solve any problem, also one with your numbers or with withheld answers. Use problems
+            for homework, and print them for an exam.
+          </p>
+        )}
         <div className="flex flex-wrap gap-2">
           <Button onClick={() => setWriting(true)}>Write your own exercise…</Button>
           <FileButton label="Add a lesson file" onFiles={(files) => void openTextFile(files, addLessonFile)} />
+          {hasProblems && <Button onClick={() => setPrinting(true)}>Print the problems…</Button>}
         </div>
       </section>
       <PublishPanel key={JSON.stringify(draft)} draft={draft} />
@@ -153,9 +167,7 @@ function itemGradingNote(item: Item): string {
     case 'custom':
       return variation(item.definition.variantKey);
     case 'problem':
-      return item.numbers === undefined
-        ? 'New numbers for each student and try; the best try counts, with partial credit'
-        : `One try, with partial credit: ${Object.values(item.numbers).join(' · ')}`;
+      return problemNote(item);
     default:
       return assertUnreachable(item);
   }
@@ -194,6 +206,7 @@ function ItemRow({ item, onChange }: ItemRowProps) {
         )}
       {numberField('Points', item.points, (points) => onChange({ ...item, points }))}
       <IconButton icon={X} label="Remove" onClick={() => onChange(undefined)} />
+      {item.kind === 'problem' && <ProblemSettings item={item} onChange={onChange} />}
     </li>
   );
 }

@@ -1,16 +1,17 @@
 // Adds problems to the draft assignment, with generated numbers or the teacher's own.
 import { useState } from 'react';
 import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
-import type { FormTexts, ProblemKind } from '../../../../course/problems/problem';
+import type { ProblemKind } from '../../../../course/problems/problem';
+import type { ProblemSource } from '../../../../course/problems/problem-address';
 import { Button } from '../../../components/button';
-import { NumbersDialog } from '../../course/problems/numbers-dialog';
+import { ProblemDialog } from '../../course/problems/problem-dialog';
 import { addItem, useDraft } from './draft';
 
-function addProblem({ name: problem, version }: ProblemKind, numbers?: FormTexts): void {
+function addProblem({ name: problem, version }: ProblemKind, fields: Omit<ProblemSource, 'seed'> = {}): void {
   const taken = useDraft.getState().items.flatMap(({ kind, name }) => (kind === 'problem' ? name : []));
   let name = problem;
   for (let number = 2; taken.includes(name); number++) name = `${problem}-${number}`;
-  addItem({ kind: 'problem', name, points: 1, problem, version, ...(numbers && { numbers }) });
+  addItem({ kind: 'problem', name, points: 1, problem, version, ...fields });
 }
 
 export function ProblemPicker() {
@@ -34,11 +35,11 @@ export function ProblemPicker() {
         ))}
       </ul>
       {edited !== undefined && (
-        <NumbersDialog
+        <ProblemDialog
           kind={edited}
-          initial={edited.textsOf(1)}
+          initial={{ seed: 1, numbers: edited.textsOf(1) }}
           action="Add problem"
-          onSubmit={(texts) => addProblem(edited, texts)}
+          onSubmit={({ seed: _, ...fields }) => addProblem(edited, fields)}
           onClose={() => setEdited(undefined)}
         />
       )}

@@ -12,6 +12,7 @@ import {
   studentTaskLink,
   type TaskItem,
 } from '../../../../course/assignments/assignment';
+import { withChangedId } from '../../../../course/assignments/problem-tries';
 import {
   type Answer,
   parseSubmission,
@@ -123,6 +124,19 @@ export async function enrol(assignment: Assignment, student: Student): Promise<v
   });
 }
 
+/** Keeps the enrolled student's tries at problems under a new id, so that changing the id gives no further try. */
+export async function carryTriesTo(assignment: Assignment, studentId: string): Promise<void> {
+  const formerId = findEnrolment(assignment.id)?.student.id;
+  if (formerId === undefined || formerId === studentId) return;
+
+  markSaved(assignment.id, []); // any saved submission has the former id
+  for (const item of assignment.items) {
+    if (item.kind !== 'problem') continue;
+    const work = await readProblemWork({ assignment, item, studentId: formerId });
+    await addProblemWork({ assignment, item, studentId }, withChangedId(work, formerId, studentId));
+  }
+}
+
 /**
  * Imports a submission's work into this browser and returns the assignment's id. If the text does not come from a file,
  * `savedHashes` says which of its work is in one. Rejects with a LabError.
@@ -136,12 +150,17 @@ export async function restoreSubmission(
   const saved = parseAssignmentLink(link);
   const current = open?.id === saved.id ? open : parseAssignmentLink(findEnrolment(saved.id)?.link ?? link);
   await storeWork(saved, current, student.id, work, savedAtMs);
+  // A file with another name is another student's, who must not inherit the tries in this browser.
+  if (findEnrolment(current.id)?.student.name === student.name) await carryTriesTo(current, student.id);
   await enrol(current, student);
   markSaved(current.id, savedHashes ?? workHashes(work));
   return current.id;
 }
 
-const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: currentItemName(item), points: 0 });
+/** Blanks the fields that a teacher can change without invalidating a student's work. */
+const ADJUSTABLE = { points: undefined, tries: undefined, answers: undefined, wording: undefined, anyOrder: undefined };
+
+const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: currentItemName(item), ...ADJUSTABLE });
 
 /**
  * Stores the work on items that are identical in `from` and `to`. Never overwrites a newer attempt or a shorter

@@ -6,6 +6,7 @@ import { toast } from '../../../browser/toast';
 import { toFileName } from '../../../format/file-name';
 
 const MAX_MIB = 8;
+const MEDIA_TYPES = { json: 'application/json', csv: 'text/csv', txt: 'text/plain' };
 
 /** Passes the first file's text to `open`, and shows any error. */
 export async function openTextFile([file]: Iterable<File>, open: (text: string) => unknown): Promise<void> {
@@ -18,8 +19,5 @@ export async function openTextFile([file]: Iterable<File>, open: (text: string) 
   }
 }
 
-export const saveTextFile = (text: string, name: string, extension: 'json' | 'csv'): void =>
-  download(
-    new Blob([text], { type: extension === 'csv' ? 'text/csv' : 'application/json' }),
-    `${toFileName(name, 'ringside')}.${extension}`,
-  );
+export const saveTextFile = (text: string, name: string, extension: keyof typeof MEDIA_TYPES): void =>
+  download(new Blob([text], { type: MEDIA_TYPES[extension] }), `${toFileName(name, 'ringside')}.${extension}`);

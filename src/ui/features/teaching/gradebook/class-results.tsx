@@ -1,7 +1,9 @@
 // Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
 
-import { sumPoints } from '../../../../course/assignments/assignment';
+import { useState } from 'react';
+import { type Assignment, sumPoints } from '../../../../course/assignments/assignment';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
+import { answersText } from '../../../../interop/gradebook/answers-report';
 import {
   type Gradebook,
   type ItemGrade,
@@ -16,6 +18,7 @@ import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
 import { saveTextFile } from '../assignments/text-files';
+import { MarkedTries } from './marked-tries';
 
 export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   const { assignment, students, files } = gradebook;
@@ -39,12 +42,17 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
       </section>
       <section aria-label="Students" className={PANEL_CLASS}>
         <div className="flex flex-wrap items-center justify-between gap-2">
-          <h2 className={HEADING_CLASS}>Students: {students.length}</h2>
+          <h2 className={`${HEADING_CLASS} mr-auto`}>Students: {students.length}</h2>
+          {assignment.items.some(({ kind }) => kind === 'problem') && (
+            <Button onClick={() => saveTextFile(answersText(gradebook), `${assignment.title} answers`, 'txt')}>
+              Save answers as text
+            </Button>
+          )}
           <Button onClick={() => saveCsv(gradesCsv(gradebook), 'grades')}>Save points and feedback</Button>
         </div>
         <div className="divide-y divide-line border-t border-line">
           {students.map((student) => (
-            <StudentRow key={student.file} student={student} total={sumPoints(assignment.items)} />
+            <StudentRow key={student.file} student={student} assignment={assignment} />
           ))}
         </div>
       </section>
@@ -80,14 +88,18 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
   });
 }
 
-/** One student's points. The row expands to show warnings, feedback and links to the student's runs. */
-function StudentRow({ student, total }: { readonly student: StudentGrade; readonly total: number }) {
+/** One student's points. The row expands to show warnings, feedback, answers and links to the student's runs. */
+function StudentRow({ student, assignment }: { readonly student: StudentGrade; readonly assignment: Assignment }) {
   const { name, id, participant, points, items, flags, problem, file } = student;
+  const [isOpen, setOpen] = useState(false); // a class has thousands of figures, so only an open row draws its own
+  const saveAnswers = (): void =>
+    saveTextFile(answersText({ assignment, students: [student] }), `${assignment.title} ${name} answers`, 'txt');
+
   return (
-    <details>
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary className="cursor-pointer py-2 hover:bg-raised">
         <span className="float-right ml-3 tabular-nums">
-          {points === undefined ? 'needs review' : `${points} of ${total}`}
+          {points === undefined ? 'needs review' : `${points} of ${sumPoints(assignment.items)}`}
         </span>
         <bdi className="font-medium">{name}</bdi>{' '}
         <bdi className="text-ink-2">
@@ -109,8 +121,16 @@ function StudentRow({ student, total }: { readonly student: StudentGrade; readon
                 Open run
               </Button>
             )}
+            {isOpen && item.marked !== undefined && <MarkedTries grade={item.marked} />}
           </li>
         ))}
+        {items.some(({ marked }) => marked !== undefined) && (
+          <li>
+            <Button look="link" onClick={saveAnswers}>
+              Save this student’s answers
+            </Button>
+          </li>
+        )}
         <li className="text-xs text-ink-2">{file}</li>
       </ul>
     </details>
