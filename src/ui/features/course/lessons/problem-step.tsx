@@ -3,6 +3,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { lessonProblem } from '../../../../course/lessons/lesson-problem';
 import type { LessonProblem } from '../../../../course/lessons/lesson-schema';
+import { retryOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { answerKey, markAnswers } from '../../../../course/problems/marking';
 import { Button } from '../../../components/button';
@@ -11,6 +12,7 @@ import { completeTask, continueLesson, setAttempt } from '../../../session/comma
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useShows } from '../../../session/use-screen';
 import { ProblemBody } from '../problems/problem-sheet';
+import { WriteSteps } from './write-steps';
 
 interface ProblemStepProps {
   readonly lesson: ActiveLesson;
@@ -28,48 +30,71 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
   const state = !isChecked ? 'open' : !isRight ? 'missed' : attempt.wasShown ? 'shown' : 'solved';
   const showAnswer = (): void =>
     completeTask({ ...attempt, wasShown: true, sheet: { round, typed: answerKey(problem), isChecked: true } });
-  const renew = (): void =>
-    setAttempt({ ...attempt, wasShown: false, sheet: { round: round + 1, typed: [], isChecked: false } });
+
+  const { writes } = problem;
+  const renew = (): void => {
+    const failed = writes && markAnswers(problem, typed).mistake;
+    const retry = failed ? retryOfWrite(posed, round, writeOfPart(failed.part)) : { round: round + 1, typed: [] };
+    setAttempt({ ...attempt, wasShown: false, sheet: { ...retry, isChecked: false } });
+  };
+
+  const answer = (answers: readonly string[], isFinal: boolean): void => {
+    const changed = { ...attempt, sheet: { round, typed: answers, isChecked: isFinal } };
+    if (isFinal && markAnswers(problem, answers).score === 1) completeTask(changed);
+    else setAttempt(changed);
+  };
+
+  const next = (
+    <>
+      {isRight && (
+        <div className="order-first basis-full space-y-1 pb-1 text-[0.9375rem] leading-snug">
+          {state === 'shown' && <p className="font-semibold">This is the solution. Now solve one yourself.</p>}
+          {children}
+        </div>
+      )}
+      <Button look={state === 'solved' ? 'plain' : 'primary'} className="order-first" onClick={renew}>
+        {state === 'solved' ? 'New numbers' : 'Try with new numbers'}
+      </Button>
+    </>
+  );
+  const footer = (
+    <>
+      {' '}
+      {!isChecked && (
+        <Button look="link" onClick={showAnswer}>
+          Show me
+        </Button>
+      )}
+      {!attempt.wasMet && (
+        <Button look="link" onClick={continueLesson}>
+          Skip the task
+        </Button>
+      )}
+    </>
+  );
+
   return (
     <div
       key={round}
       data-task={state}
       className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]"
     >
-      <ProblemBody
-        kind={getProblemKind(posed.kind)}
-        {...{ problem, typed, isChecked }}
-        heading={<p className="text-sm font-semibold text-accent">Your turn</p>}
-        watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
-        onType={(changed) => setAttempt({ ...attempt, sheet: { round, typed: changed, isChecked: false } })}
-        onCheck={(score) =>
-          (score === 1 ? completeTask : setAttempt)({ ...attempt, sheet: { round, typed, isChecked: true } })
-        }
-        next={
-          <>
-            {isRight && (
-              <div className="order-first basis-full space-y-1 pb-1 text-[0.9375rem] leading-snug">
-                {state === 'shown' && <p className="font-semibold">This is the solution. Now solve one yourself.</p>}
-                {children}
-              </div>
-            )}
-            <Button look={state === 'solved' ? 'plain' : 'primary'} className="order-first" onClick={renew}>
-              {state === 'solved' ? 'New numbers' : 'Try with new numbers'}
-            </Button>
-          </>
-        }
-      >
-        {!isChecked && (
-          <Button look="link" onClick={showAnswer}>
-            Show me
-          </Button>
-        )}
-        {!attempt.wasMet && (
-          <Button look="link" onClick={continueLesson}>
-            Skip the task
-          </Button>
-        )}
-      </ProblemBody>
+      {writes ? (
+        <WriteSteps key={typed.length} {...{ problem, writes, typed, isChecked, next }} onAnswer={answer}>
+          {footer}
+        </WriteSteps>
+      ) : (
+        <ProblemBody
+          kind={getProblemKind(posed.kind)}
+          {...{ problem, typed, isChecked, next }}
+          heading={<p className="text-sm font-semibold text-accent">Your turn</p>}
+          watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
+          onType={(changed) => answer(changed, false)}
+          onCheck={() => answer(typed, true)}
+        >
+          {footer}
+        </ProblemBody>
+      )}
     </div>
   );
 }

@@ -1,0 +1,122 @@
+// Asks a problem about clocks one write at a time, beside a version graph that grows with each answer.
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { joinWithAnd } from '../../../../base/text/format-list';
+import { firstPartOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
+import { readAnswer, unbroken } from '../../../../course/problems/answers';
+import { markAnswers } from '../../../../course/problems/marking';
+import type { PosedWrite, Problem } from '../../../../course/problems/problem';
+import { Button } from '../../../components/button';
+import { AnswerField } from '../problems/answer-field';
+import { MarkedAnswer } from '../problems/marked-answer';
+import { WriteGraph } from './write-graph';
+
+interface WriteStepsProps {
+  readonly problem: Problem;
+  readonly writes: readonly PosedWrite[];
+  /** The answers that have been checked, by part. */
+  readonly typed: readonly string[];
+  /** Whether the try has ended, with a mistake or with the last write. */
+  readonly isChecked: boolean;
+  readonly onAnswer: (typed: readonly string[], isChecked: boolean) => void;
+  /** Follows the feedback. */
+  readonly next: ReactNode;
+  /** The footer. */
+  readonly children: ReactNode;
+}
+
+/** REQUIRES: a parent that scrolls, and a new `key` for each write. */
+export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, children }: WriteStepsProps) {
+  const [drafts, setDrafts] = useState<readonly string[]>([]);
+  const [showsErrors, setShowsErrors] = useState(false);
+
+  const heading = useRef<HTMLHeadingElement>(null);
+  const hasAnswers = typed.length > 0;
+  useEffect(() => {
+    if (hasAnswers) heading.current?.focus();
+  }, [hasAnswers]);
+
+  const marking = markAnswers(problem, typed);
+  const index = writeOfPart(marking.mistake?.part ?? problem.parts.length - 1);
+  const first = firstPartOfWrite(index);
+  const parts = problem.parts.slice(first, firstPartOfWrite(index + 1));
+  const readings = parts.map(({ format }, i) => readAnswer(format, drafts[i] ?? ''));
+  const errors = readings.map((reading) => ('error' in reading ? reading.error : undefined));
+  const [draftClock = []] = readings.map((reading) => ('values' in reading ? reading.values : []));
+
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    setShowsErrors(true);
+    if (errors.some((error) => error !== undefined)) return;
+
+    const answers = [...typed.slice(0, first), ...drafts];
+    const { mistake } = markAnswers(problem, answers);
+    onAnswer(answers, mistake === undefined || mistake.part < answers.length);
+  };
+
+  const { name, via, read = [] } = writes[index] ?? {};
+  return (
+    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
+      <div className="px-5 py-2 md:py-4">
+        <p className="text-sm font-semibold text-accent">
+          Your turn: put {index + 1} of {writes.length}
+        </p>
+        {problem.wording && <p className="mb-1 whitespace-pre-line">{problem.wording}</p>}
+        <h1
+          ref={heading}
+          tabIndex={-1}
+          className="scroll-mt-12 text-base leading-snug font-semibold outline-none md:text-xl"
+        >
+          A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
+        </h1>
+      </div>
+      <div className="flex items-center border-line bg-stage p-2 max-md:border-y md:row-span-2 md:border-l lg:p-10">
+        <WriteGraph
+          writes={writes}
+          answered={isChecked ? index + 1 : index}
+          draft={isChecked ? undefined : draftClock}
+        />
+      </div>
+      <div className="flex flex-1 flex-col gap-3 px-5 pb-4 max-md:pt-2">
+        {isChecked ? (
+          <section aria-label="Feedback" className="space-y-3">
+            {parts.map((part, i) => {
+              const { given = [], score } = marking.parts[first + i] ?? {};
+              return (
+                <MarkedAnswer key={part.label} part={part} given={given} isRight={score === 1}>
+                  {marking.mistake?.part === first + i && (
+                    <p role="alert" className="mt-2 text-[0.9375rem]">
+                      {unbroken(marking.mistake.text)}
+                    </p>
+                  )}
+                </MarkedAnswer>
+              );
+            })}
+            <div className="flex flex-wrap gap-2">{next}</div>
+          </section>
+        ) : (
+          <form onSubmit={submit} className="space-y-2 md:space-y-3">
+            {parts.map((part, i) => (
+              <AnswerField
+                key={part.label}
+                part={part}
+                text={drafts[i] ?? ''}
+                error={showsErrors ? errors[i] : undefined}
+                hasButtons
+                onChange={(text) => setDrafts(parts.map((_, j) => (j === i ? text : (drafts[j] ?? ''))))}
+                onFocus={() => setShowsErrors(false)}
+              />
+            ))}
+            <Button look="primary" type="submit" className="min-h-9 px-5">
+              Check
+            </Button>
+            <p className="leading-snug text-ink-2">
+              Take each counter’s largest value among the versions that the client read. Then count this put for {via}.
+              A put replaces only what its client read.
+            </p>
+          </form>
+        )}
+        <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+// A vector clock as a row of counters, one for each node.
+
+export interface Counters {
+  readonly nodes: readonly string[];
+  readonly clock: readonly { readonly actor: string; readonly counter: number }[];
+  /** The node whose counter this version raised. */
+  readonly raised?: string | undefined;
+}
+
+export function ClockCounters({ nodes, clock, raised }: Counters) {
+  return (
+    <span data-part="clock" className="flex shrink-0 gap-[0.2em] font-mono font-normal">
+      {nodes.map((node) => (
+        <span
+          key={node}
+          className={`rounded-md border px-[0.2em] ${node === raised ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-panel text-ink'}`}
+        >
+          {`${node}:${clock.find(({ actor }) => actor === node)?.counter ?? 0} `}
+        </span>
+      ))}
+    </span>
+  );
+}
