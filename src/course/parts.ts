@@ -7,6 +7,8 @@ export const DIAGRAM_PARTS = {
   ring: ['key', 'token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'hash', 'remainder', 'preference-list'],
   ringCards: ['replica', 'stored', 'stale', 'hint', 'status', 'role', 'quorum', 'quorum-name', 'quorum-slots'],
   ringNetwork: ['request', 'message', 'timer', 'gossip', 'repair-name', 'datacenter', 'side', 'sides', 'side-name'],
+  /** Drawn only if highlighted. Unlike other highlights, they also apply before the learner has acted. */
+  additions: ['copies', 'contexts', 'divergence', 'load', 'items'],
   versions: ['graph', 'ancestry', 'lanes', 'details', 'comparison', 'causes', 'merge', 'next-put', 'wall-clocks'],
   versionBoxes: ['version', 'label', 'clock', 'timestamp', 'change', 'tombstone'],
   versionStatuses: ['current', 'sibling', 'superseded', 'losing', 'overruled', 'lost', 'reaped', 'unheld'],

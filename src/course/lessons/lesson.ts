@@ -100,6 +100,7 @@ function version6Field(step: ParsedStep): string | undefined {
   if (option !== undefined) return `a problem with ${option}`;
   if (step.show?.stage === 'replicas') return 'replicas';
   if (step.literal !== undefined) return 'literal';
+  if ((step.act ?? step.task)?.controls.some(({ type }) => type === 'token')) return 'token';
   if (step.show?.stage === 'traffic' || step.show?.stage === 'designs') return step.show.stage;
   if (step.ask !== undefined && step.ask.because === undefined) return 'a question without because';
   return [...step.setup, ...step.do].some((action) => 'advance' in Object(action)) ? 'advance' : undefined;
@@ -132,7 +133,7 @@ function readLessonStep({ act, task, ...step }: ParsedStep, reject: RejectAt): L
   };
 }
 
-const SELF_SUBMITTING = ['button', 'node', 'text', 'checkboxes'];
+const SELF_SUBMITTING = ['button', 'node', 'token', 'text', 'checkboxes'];
 
 function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): LessonTask {
   if (isChecked && (task.goal ?? task.exercise) === undefined) reject([], 'a task needs a goal or an exercise');
@@ -148,6 +149,8 @@ function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): Lesso
     if (names.indexOf(control.name) < i) reject(['controls', i, 'name'], `two controls are named '${control.name}'`);
     if (['stepper', 'slider', 'choice', 'select', 'checkboxes'].includes(control.type) && control.options.length < 2)
       reject(['controls', i], `a ${control.type} control needs at least two options`);
+    if (control.type === 'token' && (control.options.length !== 1 || !Number.isInteger(control.value)))
+      reject(['controls', i], 'a token control needs its node as the only option, and its first position as the value');
     return {
       ...control,
       do: readActions(control.do, (path, message) => reject(['controls', i, 'do', ...path], message)),
@@ -157,6 +160,6 @@ function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): Lesso
     task.go !== undefined &&
     controls.some((control) => isActionControl(control) || SELF_SUBMITTING.includes(control.type))
   )
-    reject(['go'], 'a task with go can have only settings, and no button, node, text or checkboxes control');
+    reject(['go'], 'a task with go can have only settings, and no button, node, token, text or checkboxes control');
   return { ...task, controls, isChecked };
 }

@@ -18,11 +18,23 @@ export const moveSchema = z.record(z.string(), valueSchema);
 export type Move = Readonly<Record<string, ControlValue>>;
 
 const controlSchema = exactObject('field', {
-  type: z.enum(['button', 'crash', 'cut', 'node', 'text', 'stepper', 'slider', 'choice', 'select', 'checkboxes']),
+  type: z.enum([
+    'button',
+    'crash',
+    'cut',
+    'node',
+    'token',
+    'text',
+    'stepper',
+    'slider',
+    'choice',
+    'select',
+    'checkboxes',
+  ]),
   /** The name under which formulas, actions and the scene's config read the control's value. */
   name: boundedTextSchema(60),
   label: boundedTextSchema(80),
-  /** The permitted values. For `crash`, `cut` and `node` they are nodes, and default to all. */
+  /** The permitted values. For `crash`, `cut` and `node` they are nodes, and default to all. `token` has one node. */
   options: z
     .array(
       z.union([

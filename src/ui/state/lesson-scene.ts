@@ -4,7 +4,7 @@ import type { LabTime, RequestId } from '../../base/ids';
 import type { LessonPanel, LessonStage } from '../../course/lessons/lesson-schema';
 import type { NarratedShow } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
-import type { DiagramPart } from '../../course/parts';
+import { DIAGRAM_PARTS, type DiagramPart } from '../../course/parts';
 import type { Run } from '../../lab/runs/run-file';
 import { withValue } from './client-form';
 import { changeForm } from './clients';
@@ -31,7 +31,8 @@ export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {
 /** Returns what the step shows. Omits the step's highlight until the learner responds, so as not to give away the answer. */
 export function sceneOf({ version, steps }: PreparedLesson, step: number, isAsking: boolean): Scene {
   const { show, ask } = steps[Math.min(step, steps.length - 1)] ?? {};
-  const chosen = isAsking ? (ask?.show ?? { ...show, highlight: [] }) : show;
+  const additions = DIAGRAM_PARTS.additions.filter((part) => show?.highlight?.includes(part));
+  const chosen = isAsking ? (ask?.show ?? { ...show, highlight: additions }) : show;
   const { stage = 'ring', panels = [], highlight = [] } = chosen ?? {};
   if (version >= 3) return { ...chosen, stage, panels, highlight };
   // Formats before version 3 always show a second view. That tab and the selection persist until a step changes them.

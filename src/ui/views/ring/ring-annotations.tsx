@@ -9,6 +9,7 @@ import { useScreen, useShows } from '../../session/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
 import { RingCards } from './cards/ring-cards';
 import { RingToolbar } from './controls/ring-toolbar';
+import { TokenHandle } from './controls/token-handle';
 import { RingLabels } from './labels/ring-labels';
 import { annotationsOf, withoutUserText } from './scene/annotations';
 import type { RingFrame, RingScene } from './scene/use-ring-scene';
@@ -34,6 +35,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
     since: lesson?.story.steps[lesson.step]?.from,
+    keepsEarlier: frame.cards?.kind === 'pair' || scene.highlights.includes('earlier'),
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,
@@ -49,6 +51,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
       )}
       {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, view }} />}
       {frame.cards !== undefined && <RingCards {...{ frame, scene, view, annotations, hidden }} area={frame.cards} />}
+      <TokenHandle frame={frame} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The interactive ring diagram: token ownership, node and link status, in-flight messages and the selected key's
 // preference list.
 
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useContext, useEffect, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { shortKey } from '../../../trace/text/short-value';
@@ -16,6 +16,7 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
+import { MovableTokenContext } from './controls/movable-token';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
@@ -38,17 +39,15 @@ export function RingDiagram({ compact = false }: { readonly compact?: boolean })
   const { scale } = useTheme();
   const frame = useRingFrame(size, view, scale, compact);
   const scene = useRingScene(frame, view, hoveredNode ?? selectedNode);
-  // Nodes, links and cards glide when a partition regroups them, but must follow a resized ring at once.
+  // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
   const [settledSize, setSettledSize] = useState(size);
   useEffect(() => {
     const request = requestAnimationFrame(() => setSettledSize(size)); // React commits this after the frame is drawn
     return () => cancelAnimationFrame(request);
   }, [size]);
+  const glides = useContext(MovableTokenContext) === undefined && size === settledSize;
   return (
-    <div
-      data-diagram="ring"
-      className={`flex h-full min-h-0 w-full flex-col ${size === settledSize ? '' : '**:transition-none!'}`}
-    >
+    <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
         {frame !== undefined && scene !== undefined && (
           <RingLayers frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />

@@ -104,7 +104,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
       )}
       {frame.hasBand && <MovingRanges frame={frame} view={view} />}
       <TokenMarks frame={frame} />
-      <KeyDots dots={scene.dots} hovered={target?.kind === 'key' ? target.key : undefined} />
+      <KeyDots indexOf={frame.indexOf} dots={scene.dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       <RingLinks
         links={scene.links}
         hovered={target?.kind === 'link' ? target.link.id : undefined}

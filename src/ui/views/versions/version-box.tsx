@@ -1,6 +1,7 @@
 // One version in the graph: its label and writer, its vector clock, and its value.
 
 import type { CSSProperties } from 'react';
+import { itemChangesOf } from '../../../trace/facts/item-changes';
 import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
 import { MarkedText } from '../../components/marked-text';
@@ -11,6 +12,7 @@ import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
+import { describeFaultyMerge, isFaultyMerge, MarkedItems } from './marked-items';
 import { CURRENT_LOOKS, type VersionStatus } from './version-status';
 import { describeFate, describeVersion, type ShownClock } from './version-text';
 
@@ -20,6 +22,8 @@ export interface VersionBoxProps {
   readonly clock: ShownClock | undefined;
   readonly value: ShortText;
   readonly hasTimestamp: boolean;
+  /** Whether to mark what the version did to its list of items. */
+  readonly hasItems: boolean;
   /** Whether this version is the common ancestor of the last merge. */
   readonly isAncestor: boolean;
   readonly isCompared: boolean;
@@ -52,6 +56,7 @@ export function VersionBox({
   clock,
   value,
   hasTimestamp,
+  hasItems,
   isAncestor,
   isCompared,
   isPicked,
@@ -64,11 +69,14 @@ export function VersionBox({
   const isPlain = hidden.includes('label') && hidden.includes('clock');
   const hasValue = version.value !== undefined && (value.text !== version.label || hidden.includes('label'));
   const status = model.statusOf(version);
+  const changes = hasItems && hasValue ? itemChangesOf(model.key, version) : undefined;
+  const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[isNeutral ? 'superseded' : status];
   const description = [
     isPlain
       ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
       : describeVersion(version, status, model.key),
     (status === 'losing' || status === 'overruled' || status === 'lost') && describeFate(version, model),
+    changes && describeFaultyMerge(changes),
   ]
     .filter(Boolean)
     .join(' ');
@@ -84,7 +92,7 @@ export function VersionBox({
       data-status={status}
       data-part={`version ${isSibling ? 'sibling' : status}${version.value === undefined ? ' tombstone' : ''}`}
       style={place}
-      className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${LOOKS[isNeutral ? 'superseded' : status]} ${isPicked ? 'ring-3 ring-accent' : ''}`}
+      className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => onPick(version)}
     >
       <span className="flex w-full items-baseline justify-between gap-2">
@@ -105,10 +113,14 @@ export function VersionBox({
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
-        {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
-        {hasValue && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
-      </span>
+      {changes ? (
+        <MarkedItems text={value.text} changes={changes} />
+      ) : (
+        <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
+          {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
+          {hasValue && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
+        </span>
+      )}
     </button>
   );
 }

@@ -12,6 +12,7 @@ import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { MainDiagram, useHiddenParts } from '../../session/use-screen';
+import { useLessonStepScene } from '../ring/scene/use-ring-scene';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox, type VersionBoxProps } from './version-box';
@@ -55,11 +56,16 @@ const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
 const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
 
 /** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
-function planVersionBox({ model: { key, settings } }: VersionGraphProps, hidden: readonly DiagramPart[]) {
+function planVersionBox(
+  { model: { key, settings } }: VersionGraphProps,
+  hidden: readonly DiagramPart[],
+  hasItems: boolean,
+) {
   const values = key.versions.size > SHORT.versions ? [] : [...key.versions.values()].map(({ value }) => value);
   const longest = Math.max(0, ...values.map((value) => shortValueText(value, 2 * SHORT.characters, values).length));
   const isShort = longest <= SHORT.characters;
   const has = {
+    items: hasItems,
     clock: !hidden.includes('clock'),
     timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
   };
@@ -103,7 +109,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
   const width = props.width - 2 * PAD;
-  const box = planVersionBox(props, hides);
+  const box = planVersionBox(props, hides, useLessonStepScene()?.highlight.includes('items') === true);
   const height =
     fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
   const shown = layoutShownVersions(
@@ -152,6 +158,7 @@ export function VersionGraph(props: VersionGraphProps) {
               model={model}
               clock={box.has.clock ? shownClock(version, model, box.splitsDot) : undefined}
               value={shortValue(wholeValueOf(version), values, characters)}
+              hasItems={box.has.items}
               hasTimestamp={box.has.timestamp}
               isAncestor={merge?.ancestor.includes(version.id) === true}
               isCompared={compared.includes(version)}

@@ -12,6 +12,7 @@ import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
 import { parseStage } from '../../../state/ui-store';
 import { LabelScale } from '../../../views/common/use-theme';
+import { MovableTokenContext } from '../../../views/ring/controls/movable-token';
 import { StageView } from '../../../views/stage-view';
 import { DiskShares } from './disk-shares';
 import { MovedKeys } from './moved-keys';
@@ -21,6 +22,7 @@ import { LessonWaterfall } from './request-timing';
 import { StoredKeys } from './stored-keys';
 import { TapTargets } from './tap-targets';
 import { isTapControl } from './task-controls';
+import { useMovableToken } from './use-movable-token';
 
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
 const DayBoard = lazyComponent(async () => (await import('./day-board')).DayBoard);
@@ -52,9 +54,10 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
+  const token = useMovableToken(lesson);
   const firstRun = useFirstRunOfStep(lesson);
   // These views stay mounted when a move replaces the run, so they keep their picture until the next one is ready.
-  const outlastsMoves = !isCompared && ['merkle', 'storage', 'shares'].includes(stage);
+  const outlastsMoves = !isCompared && (token !== undefined || ['merkle', 'storage', 'shares'].includes(stage));
   return (
     <section
       ref={frame}
@@ -96,7 +99,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 {stage === 'day' && <DayBoard lesson={lesson} isNarrow={isNarrow} />}
                 {view !== undefined && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>
-                    <StageView stage={view} />
+                    <MovableTokenContext value={token}>
+                      <StageView stage={view} />
+                    </MovableTokenContext>
                   </LabelScale>
                 )}
               </MainDiagram>

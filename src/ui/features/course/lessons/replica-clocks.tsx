@@ -2,21 +2,14 @@
 // Under last-write-wins it shows their timestamps instead.
 import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import { MarkedText } from '../../../components/marked-text';
-import { useLab, useView } from '../../../context/lab-context';
-import { clockText } from '../../../format/numbers';
+import { useView } from '../../../context/lab-context';
 import { useUiStore } from '../../../state/ui-store';
-import { ClockText } from '../../../views/versions/clock-text';
-import { hasMisleadingClockOrder } from '../../../views/versions/version-text';
-
-const MAX_NODES = 4;
-const MAX_VERSIONS = 40;
+import { MAX_STAMP_NODES, VersionStamp } from '../../../views/versions/version-stamp';
 
 export function ReplicaClocks() {
   const { view } = useView();
-  const hasTimestamps = useLab().config.conflicts === 'last-write-wins';
   const key = view.versions.get(useUiStore((ui) => ui.selectedKey) ?? '');
-  const nodes = [...view.nodes.keys()].slice(0, MAX_NODES);
-  const splitsDot = hasMisleadingClockOrder([...(key?.versions.values() ?? [])].slice(-MAX_VERSIONS));
+  const nodes = [...view.nodes.keys()].slice(0, MAX_STAMP_NODES);
   return (
     <div className="flex shrink-0 justify-center gap-2 px-2 pt-2 sm:gap-6">
       {nodes.map((node) => (
@@ -29,33 +22,13 @@ export function ReplicaClocks() {
             <strong className="font-semibold text-ink">{node}</strong> stores
           </h3>
           {key?.holders.get(node)?.holds.map((id) => {
-            const { value, clock = [], context = [], dot, writtenMs } = key.versions.get(id) ?? {};
+            const { value } = key.versions.get(id) ?? {};
             return (
               <p key={id} className="flex flex-wrap items-center justify-between gap-x-2 py-0.5">
                 <span className="truncate font-medium">
                   <MarkedText short={shortValue(value, valuesOfKey(view, key.key), 28)} />
                 </span>
-                {hasTimestamps && writtenMs !== undefined ? (
-                  <span data-part="timestamp">
-                    <span className="text-ink-2">timestamp </span>
-                    <span className="rounded-md border border-line-strong px-1 font-mono whitespace-nowrap">
-                      {clockText(Math.round(writtenMs * 1000))}
-                    </span>
-                  </span>
-                ) : splitsDot && dot ? (
-                  <ClockText clock={context} dot={dot} characters={40} />
-                ) : (
-                  <span data-part="clock" className="flex gap-1 font-mono">
-                    {nodes.map((actor) => (
-                      <span
-                        key={actor}
-                        className={`rounded-md border px-1 ${actor === dot?.actor ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong'}`}
-                      >
-                        {actor}:{clock.find((entry) => entry.actor === actor)?.counter ?? 0}
-                      </span>
-                    ))}
-                  </span>
-                )}
+                <VersionStamp keyName={key.key} id={id} />
               </p>
             );
           })}

@@ -140,6 +140,7 @@ function Control(props: ControlProps) {
       return <SubmittedControl {...props} />;
     case 'crash':
     case 'cut':
+    case 'token':
     case 'node':
       return <span className={props.disabled && type !== 'node' ? 'hidden' : 'text-ink-2'}>{label}</span>;
   }

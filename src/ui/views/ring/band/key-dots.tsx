@@ -1,20 +1,24 @@
 // Draws a dot at each stored key's token and highlights keys with siblings.
-import type { KeyDot } from '../scene/use-ring-scene';
+import { nodeColour } from '../../../format/node-colours';
+import type { KeyDot, RingFrame } from '../scene/use-ring-scene';
 
-interface KeyDotsProps {
+interface KeyDotsProps extends Pick<RingFrame, 'indexOf'> {
   readonly dots: readonly KeyDot[];
   readonly hovered: string | undefined;
 }
 
-export function KeyDots({ dots, hovered }: KeyDotsProps) {
-  return dots.map(({ key, at, siblings }) => (
+export function KeyDots({ dots, hovered, indexOf }: KeyDotsProps) {
+  const colourOf = (owner: KeyDot['owner']) => (owner === undefined ? 'var(--ink-2)' : nodeColour(indexOf(owner)));
+
+  return dots.map(({ key, at, siblings, owner }) => (
     <circle
       key={key}
       data-key={key}
+      data-owner={owner}
       cx={at.x}
       cy={at.y}
-      r={hovered === key ? 4 : siblings ? 3 : 2}
-      fill={siblings ? 'var(--warn)' : 'var(--ink-2)'}
+      r={hovered === key ? 4 : siblings || owner ? 3 : 2}
+      fill={siblings ? 'var(--warn)' : colourOf(owner)}
       style={{ cursor: 'pointer' }}
     >
       <title>{siblings ? `${key}: has siblings` : key}</title>

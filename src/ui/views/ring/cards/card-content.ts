@@ -9,9 +9,11 @@ import { countText, nodeListText } from '../../../format/numbers';
 import { replicaStatus, summarizeKey } from '../../../selectors/key-summary';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
 import type { HintAnnotation } from '../scene/annotations';
+import type { KeyLoad } from '../scene/key-load';
 import { nodeStatus } from '../scene/node-status';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
 import { utilisationOf } from '../scene/utilisation';
+import type { FormerValue } from './former-values';
 
 export interface CardNote {
   readonly text: string;
@@ -31,7 +33,9 @@ interface CardText extends ShortText {
 
 export interface CardValue {
   /** `stored` is neutral: it does not say whether the version is current. */
-  readonly status: 'current' | 'sibling' | 'losing' | 'stale' | 'stored' | 'hint';
+  readonly status: 'current' | 'sibling' | 'losing' | 'stale' | 'stored' | 'hint' | 'conflict' | FormerValue['status'];
+  /** The id of the version whose clock or timestamp follows the value. */
+  readonly stamp?: string | undefined;
   readonly short: CardText;
   /** A hint that is alone on its line needs no mark, because the note beside it says "hint". */
   readonly isUnmarked?: boolean;
@@ -42,6 +46,9 @@ export interface ValueOptions {
   readonly characters: number;
   /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
   readonly naming: 'version' | 'value' | 'value only';
+  readonly hasStamps?: boolean;
+  /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
+  readonly marksConflicts?: boolean;
 }
 
 const MAX_PAIR_CHARACTERS = 16;
@@ -66,7 +73,8 @@ export function cardValues(
   key: string,
   node: NodeId,
   isHome: boolean,
-  { lines, characters, naming }: ValueOptions,
+  { lines, characters, naming, hasStamps = false, marksConflicts = false }: ValueOptions,
+  former: readonly FormerValue[] = [],
 ): readonly CardValue[] {
   const { status, stored, hinted } = versionsHeld(view, key, node);
   if (status === 'empty') return [];
@@ -74,6 +82,8 @@ export function cardValues(
   const shorten = ({ value, label }: VersionNode, room: number): ShortText => {
     if (naming === 'version') return plain(label);
     const short = shortValue(value, others, room);
+    if (hasStamps) return plain(short.text);
+
     const pair = `${key} = ${short.text}`;
     const isPair =
       naming === 'value only' &&
@@ -85,16 +95,34 @@ export function cardValues(
   const entries = (versions: readonly VersionNode[]): readonly CardText[] => {
     if (stored.length + hinted.length <= lines || versions.length < 2) return versions.map((one) => shorten(one, room));
     const [a, b] = versions.length > 2 ? [] : versions.map((one) => shorten(one, (room - 3) / 2));
-    if (!a || !b || a.text.length + b.text.length + 3 > room) return [asCount(`${versions.length} siblings`)];
+    if (!a || !b || a.text.length + b.text.length + 3 > room)
+      return [asCount(`${versions.length} ${marksConflicts ? 'values' : 'siblings'}`)];
     return [{ text: `${a.text} | ${b.text}`, parts: [...a.parts, ...plain(' | ').parts, ...b.parts] }];
   };
   const replica = isHome && stored.length === 0 ? [asCount('no value')] : entries(stored);
+  const usualStatus = naming === 'value only' ? 'stored' : status;
+  const shownStatus = marksConflicts && status === 'sibling' ? 'conflict' : usualStatus;
+  const stamped = hasStamps && replica.length === stored.length ? stored : [];
+
   return [
-    ...replica.map((short): CardValue => ({ status: naming === 'value only' ? 'stored' : status, short })),
+    ...replica.map((short, i): CardValue => ({ status: shownStatus, short, stamp: stamped[i]?.id })),
     ...entries(hinted).map(
       (short): CardValue => ({ status: 'hint', short, ...(lines < 2 && replica.length === 0 && { isUnmarked: true }) }),
     ),
+    ...former.map(
+      ({ status, version }): CardValue => ({
+        status,
+        short: plain(shortValue(version.value, others, room).text),
+        stamp: hasStamps ? version.id : undefined,
+      }),
+    ),
   ];
+}
+
+export function loadNote({ keys, limit }: KeyLoad): CardNote {
+  const count = countText(keys, 'key');
+  if (keys <= limit) return { text: count, tone: 'plain' };
+  return { text: `${count} · overloaded`, shorter: [`${keys} · overloaded`, count], tone: 'bad' };
 }
 
 const LOAD_TONES = { normal: 'plain', high: 'warn', overloaded: 'bad' } as const;
@@ -133,7 +161,9 @@ export function cardNotes(
       },
     rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
     isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
-    isPlain && !(hint && shown.keys === 0) && { text: keyCountText(shown), tone: 'plain', isOptional: true },
+    isPlain &&
+      (cards?.kind !== 'pair' || shown.keys === 0) &&
+      !(hint && shown.keys === 0) && { text: keyCountText(shown), tone: 'plain', isOptional: true },
     ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'warn' })),
   ];
   return notes.flatMap((note) => note || []);

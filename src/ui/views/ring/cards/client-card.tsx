@@ -14,7 +14,7 @@ interface ClientCardProps {
   readonly isPlain: boolean;
 }
 
-const COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
+export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
   running: 'text-warn',
   ok: 'text-ok',
   warn: 'text-warn',
@@ -39,7 +39,7 @@ export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain
     <QuorumSlots quorum={quorum} texts={slots} tone={tone} />
   );
   const outcomePart = (!slotsPart || tone !== 'running') && (
-    <span className={`truncate font-semibold ${COLOURS[tone]}`}>{outcome}</span>
+    <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>{outcome}</span>
   );
   const usedLines = slotsPart && outcomePart && !isSharing ? 2 : 1;
   const value = written && <MarkedText short={written} />;
@@ -105,7 +105,7 @@ function QuorumSlots({ quorum: { name, needed, nodes }, texts, tone }: QuorumSlo
             // biome-ignore lint/suspicious/noArrayIndexKey: a slot has no identity other than its position
             key={i}
             data-slot={node ?? ''}
-            className={`min-w-[2.1em] rounded-full border px-[0.45em] py-px text-center ${node === undefined ? `border-dashed ${COLOURS[tone]}` : 'bg-ok-soft text-ok'}`}
+            className={`min-w-[2.1em] rounded-full border px-[0.45em] py-px text-center ${node === undefined ? `border-dashed ${TONE_COLOURS[tone]}` : 'bg-ok-soft text-ok'}`}
           >
             {text}
           </span>

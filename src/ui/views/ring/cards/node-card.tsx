@@ -12,10 +12,13 @@ import { useActions, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
+import { VersionStamp } from '../../versions/version-stamp';
 import type { CardArea } from '../geometry/card-layout';
 import type { Box } from '../geometry/label-placement';
+import type { KeyLoad } from '../scene/key-load';
 import { type CardNote, type CardValue, versionsHeld } from './card-content';
 import { CardFrame, cardTextWidth } from './card-frame';
+import { LoadBar } from './load-bar';
 import { NodeMenuItems } from './node-menu-items';
 
 export interface NodeCardContent {
@@ -25,6 +28,7 @@ export interface NodeCardContent {
   readonly isLive: boolean;
   readonly notes: readonly CardNote[];
   readonly values: readonly CardValue[];
+  readonly load: KeyLoad | undefined;
   /** The key whose whole values a click shows. Undefined if they must stay hidden. */
   readonly keyName: string | undefined;
 }
@@ -110,6 +114,7 @@ export const NodeCard = memo(function NodeCard({ content, area, controls }: Node
         )}
       </div>
       {!isRow && values.length > 0 && <Values content={content} isRow={false} />}
+      {content.load && <LoadBar {...content.load} {...{ colour, isRow }} />}
       {below.map((line) => (
         <div key={line[0]?.text} title={notesText(line)} className="flex h-[1.7em] items-center">
           <Notes notes={line} />
@@ -137,7 +142,7 @@ function arrangeNotes({ node, notes, values }: NodeCardContent, area: CardArea, 
     const startsBody = current === 0 && values.length === 0 && note.isOptional === true;
     if ((!fits(current) || startsBody) && current + 1 < rooms.length && (current === 0 || lines[current]?.length))
       current++;
-    if (fits(current) || note.tone !== 'plain' || (lines[current]?.length === 0 && area.kind === 'columns'))
+    if (fits(current) || note.tone !== 'plain' || (lines[current]?.length === 0 && area.kind !== 'rows'))
       lines[current]?.push({
         ...note,
         text: [note.text, ...(note.shorter ?? [])].find((text) => fits(current, text)) ?? note.text,
@@ -167,7 +172,18 @@ const STATUSES = {
   stale: { word: 'stale', style: 'border-warn/70 text-warn' },
   stored: { word: '', style: 'border-line-strong bg-raised' },
   hint: { word: '◆', style: 'border-dashed border-warn bg-warn-soft text-warn' },
+  conflict: { word: 'conflict', style: 'border-bad bg-bad-soft text-bad' },
+  lost: { word: 'lost', style: 'border-dashed border-bad bg-bad-soft text-bad' },
+  replaced: { word: 'replaced', style: 'border-dashed border-line-strong text-ink-2' },
+  delivered: { word: 'delivered', style: 'border-dashed border-warn text-warn' },
 };
+
+const isFormer = ({ status }: CardValue): boolean => ['lost', 'replaced', 'delivered'].includes(status);
+
+function holderAttribute(value: CardValue): string {
+  if (isFormer(value)) return 'data-former';
+  return value.status === 'hint' ? 'data-hints' : 'data-replica';
+}
 
 const statusWord = ({ status, short, isUnmarked }: CardValue): string =>
   isUnmarked || (short.isCount && status === 'sibling') ? '' : STATUSES[status].word;
@@ -186,16 +202,21 @@ function Values({ content: { node, values, keyName, isLive }, isRow }: { content
   const chips = values.map((value) => (
     <div
       key={`${value.status} ${value.short.text} ${values.indexOf(value)}`}
-      {...(value.status === 'hint' ? { 'data-hints': node } : { 'data-replica': node })}
+      {...{ [holderAttribute(value)]: node }}
       data-status={value.status}
       data-part={value.status === 'hint' ? 'hint' : `replica ${value.status}`}
       title={value.short.text}
-      className={`flex min-w-0 items-center justify-between gap-[0.4em] rounded-md border px-[0.45em] ${isRow ? 'h-[1.55em]' : 'h-[1.77em] w-full'} ${STATUSES[isServed(value) ? value.status : 'stored'].style}`}
+      className={`flex min-w-0 items-center justify-between gap-[0.4em] rounded-md border px-[0.45em] ${isRow ? 'h-[1.55em]' : 'h-[1.77em] w-full'} ${value.stamp ? 'max-sm:gap-0.5 max-sm:pr-0.5 max-sm:text-xs' : ''} ${STATUSES[isServed(value) ? value.status : 'stored'].style}`}
     >
-      <span className="truncate text-ink">
+      <span className={`truncate ${isFormer(value) ? 'line-through' : 'text-ink'}`}>
         <MarkedText short={value.short} />
       </span>{' '}
-      <span className="text-[0.925em] font-medium">{isServed(value) && statusWord(value)}</span>
+      <span
+        className={`text-[0.925em] font-medium empty:hidden ${value.stamp ? 'mr-auto' : ''} ${value.stamp && value.status !== 'lost' ? 'max-sm:sr-only' : ''}`}
+      >
+        {isServed(value) && statusWord(value)}
+      </span>
+      {value.stamp !== undefined && keyName !== undefined && <VersionStamp {...{ keyName }} id={value.stamp} />}
     </div>
   ));
   if (keyName === undefined) return <div className={layout}>{chips}</div>;

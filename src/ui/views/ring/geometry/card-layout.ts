@@ -6,7 +6,8 @@ import { type Box, distanceToBox } from './label-placement';
 import { clamp, layoutRing, type Point, type RingLayout, type RingStyle } from './ring-geometry';
 
 export interface CardArea {
-  readonly kind: 'columns' | 'rows';
+  /** `pair`: two nodes side by side, with the clients' cards above them and their own below. */
+  readonly kind: 'columns' | 'rows' | 'pair';
   /** The first slot. All slots have its size. */
   readonly first: Box;
   /** The distance between the tops of adjacent slots. */
@@ -33,6 +34,8 @@ export interface StageContent extends RingStyle {
   readonly clientCards: number;
   /** 0 if there is no toolbar. */
   readonly toolbarWidth: number;
+  /** Asks for the `pair` layout. REQUIRES: two evenly spaced nodes, and no band. */
+  readonly isPair?: boolean;
 }
 
 /** In px at the default text size. */
@@ -53,6 +56,8 @@ export function layoutStage(
   size: Size,
   content: StageContent,
 ): { readonly layout: RingLayout; readonly cards: CardArea | undefined } {
+  if (content.isPair && !content.isCompact) return layoutPair(size, content);
+
   const found = content.isCompact
     ? layoutBesideToolbar(size, content)
     : (layoutColumns(size, content) ?? layoutRows(size, content));
@@ -63,6 +68,40 @@ export function layoutStage(
     };
   const { side, centre, cards } = found;
   return { layout: { ...layoutRing(side, side, content.places, content), ...size, centre }, cards };
+}
+
+/** In px at the default text size. `width` and `height` are those of the whole picture. */
+const PAIR = { width: 620, height: 330, tightHeight: 280, cardWidth: 290, lines: 2, maxScale: 2 } as const;
+
+function layoutPair({ width, height }: Size, { clientCards }: StageContent) {
+  const scale = clamp(Math.min(width / PAIR.width, height / PAIR.height), 1, PAIR.maxScale);
+  const card = {
+    width: Math.min(PAIR.cardWidth * scale, (width - GAP) / 2),
+    height: (CARD.heading + PAIR.lines * CARD.line + 4) * scale,
+  };
+  const top = Math.max(GAP / 2, (height - PAIR.height * scale) / 2) + (scale - 1) * 2 * GAP;
+  const spareLines = height < PAIR.tightHeight ? 0 : 1; // by which a node's card can grow
+  const bottom = height - top - spareLines * CARD.line * scale;
+
+  const centre = { x: width / 2, y: (top + bottom) / 2 };
+  const orbit = Math.min(width, PAIR.width * scale) / 4;
+  const nodeRadius = clamp((centre.y - top - card.height) * 0.45, 14, 30 * scale);
+  const rim = Math.hypot(width, height); // the sides of a partition include the cards
+  const layout: RingLayout = { width, height, centre, orbit, nodeRadius, inner: rim, outer: rim, size: 'name' };
+
+  const slotAt = (side: number, y: number) => ({ ...card, x: centre.x + side * orbit - card.width / 2, y });
+  const cards: CardArea = {
+    kind: 'pair',
+    first: slotAt(-1, bottom - card.height),
+    pitch: card.height,
+    slotsPerColumn: 2,
+    clientSlots: (clientCards > 1 ? [-1, 1] : [0]).map((side) => slotAt(side, top)),
+    capacity: 2,
+    lines: PAIR.lines + spareLines,
+    scale,
+    corners: [],
+  };
+  return { layout, cards };
 }
 
 /** Leaves a column for a compact ring's toolbar. Undefined if it has none. */
@@ -94,7 +133,7 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   const pitchFor = (lines: number) => (CARD.heading + lines * CARD.line + 4) * scale + GAP;
   const slotsFor = (lines: number) => Math.min(MAX_SLOTS_PER_COLUMN, Math.floor(column / pitchFor(lines)));
   // Best is each card on its node's side. If not all nodes can have a card, fewer and fuller cards say more.
-  const onRight = clientCards > 1 && 2 * nodesOnLeft >= nodeCards ? 1 : 0; // client cards
+  const onRight = clientCards > 1 && 2 * nodesOnLeft + 1 >= nodeCards ? 1 : 0; // client cards
   const longest = Math.max(nodesOnLeft + clientCards - onRight, nodeCards - nodesOnLeft + onRight);
   const lines =
     [MAX_LINES, 2].find((count) => slotsFor(count) >= longest) ??
@@ -161,7 +200,7 @@ const stack = (first: Box, pitch: number, count: number): readonly Box[] =>
 
 /** The height of a card with one line below its heading. Its line to the ring starts halfway down. */
 export const baseHeight = ({ kind, first, scale }: CardArea): number =>
-  kind === 'rows' ? first.height : (CARD.heading + CARD.line + 4) * scale;
+  kind === 'columns' ? (CARD.heading + CARD.line + 4) * scale : first.height;
 
 /**
  * Gives each of `nodes` a slot. The columns follow the nodes clockwise, and each card is as level with its node as its
@@ -186,6 +225,8 @@ export function placeCards(
     return new Map(nodes.map((node, i) => [node, slotAt(i)]));
   }
   const at = (node: NodeId) => points.get(node) ?? { x: centre.x, y: height };
+  if (kind === 'pair') return new Map(nodes.map((node) => [node, { ...first, x: at(node).x - first.width / 2 }]));
+
   // A full column passes the nodes that are nearest to the middle to the other one.
   const offset = (node: NodeId) => Math.round(at(node).x - centre.x);
   const fromRight = nodes.toSorted((a, b) => offset(b) - offset(a) || at(a).y - at(b).y);

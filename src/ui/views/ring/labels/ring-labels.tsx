@@ -2,13 +2,16 @@
 // takes the first free position near its subject, and is left out if there is none.
 
 import { mean } from 'd3';
-import { memo } from 'react';
+import { memo, useContext } from 'react';
 import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { Size } from '../../../browser/use-size';
 import { useLab } from '../../../context/lab-context';
 import { nodeTextColour } from '../../../format/node-colours';
 import { tokensToLabel } from '../band/token-marks';
+import { pointOnCurve, requestArrows } from '../cards/card-routes';
+import { MovableTokenContext } from '../controls/movable-token';
+import { HANDLE_PX } from '../controls/token-handle';
 import { BADGE_RADIUS } from '../geometry/key-marks';
 import { tokenLabel } from '../geometry/key-walk';
 import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox } from '../geometry/label-placement';
@@ -79,8 +82,25 @@ export function RingLabels(props: RingLabelsProps) {
     .filter((part) => part !== '')
     .join(' ');
   const labels = useStableValue(all.filter(({ part }) => !frame.isCompact || part === 'quorum-name'));
-  const occupied = useStableValue(occupiedBoxes(frame, scene));
+  const movable = useContext(MovableTokenContext)?.node;
+  const handles = tokens
+    .filter(({ node }) => node === movable)
+    .map(({ token }) =>
+      boxAround(pointAtAngle(frame.layout.centre, frame.layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
+    );
+  const arrows = scene.quorums.length > 0 ? arrowBoxes(frame, annotations) : [];
+  const occupied = useStableValue([...occupiedBoxes(frame, scene), ...handles, ...arrows]);
   return <LabelLayer {...{ frame, labels, occupied, description, scale }} />;
+}
+
+const ARROW_BOXES = { count: 24, sizePx: 10 };
+
+/** Covers the requests' arrows. A quorum's name on an arrow would seem to label that request. */
+function arrowBoxes(frame: RingFrame, { clients }: Annotations): readonly Box[] {
+  const { count, sizePx } = ARROW_BOXES;
+  return requestArrows(frame, clients).flatMap(({ from, via, end }) =>
+    Array.from({ length: count }, (_, i) => boxAround(pointOnCurve(from, via, end, i / count), sizePx, sizePx)),
+  );
 }
 
 /** Returns the areas that labels must not cover: cards, the selected key's marks, cut markers and link labels. */
@@ -173,7 +193,7 @@ function keyLabel(
   keys: Iterable<string>,
 ): Label[] {
   const { selectedKey } = scene;
-  if (selectedKey === undefined || !selectedKey.isNamed) return [];
+  if (selectedKey === undefined || !selectedKey.isNamed || frame.cards?.kind === 'pair') return [];
   const others = selectedKey.name.length > 10 ? [...keys] : [];
   const names = [...new Set([24, 16, 10].map((length) => shortKey(selectedKey.name, others, length).text))];
   if (selectedKey.marks === undefined) {

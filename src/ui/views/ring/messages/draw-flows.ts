@@ -108,7 +108,7 @@ function drawArrow(
       y: b.y - 9 * theme.scale * Math.sin(angle + turn),
     });
     stroke(3, a, at);
-    stroke(flow.along >= labelPosition(1) ? 3 : 1.2, at, lost ?? b);
+    stroke(flow.hasArrived || flow.along >= labelPosition(1) ? 3 : 1.2, at, lost ?? b);
     if (lost === undefined) stroke(2, wing(0.5), b, wing(-0.5));
   } else {
     context.setLineDash([4, 5]);

@@ -7,7 +7,7 @@ import type { MessageKind } from '../../../../trace/events/event';
 import { annotationsOf } from '../scene/annotations';
 import { nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
-import { type Flow, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, type Flow, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
@@ -43,6 +43,21 @@ function shownAt(lab: ObservableLab, at: number, followed = FOLLOWED) {
 }
 
 describe('the ring during a request', () => {
+  it('keeps the copies that arrived during a lesson step, but not lost or earlier ones', async () => {
+    const lab = await create({}, { seed: 1 });
+    const copiesSince = (since: number) => texts(copyFlows(lab.trace.latest(), FOLLOWED, since));
+
+    await lab.kill('n3');
+    await lab.put(KEY, 'pen', { via: 'n1' });
+    await lab.runFor(500);
+    expect(copiesSince(0)).toEqual(['n1>n4 write: pen', 'n1>n2 hint for n3: pen']);
+
+    await lab.start('n3');
+    await lab.runFor(5000);
+    expect(copiesSince(timeOf(lab, 'DeliverHint'))).toEqual(['n2>n3 hint to n3']);
+    await lab.close();
+  });
+
   it('shows no slots for a request that is rejected without asking any replica', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 1 });
     await lab.partition([['n1']]);

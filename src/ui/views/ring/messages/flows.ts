@@ -22,6 +22,7 @@ export interface Flow {
   readonly lines: readonly string[];
   readonly tone: 'accent' | 'ok' | 'warn' | 'bad' | 'ink2';
   readonly message?: MessageView;
+  readonly hasArrived?: boolean;
   /** For a timer, the fraction of it that is left. */
   readonly remaining?: number;
   /** The position at which the message was lost. */
@@ -75,6 +76,20 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     const position = Math.min(labelPosition(along), Math.max(0.2, (lostAt ?? 1) - 0.13));
     return { from, to, along: position, lines, tone: messageTone(type), message: flight, lostAt };
   });
+}
+
+const COPIES: readonly MessageKind[] = ['ReplicatePut', 'DeliverHint', 'RepairReplica'];
+
+/** Returns the followed key's writes, hints and repairs that are under way, or have arrived after `since`. */
+export function copyFlows(view: ClusterView, followed: Followed, since: number): Flow[] {
+  const { ended, inFlight } = view.messages;
+  const arrived = ended.filter(({ end }) => end?.how === 'delivered' && end.at > since);
+  const sprites = [...arrived, ...inFlight.values()]
+    .filter(({ type }) => COPIES.includes(type))
+    .map((flight): MessageSprite => ({ flight, along: flight.end ? 0.5 : 0, phase: 'flying', strength: 1 }));
+
+  const flows = messageFlows(sprites, view, { ...followed, beat: undefined });
+  return flows.map((flow) => ({ ...flow, hasArrived: flow.message?.end !== undefined }));
 }
 
 /** Where a message is lost. The playhead can lie between its sending on a cut link and its loss. */

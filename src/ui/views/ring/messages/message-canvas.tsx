@@ -13,7 +13,7 @@ import type { Box } from '../geometry/label-placement';
 import { pointOnPath } from '../geometry/message-paths';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
-import { isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
 import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
@@ -64,8 +64,12 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ? movingKeys(view, config, beat?.key ?? followed.key)
       : [];
 
+  const keepsCopies = hasLabels && stepStart !== undefined && scene.highlights.includes('copies');
+  const copies = keepsCopies ? copyFlows(view, followed, stepStart) : [];
+
   const watched = useStoryStore((story) => story.watched);
   const isShown = ({ flight }: MessageSprite) => {
+    if (copies.length > 0) return false;
     if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(flight.type);
     return (
       flight.request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(flight.id))
@@ -92,6 +96,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ...timerFlows(running, at, config.replicaTimeoutMs, steps),
       ...keyFlows(keys, sprites, view),
       ...labelled,
+      ...copies,
     ];
     const isBlank = sprites.length + flows.length === 0;
     if (isBlank && blank.current) return;

@@ -1,6 +1,6 @@
 // What the ring says in words: a summary of each partition side, each client's last request and stored hints.
 
-import type { NodeId } from '../../../../base/ids';
+import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
@@ -20,6 +20,8 @@ import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } 
 import type { RingFrame } from './use-ring-scene';
 
 export interface ClientAnnotation {
+  readonly id: RequestId;
+  readonly isRead: boolean;
   readonly name: string;
   /** The node that received the request. */
   readonly node: NodeId;
@@ -55,6 +57,8 @@ interface AnnotationOptions {
   readonly hidesAvailability?: boolean;
   /** Requests that started before this time get no label. */
   readonly since?: number | undefined;
+  /** Keeps the cards of those earlier requests, without their arrows. */
+  readonly keepsEarlier?: boolean;
   /** The parts that the lesson step hides. */
   readonly hidden?: readonly DiagramPart[];
   /** The request that the caption describes. It takes precedence over later ones. */
@@ -82,6 +86,7 @@ export function annotationsOf(
   {
     hidesAvailability = false,
     since = 0,
+    keepsEarlier = false,
     hidden = [],
     narrated,
     isAlone = false,
@@ -107,10 +112,11 @@ export function annotationsOf(
             ...(hidesAvailability && HIDDEN),
           })),
     clients: requests
-      .filter(({ startedAt }) => startedAt >= since && !hidden.includes('request'))
+      .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
       .flatMap((request) => {
-        const isCurrent = isStill === true || request === narrated || request.outcome === 'running';
-        return clientAnnotationOf(request, view, isCurrent, partitionedAt, hidden) ?? [];
+        const isCurrent =
+          (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
+        return clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden) ?? [];
       })
       .slice(-clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
@@ -163,6 +169,8 @@ function clientAnnotationOf(
   // A request that is rejected at once asks no replica, so it has no slots to fill.
   const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
   const client = {
+    id: request.request,
+    isRead: op === 'get',
     name: clientName(request),
     node,
     request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,

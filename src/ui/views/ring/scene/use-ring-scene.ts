@@ -1,6 +1,6 @@
 // Builds the data that the ring diagram draws, from the cluster view, ring geometry and selection.
 
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
@@ -18,6 +18,7 @@ import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
+import { MovableTokenContext } from '../controls/movable-token';
 import { type CardArea, layoutStage, nodesWithCards, placeCards } from '../geometry/card-layout';
 import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
 import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
@@ -34,6 +35,7 @@ import {
   type RangeArc,
   type RingLayout,
   rangeArcs,
+  TURN,
 } from '../geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
 import { computeHeatSlices, type HeatSlice } from './heat';
@@ -86,6 +88,8 @@ export interface KeyDot {
   readonly key: string;
   readonly at: Point;
   readonly siblings: boolean;
+  /** Set if a lesson step highlights the nodes' load. */
+  readonly owner?: NodeId | undefined;
 }
 
 export interface SelectedKeyScene {
@@ -99,6 +103,8 @@ export interface SelectedKeyScene {
 }
 
 export interface RingScene {
+  /** The parts that the lesson step highlights. */
+  readonly highlights: readonly DiagramPart[];
   readonly links: readonly ShownLink[];
   readonly suspicions: readonly SuspicionLine[];
   readonly dots: readonly KeyDot[];
@@ -143,6 +149,31 @@ export function useLessonStepScene(): Scene | undefined {
   return lesson && currentScene(lesson);
 }
 
+function useSettingsWithMovedToken(settings: Settings): Settings {
+  const { node, position } = useContext(MovableTokenContext) ?? {};
+  return useMemo(() => {
+    if (position === undefined) return settings;
+    const nodes = settings.nodes.map((each) => (each.id === node ? { ...each, tokens: [position] } : each));
+    return { ...settings, nodes };
+  }, [settings, node, position]);
+}
+
+function useRingFacts(config: Settings, view: ClusterView, departed: NodeId | undefined) {
+  const { changes, change } = view.ring;
+  return useMemo(() => {
+    const ring = ringOf(config, changes);
+    const next = change === undefined ? undefined : ringOf(config, [...changes, change]);
+    return {
+      ring,
+      next,
+      previous: departed === undefined ? undefined : ringOf(config, changes.slice(0, -1)),
+      arcs: rangeArcs(ring.tokens),
+      moves: next === undefined ? [] : arcsMovedByRingChange(ring, next),
+      copies: config.n,
+    };
+  }, [config, changes, change, departed]);
+}
+
 export function useRingFrame(
   size: Size | undefined,
   view: ClusterView,
@@ -150,7 +181,7 @@ export function useRingFrame(
   compact: boolean,
 ): RingFrame | undefined {
   const lab = useLab();
-  const { config } = lab;
+  const config = useSettingsWithMovedToken(lab.config);
   const step = useLessonStepScene();
   const members = useNodes();
   const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
@@ -164,18 +195,7 @@ export function useRingFrame(
   );
   const withRemoved = useNodes({ withRemoved: true });
   const hosts = step === undefined ? withRemoved : nodes;
-  const { changes, change } = view.ring;
-  const facts = useMemo(() => {
-    const ring = ringOf(config, changes);
-    const next = change === undefined ? undefined : ringOf(config, [...changes, change]);
-    return {
-      ring,
-      next,
-      arcs: rangeArcs(ring.tokens),
-      moves: next === undefined ? [] : arcsMovedByRingChange(ring, next),
-      copies: config.n,
-    };
-  }, [config, changes, change]);
+  const facts = useRingFacts(config, view, departed);
   const datacenters = useStableValue(nodes.length > MAX_SINGLE_NODES ? [] : datacenterGroups(config, view));
   const sides = useStableValue(
     nodes.length > MAX_SINGLE_NODES
@@ -187,18 +207,19 @@ export function useRingFrame(
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
   // A lesson step ends on a still picture, which may compare what two clients received.
   const clientCards = step !== undefined && hasSeveralClients(lab.trace.latest()) ? 2 : 1;
+  const isPair = step?.highlight.includes('contexts') === true && nodes.length === 2 && !hasBand;
   const hasMenu = datacenters.length > 0 || hosts.length > MAX_NODES_WITHOUT_MENU;
   const keepsToolbar = useShows('small-ring-toolbar');
   const toolbarWidth =
     hasControls(step) && (!compact || keepsToolbar) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
   return useMemo(() => {
     if (size === undefined) return undefined;
-    const isAtTokens = nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
+    const isAtTokens = !isPair && nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
     const places = isAtTokens ? Math.min(MAX_SINGLE_NODES, nodes.length * PLACES_PER_TOKEN) : nodes.length;
     const nodesOnLeft = isAtTokens
       ? facts.ring.tokens.filter(({ token }) => angleOf(token) > Math.PI).length
       : [...evenAngles(nodes).values()].filter((angle) => angle < 0 || angle > Math.PI).length;
-    const style = { hasBand, nodeScale: scale, isCompact: compact };
+    const style = { hasBand, nodeScale: scale, isCompact: compact, isPair };
     const { layout, cards } = layoutStage(size, {
       ...style,
       places,
@@ -209,7 +230,7 @@ export function useRingFrame(
     });
     const datacenterOf = (node: NodeId) => datacenters.findIndex((group) => group.nodes.includes(node));
     const angles = isAtTokens
-      ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next)
+      ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next ?? facts.previous)
       : evenAngles(
           orderByGroup(
             nodes.toSorted((a, b) => datacenterOf(a) - datacenterOf(b)),
@@ -250,6 +271,7 @@ export function useRingFrame(
     hasBand,
     hosts,
     compact,
+    isPair,
     clientCards,
     toolbarWidth,
   ]);
@@ -281,7 +303,8 @@ export function useRingScene(
   const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
   const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
-  const inFocus = requestInFocus(view, beat?.request ?? selectedRequest, followedKey);
+  const subject = lesson?.phase === 'finished' ? currentScene(lesson).request : undefined;
+  const inFocus = requestInFocus(view, subject ?? beat?.request ?? selectedRequest, followedKey);
   const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
   // Ignore a request from an earlier lesson step, unless it is selected.
   const request =
@@ -297,11 +320,14 @@ export function useRingScene(
   const isNamed = !hidesUserText || namedKey !== undefined;
   const key =
     shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
+  const highlights = step?.highlight ?? [];
+  const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
   return {
+    highlights,
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
     suspicions: hidesBeliefs ? [] : visibleSuspicionLines(frame, view, focus),
     heat: frame.layout.size === 'heat' ? computeHeatSlices(frame.ring, view) : undefined,
-    dots: isPlain || frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutKeyDots(frame, view),
+    dots: isPlain || frame.layout.size === 'heat' || !frame.hasBand ? [] : layoutDots(frame, view),
     beat,
     request: followed,
     timed: lesson === undefined ? followed : (request ?? lastRequestSince(view, stepStart)),
@@ -316,7 +342,7 @@ export function useRingScene(
     hidesUserText,
     controls: !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all',
     slots: cardSlots(frame, view, selectedNode, key?.replicas),
-    quorums: step?.highlight.includes('quorum') ? latestQuorums(view, shownKey) : [],
+    quorums: highlights.includes('quorum') ? latestQuorums(view, shownKey) : [],
     selectedKey: key,
   };
 }
@@ -361,6 +387,20 @@ function layoutKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly
     at: pointAtAngle(layout.centre, layout.inner - 6, angleOf(ring.placeOf(ring.tokenOf(key)))),
     siblings,
   }));
+}
+
+/** On a ring with few numbers, the keys of one number are spread over the gap before it, so that each can be seen. */
+function layoutOwnedKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {
+  if (view.versions.size > MAX_KEY_DOTS) return [];
+  const gap = ring.tokenRange === undefined ? 0 : TURN / (ring.tokenRange[1] - ring.tokenRange[0] + 1);
+  const keys = listStoredKeys(view).map((held) => ({ ...held, token: ring.tokenOf(held.key) }));
+
+  return keys.map(({ key, siblings, token }) => {
+    const equal = keys.filter((other) => other.token === token);
+    const offset = (gap * (equal.findIndex((other) => other.key === key) + 0.5)) / equal.length;
+    const at = pointAtAngle(layout.centre, layout.inner - 7, angleOf(ring.placeOf(token)) - offset);
+    return { key, siblings, at, owner: ring.preference(token, 1)[0] };
+  });
 }
 
 function selectedKeyScene(

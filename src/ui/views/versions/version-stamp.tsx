@@ -1,0 +1,30 @@
+// What orders a version among the others: its vector clock or, under last-write-wins, its timestamp.
+import { useLab, useView } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
+import { ClockCounters } from './clock-counters';
+import { ClockText } from './clock-text';
+import { hasMisleadingClockOrder } from './version-text';
+
+export const MAX_STAMP_NODES = 4;
+const MAX_VERSIONS = 40;
+
+export function VersionStamp({ keyName, id }: { readonly keyName: string; readonly id: string }) {
+  const { view } = useView();
+  const hasTimestamps = useLab().config.conflicts === 'last-write-wins';
+  const versions = view.versions.get(keyName)?.versions;
+  const version = versions?.get(id);
+  if (versions === undefined || version === undefined) return null;
+
+  const { clock, context, dot, writtenMs } = version;
+  if (hasTimestamps && writtenMs !== undefined)
+    return (
+      <span data-part="timestamp" className="shrink-0 whitespace-nowrap text-ink-2">
+        <span className="max-sm:sr-only">timestamp </span>
+        <span className="text-ink tabular-nums">{clockText(Math.round(writtenMs * 1000))}</span>
+      </span>
+    );
+
+  if (hasMisleadingClockOrder([...versions.values()].slice(-MAX_VERSIONS)))
+    return <ClockText clock={context} dot={dot} characters={40} />;
+  return <ClockCounters nodes={[...view.nodes.keys()].slice(0, MAX_STAMP_NODES)} clock={clock} raised={dot.actor} />;
+}
