@@ -1,10 +1,13 @@
 // The core course: controls on the picture, checked tasks, progress and review.
+
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { lessonProblem } from '../src/course/lessons/lesson-problem';
 import type { Move } from '../src/course/lessons/task-schema';
+import { firstPartOfWrite } from '../src/course/lessons/write-steps';
 import { answerKey } from '../src/course/problems/marking';
+import type { Problem } from '../src/course/problems/problem';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
@@ -157,8 +160,8 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key “price”');
   await expect(page.locator('[data-replica=n1]')).toHaveText('price = 10');
   await page.goto('/#chapter=8/2');
-  await expect(page.getByRole('img', { name: /Side A: X\. Side B: Y\.$/ })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Versions on X' })).toContainText(/pen, ink.*timestamp 0\.\d+ s/);
+  await expect(page.getByRole('img', { name: /Side A: X\. Side B: Y\./ })).toBeVisible();
+  await expect(page.locator('[data-replica=X]')).toContainText(/pen, ink.*timestamp 0\.\d+ s/);
   await page.goto('/#chapter=9/3');
   await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^.?book and pen.?, written by phone\./);
 });
@@ -227,6 +230,12 @@ async function enterAnswers(page: Page, answers: readonly string[]): Promise<voi
   await button(page, 'Check').click();
 }
 
+async function solveProblem(page: Page, problem: Problem): Promise<void> {
+  const key = answerKey(problem);
+  const forms = problem.writes?.map((_, i) => key.slice(firstPartOfWrite(i), firstPartOfWrite(i + 1))) ?? [key];
+  for (const answers of forms) await enterAnswers(page, answers);
+}
+
 async function slide(page: Page, position: number, count: number): Promise<void> {
   const slider = page.getByRole('slider');
   const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
@@ -242,29 +251,6 @@ test('on a phone, both customers’ cards show their ticket, each with an arrow 
   await expect(card(page)).toContainText('the ticket is sold twice', { timeout: 30_000 });
   await expect(page.locator('[data-ring-client]')).toHaveText([/^Alice.*ok/, /^Bob.*ok/]);
   await expect(page.locator('[data-request-arrow]')).toHaveCount(2);
-});
-
-test('chapter 4 keeps its nodes in ring order when it hides the band', async ({ page }) => {
-  const clockwise = () =>
-    page.locator('[data-ring] [data-disc]').evaluateAll((discs) => {
-      const boxes = discs.map((disc) => ({
-        node: disc.parentElement?.dataset.node,
-        box: disc.getBoundingClientRect(),
-      }));
-      const [x = 0, y = 0] = (['x', 'y'] as const).map((axis) =>
-        boxes.reduce((sum, { box }) => sum + box[axis] / 5, 0),
-      );
-      const angleOf = (box: DOMRect) => Math.atan2(x - box.x, box.y - y);
-      return boxes.sort((a, b) => angleOf(a.box) - angleOf(b.box)).map(({ node }) => node);
-    });
-  for (const [step, bands] of [
-    [3, 5],
-    [4, 0],
-  ] as const) {
-    await page.goto(`/#chapter=4/${step}`);
-    await expect(page.locator('[data-band]')).toHaveCount(bands);
-    await expect.poll(clockwise).toEqual(['rome', 'oslo', 'cairo', 'paris', 'tokyo']);
-  }
 });
 
 test('on a phone, a card keeps off its node’s links, and the deepest Merkle tree fits', async ({ page }) => {
@@ -344,7 +330,7 @@ for (const hasTouch of [false, true])
         const { task: { controls = [], solution = [], go = undefined } = {}, problem } = steps.at(-1);
         await page.goto(`/#chapter=${i + 1}/${steps.length}`);
         await expect(task(page)).toHaveAttribute('data-task', 'open');
-        if (problem !== undefined) await enterAnswers(page, answerKey(lessonProblem(problem, 0)));
+        if (problem !== undefined) await solveProblem(page, lessonProblem(problem, 0));
         for (const move of solution)
           await enterMove(page, controls, move, (target) => (hasTouch ? target.tap() : target.press('Space')));
         if (go !== undefined) await (hasTouch ? button(page, go).tap() : button(page, go).press('Space'));

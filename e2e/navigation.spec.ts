@@ -42,14 +42,14 @@ test('Back closes a dialog and returns through the views, and Forward repeats th
 test('Back closes a dialog over a lesson, and then leaves the lesson for the view before it', async ({ page }) => {
   await openQuiet(page);
   await showView(page, 'Storage');
-  await runCommand(page, 'Lesson: Read repair');
-  await expect(page).toHaveURL(/#lesson=read-repair/);
+  await runCommand(page, 'Lesson: Hint expiry');
+  await expect(page).toHaveURL(/#lesson=hint-expiry/);
   await page.getByRole('button', { name: /^Next/ }).click();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
   await goBack(page);
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page).toHaveURL(/#lesson=read-repair/);
+  await expect(page).toHaveURL(/#lesson=hint-expiry/);
   await goBack(page);
   await expectView(page, 'storage');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -57,7 +57,7 @@ test('Back closes a dialog over a lesson, and then leaves the lesson for the vie
   await expectView(page, 'ring');
   await page.goForward();
   await page.goForward();
-  await expect(page).toHaveURL(/#lesson=read-repair/);
+  await expect(page).toHaveURL(/#lesson=hint-expiry/);
 });
 
 test('Back stays in a branch while it returns through the branch’s views', async ({ page }) => {

@@ -15,3 +15,12 @@ export const CHAPTER_NAMES = [
   'write-path',
   'whole-design',
 ] as const;
+
+/** Lessons that a chapter covers. Their addresses and assignments work, but the course does not offer them. */
+export const UNLISTED_LESSONS: readonly string[] = [
+  'virtual-nodes',
+  'weighted-nodes',
+  'timed-out-write',
+  'sloppy-quorums',
+  'read-repair',
+];

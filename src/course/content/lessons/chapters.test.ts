@@ -1,4 +1,5 @@
 // Plays each chapter's checked task as a learner would: idly, with mistakes, and with the solution.
+
 import { describe, expect, it } from 'vitest';
 import { utf8 } from '../../../base/bytes';
 import { dataKey } from '../../../protocol/records';
@@ -7,10 +8,12 @@ import { validateLesson } from '../../lessons/lesson';
 import { lessonProblem } from '../../lessons/lesson-problem';
 import { narrateAttempt } from '../../lessons/narrate-lesson';
 import type { Control, Move } from '../../lessons/task-schema';
+import { retryOfWrite } from '../../lessons/write-steps';
 import type { AnswerFormat } from '../../problems/answers';
 import { answerKey, markAnswers } from '../../problems/marking';
 import { CODING_EXERCISES } from '../coding';
 import { EXERCISES } from '../exercises';
+import { UNLISTED_LESSONS } from './chapter-names';
 import { CHAPTERS, type ChapterName } from './chapters';
 import hintedHandoff from './hinted-handoff.json';
 import { LESSONS } from './index';
@@ -71,8 +74,7 @@ const REPEATED_MOVES: Partial<Record<ChapterName, readonly (readonly Move[])[]>>
 
 /** The outcome of the chapter's last demonstration, as answers to its problem. A missing part is given as right. */
 const REPEATED_ANSWERS: Partial<Record<ChapterName, readonly (string | undefined)[]>> = {
-  // Only the keys of the node that changed moved, which is wrong for hash mod n.
-  'consistent-hashing': ['as on the ring'],
+  'consistent-hashing': ['none'],
   replication: ['A, B, D'],
   'quorum-overlap': ['2', '1', '1'],
   'vector-clocks': [undefined, undefined, 'D2', undefined, 'D3', undefined, 'D4'],
@@ -186,9 +188,7 @@ describe.each(chapters.flatMap(({ last, ...chapter }) => (last?.problem ? { ...c
       for (const problem of problems()) {
         const { figure, parts } = problem;
         const key = answerKey(problem);
-        const repeated = key.map(
-          (right, i) => REPEATED_ANSWERS[name]?.[i]?.replace('as on the ring', key[1] ?? '') ?? right,
-        );
+        const repeated = key.map((right, i) => REPEATED_ANSWERS[name]?.[i] ?? right);
         const maximal = parts.map(({ format }) => maximalAnswer(format, figure.kind === 'replicas' ? figure.count : 4));
         for (const typed of [repeated, maximal]) {
           const marking = markAnswers(problem, typed);
@@ -261,12 +261,51 @@ it.each([
   [2, ''],
   [3, 'overloads its own disk'],
 ])('chapter 3 accepts only the capacity that matches the disk (%i)', async (capacity, fact) => {
-  const verdict = (await playStep('consistent-hashing', 4, { capacity }))?.task?.verdict;
+  const verdict = (await playStep('consistent-hashing', 5, { capacity }))?.task?.verdict;
   expect(verdict).toEqual({ isMet: capacity === 2, text: expect.stringContaining(fact) });
 });
 
-it('lists every other lesson and every exercise under exactly one chapter', () => {
+it.each([
+  [45, 'takes no keys from cairo'],
+  [22, 'cairo still has 31 keys'],
+  [28, 'Now tokyo has 29 keys'],
+])('chapter 3 explains why a token at %i overloads a node', { tags: ['long'] }, async (token, fact) => {
+  const verdict = (await playStep('consistent-hashing', 3, { token }))?.task?.verdict;
+  expect(verdict).toEqual({ isMet: false, text: expect.stringContaining(fact) });
+});
+
+it('asks only about the ring at the end of chapter 3', () => {
+  const posed = chapters[2]?.last?.problem;
+  const problem = posed && lessonProblem(posed, 0);
+  expect(problem?.parts.map(({ topic }) => topic)).toEqual(['ring']);
+  expect(problem?.rules.join()).not.toContain('mod');
+});
+
+it('resumes chapter 8’s problem at the write that was failed, with another clock', () => {
+  const posed = chapters[7]?.last?.problem;
+  if (posed === undefined) throw new Error('chapter 8 has no problem');
+
+  for (const round of posed.seeds.keys()) {
+    const { writes = [] } = lessonProblem(posed, round);
+    expect(writes.map(({ read }) => read.join())).toEqual(['', 'D1', 'D1', 'D2,D3']);
+
+    for (const [failed, { name, clock }] of writes.entries()) {
+      const retry = retryOfWrite(posed, round, failed);
+      const problem = lessonProblem(posed, retry.round);
+      const open = problem.parts[markAnswers(problem, retry.typed).mistake?.part ?? -1];
+      expect(open?.label).toBe(`Clock of ${name}`);
+      expect(open?.expected).not.toEqual(clock);
+    }
+  }
+
+  // Seed 2 has no merge, so the merge of seed 1 is asked again.
+  expect(retryOfWrite({ ...posed, seeds: [1, 2] }, 0, 3).round).toBe(2);
+});
+
+it('lists every exercise, and every other lesson that is not unlisted, under exactly one chapter', () => {
   const names = (items: readonly { readonly name: string }[]) => items.map(({ name }) => name).sort();
-  expect(CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]).sort()).toEqual(names(lessons));
+  expect([...CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]), ...UNLISTED_LESSONS].sort()).toEqual(
+    names(lessons),
+  );
   expect(CHAPTERS.flatMap(({ exercises }) => exercises).sort()).toEqual(names([...EXERCISES, ...CODING_EXERCISES]));
 });

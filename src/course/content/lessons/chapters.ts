@@ -22,7 +22,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'consistent-hashing': {
     problem: 'The load is uneven',
     exercises: ['even-load'],
-    topics: ['virtual-nodes', 'weighted-nodes'],
+    topics: [],
   },
   replication: {
     problem: 'A dead server takes its keys with it',
@@ -32,7 +32,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'quorum-overlap': {
     problem: 'A customer sees an old price',
     exercises: ['read-the-past', 'read-your-own', 'any-one-may-die'],
-    topics: ['eventual-consistency', 'tail-latency', 'timed-out-write'],
+    topics: ['eventual-consistency', 'tail-latency'],
   },
   'cap-theorem': {
     problem: 'The network splits',
@@ -42,7 +42,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'hinted-handoff': {
     problem: 'A write fails while a replica is down',
     exercises: ['bring-it-home', 'strict-and-stale', 'sloppy-targets'],
-    topics: ['sloppy-quorums', 'session-guarantees', 'hint-expiry'],
+    topics: ['session-guarantees', 'hint-expiry'],
   },
   'vector-clocks': {
     problem: 'The last write wins, and an item is lost',
@@ -50,7 +50,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
     topics: ['siblings-and-context', 'last-write-wins', 'clock-truncation', 'dotted-version-vectors', 'actor-ids'],
   },
   'merging-carts': {
-    problem: 'A removed item returns',
+    problem: 'One cart has two versions',
     exercises: [
       'back-to-one',
       'keep-writing',
@@ -67,9 +67,9 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
     topics: ['asymmetric-failures'],
   },
   'merkle-trees': {
-    problem: 'A key that nobody reads stays stale',
+    problem: 'A replica has missed some writes',
     exercises: ['cheap-rescue', 'zombie', 'read-repair-targets', 'merkle-diff'],
-    topics: ['read-repair', 'disk-loss', 'tombstones'],
+    topics: ['disk-loss', 'tombstones'],
   },
   'write-path': {
     problem: 'A crash empties memory',

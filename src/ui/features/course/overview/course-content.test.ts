@@ -28,6 +28,8 @@ it.each([
   ['clock skew', 'last-write-wins'],
   ['WAL', 'write-path'],
   ['false positive', 'read-path'],
+  ['virtual nodes', 'consistent-hashing'],
+  ['sloppy quorums', 'hinted-handoff'],
   ['p99', 'tail-latency'],
 ])('a course search for %s ranks the lesson %s first', (search, name) => {
   const scores = BUILT_IN_LESSONS.map((lesson) => paletteMatchScore(lesson.title, search, lessonKeywords(lesson)));

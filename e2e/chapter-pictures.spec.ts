@@ -1,0 +1,122 @@
+// What the chapters' pictures show without their text: losses, copies, clocks and the owners of keys.
+import type { Page } from '@playwright/test';
+import { expect, test } from './support/test';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+async function predict(page: Page, step: string, go: string): Promise<void> {
+  await page.goto(`/#chapter=${step}`);
+  await expect(button(page, go)).toBeVisible();
+  await page.getByRole('radio').first().click();
+  await button(page, go).click();
+}
+
+const nodeLooks = (page: Page) =>
+  page
+    .locator('[data-ring] [data-disc]')
+    .evaluateAll((discs) =>
+      discs.map((disc) => [
+        disc.parentElement?.dataset.node,
+        disc.getAttribute('stroke'),
+        disc.parentElement?.getAttribute('transform'),
+      ]),
+    );
+
+test('keys change owner while a token moves, and chapter 4 continues with that ring', async ({ page }) => {
+  await page.goto('/#chapter=3/4');
+  const token = page.getByRole('slider', { name: 'tokyo’s token' });
+  const act = page.locator('[data-act]');
+  await expect(page.locator('[data-card=cairo]')).toContainText('44 keys · overloaded');
+
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('[data-ring]').boundingBox()) ?? {};
+  await token.hover();
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height - 40);
+  await expect(page.locator('[data-owner=tokyo]')).toHaveCount(34);
+  await expect(act).toHaveAttribute('data-act', 'open');
+  await page.mouse.up();
+  await expect(act).toContainText('Now tokyo has 34 keys');
+
+  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowLeft');
+  await expect(act).toContainText('tokyo has 24 keys and cairo 20');
+  await expect(token).toBeFocused();
+
+  const looks = await nodeLooks(page);
+  await page.goto('/#chapter=4/1');
+  await expect(button(page, 'Crash tokyo')).toBeVisible();
+  await expect.poll(() => nodeLooks(page)).toEqual(looks);
+});
+
+test('a lost item stays in view, and a merge marks the items that it brings back or loses', async ({ page }) => {
+  await predict(page, '8/2', 'Heal the link');
+  await button(page, 'Skip').click();
+  await expect(page.locator('[data-ring-client=phone] s')).toHaveText('ink');
+  await expect(page.locator('[data-former=X]')).toContainText('pen, ink lost');
+
+  await page.goto('/#chapter=9/4');
+  const merged = page.locator('[data-version]').nth(3);
+  for (const name of ['book', 'pen']) await page.getByRole('checkbox', { name }).check();
+  await button(page, 'Put it').click();
+  await expect(merged.locator('mark')).toHaveText('book');
+  await expect(merged).toContainText('cup lost');
+  for (const name of ['book', 'cup']) await page.getByRole('checkbox', { name }).click();
+  await button(page, 'Put it').click();
+  await expect(merged).toHaveText(/pen and cup$/);
+});
+
+test('clients show their contexts, and nodes their clocks and the values that they no longer store', async ({
+  page,
+}) => {
+  await page.goto('/#chapter=8/5');
+  await expect(page.locator('[data-ring-client]')).toHaveText([/sends context X:2 Y:1/, /gets context X:3 Y:2/]);
+  await expect(page.locator('[data-replica=Y]')).toHaveText([/ink.*X:3 Y:1/, /cup.*X:2 Y:2/]);
+
+  await page.goto('/#chapter=7/3');
+  await button(page, 'Restart n3').click();
+  await button(page, 'Show the result').click();
+  await expect(page.locator('[data-former]')).toHaveText(['pen replaced', 'pen, cup delivered']);
+});
+
+test('no request’s arrow crosses the name of a quorum', async ({ page }) => {
+  await page.goto('/#chapter=5/4');
+  await button(page, 'Show me').click();
+  await button(page, 'Show the result').click();
+  const names = page.locator('[data-part=quorum-name]');
+  await expect(names).toHaveText(['write quorum', 'read quorum']);
+
+  const crossed = await names.evaluateAll((labels: SVGGElement[]) => {
+    const points = [...document.querySelectorAll<SVGPathElement>('[data-request-arrow] path:first-child')].flatMap(
+      (path) => Array.from({ length: path.getTotalLength() }, (_, along) => path.getPointAtLength(along)),
+    );
+    return labels.map((label) => {
+      const box = label.getBBox();
+      return points.some(({ x, y }) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height);
+    });
+  });
+  expect(crossed).toEqual([false, false]);
+});
+
+test('the version graph grows by one answer, and a retry resumes at the failed write', async ({ page }) => {
+  const boxes = page.getByRole('list', { name: 'Versions' }).getByRole('listitem');
+  const answer = async (...texts: readonly string[]) => {
+    for (const [i, text] of texts.entries()) await page.getByRole('textbox').nth(i).fill(text);
+    await button(page, 'Check').click();
+  };
+
+  await page.goto('/#chapter=8/6');
+  await expect(boxes).toHaveText([/D1 through B clock\?/]);
+  await answer('B:1');
+  await answer('B:1 C:1');
+  await expect(page.getByText('This does not count as a try')).toBeVisible();
+  await answer('B:1 C:1', 'D2');
+  await answer('A:1 B:1', 'D3');
+  await expect(page.getByText('D3’s client had not read D2')).toBeVisible();
+  await expect(boxes).toHaveText([/replaced/, /sibling/, /sibling/]);
+
+  await button(page, 'Try with new numbers').click();
+  await page.reload();
+  await expect(boxes).toHaveText([/replaced/, /stored/, /D3 through C clock\?/]);
+  await answer('B:1 C:1', 'D2, D3');
+  await answer('B:3 C:1', 'D4');
+  await expect(page.locator('[data-task]')).toHaveAttribute('data-task', 'solved');
+});
