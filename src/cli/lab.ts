@@ -102,7 +102,10 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const traceHash = await lab.traceHash();
   if (values.save !== undefined) await writeOutputFile(values.save, serialiseRun(await captureRun(lab)));
   if (values.lesson !== undefined)
-    await writeOutputFile(values.lesson, `${JSON.stringify(lessonFromRun(await captureRun(lab)), undefined, 2)}\n`);
+    await writeOutputFile(
+      values.lesson,
+      `${JSON.stringify(lessonFromRun(await captureRun(lab), lab.view('requests').recent), undefined, 2)}\n`,
+    );
   for (const kind of EXPORT_FORMATS) {
     const file = values[kind];
     if (file !== undefined) await writeOutputFile(file, await exportTrace(kind, lab.events(), Date.now()));

@@ -66,7 +66,7 @@ export function commandToSteps(command: Command): readonly object[] {
 function requestStep({ request, via }: RequestCommand): object {
   const options = omitUndefined({ via, client: request.client, ...request.quorum, as: request.request });
   if (request.op === 'get') return { get: escapeBraces(request.key), ...options };
-  const replaced = contextOptions(request.request, request.client, request.context);
+  const replaced = contextOptions(request.client, request.context);
   if (request.op === 'delete') return { delete: escapeBraces(request.key), ...options, ...replaced };
   const { value } = request;
   if (value.type === 'bytes')
@@ -81,14 +81,11 @@ function requestStep({ request, via }: RequestCommand): object {
   };
 }
 
-function contextOptions(request: string, client: string | undefined, context: GivenContext): object {
+function contextOptions(client: string | undefined, context: GivenContext): object {
   if (context === undefined) return client === undefined ? {} : { blind: true };
   if (context === 'known') return {};
   if ('answer' in context) return { context: context.answer };
-  throw new LabError(
-    'no-lesson',
-    `${request} of this run uses a context that no earlier response returned, which a lesson cannot express.`,
-  );
+  return { context: Object.fromEntries(context.map(({ actor, counter }) => [actor, counter])) };
 }
 
 /** Doubles braces so that a lesson does not read them as placeholders. */

@@ -1,57 +1,99 @@
 import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
-import { captureRun, type Run } from '../../lab/runs/run-file';
+import { captureRun } from '../../lab/runs/run-file';
 import { validateLesson } from './lesson';
 import { lessonFromRun } from './lesson-from-run';
 import { narrateLesson } from './narrate-lesson';
 
-async function recordRun(act: (lab: ObservableLab) => Promise<unknown>): Promise<Run> {
+async function recordRun(act: (lab: ObservableLab) => Promise<unknown>) {
   const lab = await create({ nodes: 4 }, { seed: 5 });
   await lab.runFor(1200);
   await act(lab);
   const run = await captureRun(lab, 'Tuesday: a {cart}!');
+  const requests = lab.view('requests').recent;
   await lab.close();
-  return run;
+  return { run, requests };
 }
 
 describe('a lesson made from a run', () => {
   it('reproduces the trace, including requests that overlap later commands', async () => {
-    const run = await recordRun(async (lab) => {
+    const { run, requests } = await recordRun(async (lab) => {
       const phone = lab.client('phone');
       await phone.put('cart', ['{pen}']);
       await lab.partition([['n1', 'n2']]);
+      await lab.runFor(0.001);
       const { context } = await lab.get('cart');
       const late = lab.put('cart', { ink: '}}' }, context === undefined ? {} : { context });
       await lab.runFor(3);
       await lab.kill('n3');
+      await lab.runFor(0.001);
       await late;
       await phone.put('other {key}', 'blind', { blind: true });
       await lab.heal('n1');
+      await lab.runFor(0.001);
       await lab.cut('n1', 'n4', { oneWay: true });
+      await lab.runFor(0.001);
       await lab.setLink('n1', 'n2', { loss: 0.5 });
       await lab.runFor(2000);
       await lab.heal();
+      await lab.runFor(0.001);
       await lab.start('n3');
+      await lab.runFor(0.001);
       await lab.addNode({ capacity: 2 });
       await lab.whenIdle();
     });
-    const lesson = validateLesson(JSON.parse(JSON.stringify(lessonFromRun(run))));
+    const lesson = validateLesson(JSON.parse(JSON.stringify(lessonFromRun(run, requests))));
     const narration = await narrateLesson(lesson);
     expect(narration.run.trace).toBe(run.trace);
     expect(narration.steps.flatMap(({ wrong }) => wrong)).toEqual([]);
     expect(narration.steps.map(({ say }) => say).slice(0, 3)).toEqual([
-      'phone puts ["{pen}"] under cart; the outcome is ok.',
-      'Cut: n1, n2 – n3, n4. A client gets cart: ["{pen}"].',
-      'A client puts {"ink":"}}"} under cart; the outcome is running.',
+      'phone puts cart ["{pen}"].',
+      'Cut: n1, n2 – n3, n4.',
+      'A client gets cart.',
     ]);
     expect([lesson.name, lesson.title]).toEqual(['tuesday-a-cart', 'Tuesday: a {cart}!']);
   });
 
+  it('has one step for each action, which ends after its effect and before the next one', async () => {
+    const { run, requests } = await recordRun(async (lab) => {
+      await lab.client('phone').put('cart', 'pen');
+      await lab.client('phone').put('cart', 'ink');
+      await lab.kill('n1');
+      await lab.kill('n2');
+      await lab.start('n1');
+      await lab.get('cart', { via: 'n3' });
+    });
+    const file = lessonFromRun(run, requests);
+    const steps = file.steps.map((step) => ({ ...step, literal: false, say: '{NodeKilled.subject}' }));
+    const narration = await narrateLesson(validateLesson({ ...file, steps }));
+
+    expect(narration.steps.map(({ say, responses }) => [say, ...responses].join(' '))).toEqual([
+      'none The put succeeds.',
+      'none The put succeeds.',
+      'n1',
+      'n2',
+      'none',
+      'none The get returns ink.',
+    ]);
+  });
+
+  it('makes one step of an import', async () => {
+    const { run, requests } = await recordRun(async (lab) => {
+      await Promise.all(Array.from({ length: 12 }, (_, i) => lab.put(`key${i}`, 'x')));
+      await lab.kill('n1');
+    });
+
+    expect(lessonFromRun(run, requests).steps.map(({ say }) => say)).toEqual([
+      'A client puts key0 x, and 11 more.',
+      'n1 is killed.',
+    ]);
+  });
+
   it('is rejected if the run is empty or contains something a lesson cannot express', async () => {
     const empty = await recordRun(() => Promise.resolve());
-    expect(() => lessonFromRun(empty)).toThrow('This run has no commands');
+    expect(() => lessonFromRun(empty.run, empty.requests)).toThrow('This run has no commands');
     const bytes = await recordRun((lab) => lab.put('photo', Uint8Array.of(1, 2)));
-    expect(() => lessonFromRun(bytes)).toThrow('r1 of this run writes bytes');
+    expect(() => lessonFromRun(bytes.run, bytes.requests)).toThrow('r1 of this run writes bytes');
   });
 });

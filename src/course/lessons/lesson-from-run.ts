@@ -1,100 +1,195 @@
-// Drafts a lesson from a recorded run. Groups the commands into steps and writes starter text for the author to edit.
+// Drafts a lesson from a recorded run: one step for each action, with starter text for the author to edit.
 
-import type { LabTime } from '../../base/ids';
+import { type RequestId, requestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
+import type { Command, GivenContext, LoggedCommand } from '../../cluster/conductor/commands/command';
 import { commandText } from '../../lab/runs/command-text';
 import { type Run, runToJson } from '../../lab/runs/run-file';
+import type { ClusterView } from '../../trace/views/views';
+import { escapeTemplate } from '../formulas/template';
 import { commandToSteps } from './command-to-steps';
-import { LESSON_FORMAT, type LessonFile, type LessonStage, MAX_STEPS } from './lesson-schema';
+import {
+  LESSON_FORMAT,
+  LESSON_VERSION,
+  type LessonFile,
+  type LessonStage,
+  MAX_STEPS,
+  type StepFile,
+} from './lesson-schema';
 
-/** Commands share a lesson step if they are simultaneous, or of the same kind and less than this far apart. */
-const PAUSE_US = 1_000_000;
-const MAX_DESCRIBED_COMMANDS = 3;
+/** This many commands of one kind in quick succession are one action, such as an import. */
+const MIN_BURST = 10;
+const BURST_PAUSE_US = 1_000_000;
+const MAX_DESCRIPTION_LENGTH = 300;
 
-/** Every step of the lesson shows the view `stage`. Throws LabError `no-lesson` if the run cannot be converted. */
-export function lessonFromRun(run: Run, title = run.name ?? 'My lesson', stage: LessonStage = 'ring'): LessonFile {
+/** The player lets this much time pass at the start of a lesson, and after each list of actions. */
+export const TICK_US = 1;
+
+export interface Recording {
+  readonly run: Run;
+  readonly requests: ClusterView['requests']['recent'];
+  /** The view of the new steps. */
+  readonly stage: LessonStage;
+}
+
+/** Throws LabError `no-lesson` if the run cannot be converted. */
+export function lessonFromRun(run: Run, requests: Recording['requests']): LessonFile {
   if (run.sessions !== undefined)
     throw new LabError(
       'no-lesson',
       'The page was reloaded during this run, but a lesson must start from a new cluster. Create one and repeat the steps there.',
     );
-  const groups = groupCommands(run.commands);
-  if (groups.length === 0)
+  if (run.commands.length === 0)
     throw new LabError('no-lesson', 'This run has no commands. Put a value or kill a node first.');
-  const end = Math.max(run.until ?? 0, (run.commands.at(-1)?.at ?? 0) + 2) - 1;
+
+  return appendCommands(emptyLesson(run), { run, requests, stage: 'ring' }, run.commands, TICK_US);
+}
+
+/** Returns a lesson on the run's cluster. It is invalid until it has a step. */
+export function emptyLesson(run: Run): LessonFile {
+  const title = run.name ?? 'My lesson';
+
   return {
     format: LESSON_FORMAT,
-    version: 3,
+    version: LESSON_VERSION,
     name: nameFromTitle(title),
     title: title.slice(0, 80),
-    about: 'Made from a run',
+    about: 'Follow what the cluster does, step by step.',
     part: 'My lessons',
-    minutes: Math.max(1, Math.round(groups.length / 2)),
+    minutes: 1,
     config: runToJson(run).settings,
     seed: run.seed,
-    steps: groups.map((group, i) => stepFromCommands(group, (groups[i + 1]?.[0]?.at ?? end) as LabTime, stage)),
+    steps: [],
     try: 'Continue experimenting with this cluster.',
   };
 }
 
-const nameFromTitle = (title: string): string =>
+export const nameFromTitle = (title: string): string =>
   title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .slice(0, 60)
     .replace(/^-+|-+$/g, '') || 'my-lesson';
 
-function groupCommands(commands: readonly LoggedCommand[]): readonly (readonly LoggedCommand[])[] {
+/**
+ * Appends steps for the last `commands` of a recording. The lesson so far ends at the recording's time `sinceUs`.
+ * Times are relative, so a step keeps its length wherever it is moved. Throws LabError `no-lesson`.
+ */
+export function appendCommands(
+  lesson: LessonFile,
+  recording: Recording,
+  commands: readonly LoggedCommand[],
+  sinceUs: number,
+): LessonFile {
+  const { run, requests, stage } = recording;
+  const rename = requestRenamer(lesson, requests);
+  const groups = groupCommands(commands, run, Math.max(1, MAX_STEPS - lesson.steps.length));
+  const steps = [...lesson.steps];
+  let lastResponseUs = -1;
+  let key = steps.at(-1)?.show?.key;
+
+  for (const [i, group] of groups.entries()) {
+    const actions: object[] = [];
+    const startUs = group[0]?.at ?? 0;
+    let nowUs = startUs;
+    let show: StepFile['show'] = { stage, key };
+
+    for (const { at, command } of group) {
+      const renamed = rename(command);
+      if (at > nowUs) actions.push({ runFor: (at - nowUs) / 1000 });
+      actions.push(...commandToSteps(renamed));
+      nowUs = at;
+
+      if (command.kind !== 'Request' || renamed.kind !== 'Request') continue;
+      lastResponseUs = Math.max(
+        lastResponseUs,
+        requests.get(command.request.request)?.answeredAt ?? Number.POSITIVE_INFINITY,
+      );
+      key = escapeTemplate(command.request.key);
+      show = { stage, key, request: renamed.request.request, panels: ['history'] };
+    }
+
+    // A step awaits its requests, unless the author's next action came before their responses.
+    const nextUs = groups[i + 1]?.[0]?.at;
+    const waitMs = pauseMs(nowUs, nextUs ?? run.until ?? nowUs);
+    const overlapsNext = nextUs !== undefined && lastResponseUs >= nextUs;
+    actions.push(overlapsNext ? { advance: waitMs } : { runFor: waitMs });
+
+    const leadIn = i === 0 && startUs > sinceUs ? { setup: [{ runFor: pauseMs(sinceUs, startUs) }] } : {};
+    steps.push({ ...leadIn, do: actions, literal: true, say: describeGroup(group), show });
+  }
+
+  return { ...lesson, steps, minutes: Math.max(lesson.minutes, Math.round(steps.length / 2)) };
+}
+
+const pauseMs = (fromUs: number, toUs: number): number => Math.max(0, toUs - fromUs - TICK_US) / 1000;
+
+/** Returns a function that gives each request in turn a name that the lesson does not use yet. */
+function requestRenamer({ steps }: LessonFile, requests: Recording['requests']): (command: Command) => Command {
+  const used = [...JSON.stringify(steps).matchAll(/"as":"r(\d{1,9})"/g)];
+  const highest = used.reduce((most, [, number]) => Math.max(most, Number(number)), 0);
+  const names = new Map<RequestId, RequestId>();
+
+  const renameContext = (context: GivenContext, request: RequestId): GivenContext => {
+    if (typeof context !== 'object' || !('answer' in context)) return context;
+    const answer = names.get(context.answer);
+    return answer === undefined ? (requests.get(request)?.given ?? context) : { answer };
+  };
+
+  return (command) => {
+    if (command.kind !== 'Request') return command;
+
+    const sent = command.request;
+    const request = requestId(`r${highest + names.size + 1}`);
+    names.set(sent.request, request);
+
+    if (sent.op === 'get') return { ...command, request: { ...sent, request } };
+    return { ...command, request: { ...sent, request, context: renameContext(sent.context, sent.request) } };
+  };
+}
+
+type Group = readonly LoggedCommand[];
+
+/** Returns the commands of each action. Neighbouring actions share a group if there are more than `limit`. */
+function groupCommands(commands: Group, { settings }: Run, limit: number): readonly Group[] {
+  // One action on several links, or on a datacenter, is logged as simultaneous commands.
+  const compoundKinds = ['Cut', 'Heal', 'SetLink', ...(settings.replicasPerDc ? ['Kill', 'Start'] : [])];
+  const bursts = groupNeighbours(commands, (a, b) => commandKind(a) === commandKind(b) && b.at - a.at < BURST_PAUSE_US);
+  const actions = bursts.flatMap((burst) => {
+    if (burst.length >= MIN_BURST) return [burst];
+    return groupNeighbours(burst, (a, b) => a.at === b.at && compoundKinds.includes(a.command.kind));
+  });
+
+  const each = Math.max(1, Math.ceil(actions.length / limit));
+  return Array.from({ length: Math.ceil(actions.length / each) }, (_, i) =>
+    actions.slice(i * each, (i + 1) * each).flat(),
+  );
+}
+
+function groupNeighbours(commands: Group, belongTogether: (a: LoggedCommand, b: LoggedCommand) => boolean): Group[] {
   const groups: LoggedCommand[][] = [];
   for (const logged of commands) {
-    const group = groups.at(-1);
-    const last = group?.at(-1);
-    const pause = logged.at - (last?.at ?? Number.NEGATIVE_INFINITY);
-    if (pause === 0 || (last !== undefined && pause < PAUSE_US && commandKind(last) === commandKind(logged)))
-      group?.push(logged);
+    const last = groups.at(-1)?.at(-1);
+    if (last !== undefined && belongTogether(last, logged)) groups.at(-1)?.push(logged);
     else groups.push([logged]);
   }
-  const each = Math.ceil(groups.length / MAX_STEPS);
-  return Array.from({ length: Math.ceil(groups.length / each) || 0 }, (_, i) =>
-    groups.slice(i * each, (i + 1) * each).flat(),
-  );
+  return groups;
 }
 
 const commandKind = ({ command }: LoggedCommand): string =>
   command.kind === 'Request' ? command.request.op : command.kind;
 
-function stepFromCommands(
-  group: readonly LoggedCommand[],
-  end: LabTime,
-  stage: LessonStage,
-): LessonFile['steps'][number] {
-  const actions = group.flatMap(({ at, command }, i) => [
-    ...(group[i - 1]?.at === at ? [] : [{ at: at / 1000 }]),
-    ...commandToSteps(command),
-  ]);
-  const descriptions = group.slice(0, MAX_DESCRIBED_COMMANDS).map(({ command }) => describeCommand(command));
-  const more = group.length - descriptions.length;
-  const request = group.map(({ command }) => command).findLast((command) => command.kind === 'Request')
-    ?.request.request;
-  return {
-    do: [...actions, { at: end / 1000 }],
-    say: [...descriptions, ...(more === 0 ? [] : [`And ${more} more.`])].join(' '),
-    show: request === undefined ? { stage } : { stage, request, panels: ['history'] },
-  };
+/** Names no outcome, because editing other steps can change it. */
+function describeGroup([first, ...others]: Group): string {
+  const text = first === undefined ? '' : describeCommand(first.command).slice(0, MAX_DESCRIPTION_LENGTH);
+  return others.length === 0 ? `${text}.` : `${text}, and ${others.length} more.`;
 }
 
 function describeCommand(command: Command): string {
-  if (command.kind === 'Request') return describeRequest(command);
-  const text = commandText(command);
-  const node = command.kind === 'AddNode' ? command.member.id : 'node' in command ? command.node : undefined;
-  if (node !== undefined && text.startsWith(node)) return `${text}.`; // do not capitalise a node name
-  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
-}
+  if (command.kind === 'Request')
+    return commandText({ ...command, request: { ...command.request, client: command.request.client ?? 'A client' } });
 
-function describeRequest({ request: { request, client, op } }: RequestCommand): string {
-  const who = client === undefined ? 'A client' : `{${request}.client}`;
-  if (op === 'get') return `${who} gets {${request}.key}: {${request}.values}.`;
-  const what = op === 'put' ? `puts {${request}.value} under` : 'deletes';
-  return `${who} ${what} {${request}.key}; the outcome is {${request}.outcome}.`;
+  const text = commandText(command);
+  const startsWithNode = command.kind === 'AddNode' || ('node' in command && text.startsWith(command.node));
+  return startsWithNode ? text : `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
 }

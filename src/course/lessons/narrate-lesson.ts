@@ -18,6 +18,7 @@ import { narrateCaptions } from './narrate-captions';
 import { type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
+import { describeResponses } from './step-responses';
 import type { Move } from './task-schema';
 import { splitTermLinks, type TextSpan } from './term-links';
 
@@ -48,6 +49,8 @@ export interface NarratedStep {
   readonly problem: LessonStep['problem'];
   readonly captions: readonly TimedCaption[];
   readonly show: NarratedShow | undefined;
+  /** What the step's last requests return, for the author. */
+  readonly responses: readonly string[];
   /** One message for each false claim. */
   readonly wrong: readonly string[];
 }
@@ -218,6 +221,7 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
     problem: played.step.problem,
     captions: scope.beside.size > 0 ? [] : narrateCaptions(captions, shown, scope, render),
     show: shown,
+    responses: describeResponses(scope),
     wrong,
   };
 }

@@ -4,6 +4,7 @@ import { create } from '../../lab/node-lab';
 import { captureRun, type Run } from '../../lab/runs/run-file';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import { serveWorker } from '../../lab/workers/worker-rpc';
+import { rehearse } from './editing/rehearsal';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
 import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
@@ -46,6 +47,7 @@ const narrator = {
     await runScript(lab, script, where);
     return captureRun(lab);
   },
+  rehearse,
   attempt: (text: string, step: number, moves: ReadonlyMap<number, readonly Move[]>) =>
     narrateAttempt(parseLesson(text).lesson, step, moves),
 };

@@ -22,11 +22,13 @@ import { SettingsDialog } from '../features/laboratory/settings/settings-dialog'
 import { SwitchExecutorDialog } from '../features/laboratory/settings/switch-executor-dialog';
 import { ShareDialog } from '../features/laboratory/sharing/share-dialog';
 import { WhatIfDialog } from '../features/laboratory/what-if/what-if-dialog';
-import { LessonEditorDialog } from '../features/teaching/lesson-editor/lesson-editor-dialog';
 import { type Dialog, useUiStore } from '../state/ui-store';
 
 const ImportDialog = lazyComponent(
   async () => (await import('../features/laboratory/file-import/import-dialog')).ImportDialog,
+);
+const LessonEditorDialog = lazyComponent(
+  async () => (await import('../features/teaching/lesson-editor/lesson-editor-dialog')).LessonEditorDialog,
 );
 
 /** The dialogs that need no selected node. */

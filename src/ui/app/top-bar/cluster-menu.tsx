@@ -66,7 +66,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
           <MenuItem onSelect={createDialogOpener('share')}>Share…</MenuItem>
           <MenuItem onSelect={createDialogOpener('save-image')}>Save a diagram…</MenuItem>
           <MenuItem onSelect={createDialogOpener('runs')}>Open a run…</MenuItem>
-          <MenuItem onSelect={createDialogOpener('make-lesson')}>Create a lesson from this run…</MenuItem>
+          <MenuItem onSelect={createDialogOpener('make-lesson')}>Create or edit a lesson…</MenuItem>
         </MenuGroup>
       </div>
       <hr className="my-1 border-line" />

@@ -6,6 +6,7 @@ import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
 import { useActions } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
+import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-editor/recording-strip';
 import { clockText } from '../../format/numbers';
 import type { ActiveLesson } from '../../session/active-lesson';
 import { leaveLesson, returnToLesson } from '../../session/commands';
@@ -27,12 +28,14 @@ export function RunStrip() {
   const experimentRun = useSession(experimentRunOf);
   const isLesson = shown !== undefined && shown.id === lesson?.run;
   const isTrial = shown !== undefined && shown.id === experimentRun;
+  const isRecording = useRecordingRun((run) => run !== undefined && run === shown?.id);
   const isOpening = useShows('replay-progress');
   const hasTitle = useShows('run-title');
   return (
     <>
       {lesson !== undefined && !isLesson && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
-      {shown !== undefined && hasTitle && <ShownRunStrip run={shown} />}
+      {isRecording && <RecordingStrip className={STRIP_CLASS} />}
+      {shown !== undefined && hasTitle && !isRecording && <ShownRunStrip run={shown} />}
       {isOpening && (
         <section aria-label="Opening a run" className={STRIP_CLASS}>
           <ReplayProgress />

@@ -125,7 +125,7 @@ function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly 
       run: () => openDialog('share'),
     },
     { label: 'Open a run…', words: ['import', 'file'], run: () => openDialog('runs') },
-    { label: 'Create a lesson from this run…', run: () => openDialog('make-lesson') },
+    { label: 'Create or edit a lesson…', run: () => openDialog('make-lesson') },
     { label: 'Lessons', words: ['course', 'learn'], run: () => navigate(COURSE_ROUTE) },
     { label: 'Workers or Simulation…', run: () => openDialog('switch-executor') },
   ];

@@ -1,15 +1,10 @@
 // The Embed part of the share dialog: what to embed, its theme, and the code to copy.
 
 import { useState } from 'react';
-import type { Run } from '../../../../lab/runs/run-file';
-import { pageUrl } from '../../../browser/address';
 import { SegmentedControl } from '../../../components/segmented-control';
-import { isLessonFinished } from '../../../session/active-lesson';
-import { shownExerciseOf, shownLessonOf } from '../../../session/session';
-import { useSession } from '../../../session/store';
 import type { Theme } from '../../../state/ui-store';
 import { LinkField } from './link-field';
-import { localhostWarning, type RunLink, runLink } from './run-names-and-links';
+import { localhostWarning, type RunLink } from './run-names-and-links';
 
 const THEMES = [
   { value: 'system', label: 'Visitor’s theme' },
@@ -17,17 +12,21 @@ const THEMES = [
   { value: 'dark', label: 'Dark' },
 ] as const;
 
-interface Content extends RunLink {
+export const SHARE_FORMATS = [
+  { value: 'link', label: 'Link' },
+  { value: 'embed', label: 'Embed' },
+] as const;
+
+export interface EmbedContent extends RunLink {
   readonly label: string;
   readonly title: string;
 }
 
-export function EmbedForm({ run }: { readonly run: Run }) {
-  const [contents, runContent] = [useEmbeddableCourseContent(), embedContentForRun(run)];
-  const [chosen, choose] = useState((contents[0] ?? runContent).label);
+export function EmbedForm({ contents }: { readonly contents: readonly [EmbedContent, ...EmbedContent[]] }) {
+  const [chosen, choose] = useState(contents[0].label);
   const [theme, setTheme] = useState<Theme>('system');
-  const { address, title, note } = contents.find(({ label }) => label === chosen) ?? runContent;
-  const options = [...contents, runContent].map(({ label }) => ({ value: label, label }));
+  const { address, title, note } = contents.find(({ label }) => label === chosen) ?? contents[0];
+  const options = contents.map(({ label }) => ({ value: label, label }));
   return (
     <>
       <div className="flex flex-wrap gap-2">
@@ -41,31 +40,6 @@ export function EmbedForm({ run }: { readonly run: Run }) {
       />
     </>
   );
-}
-
-const embedContentForRun = (run: Run): Content => ({
-  ...runLink(run),
-  label: 'Run',
-  title: run.name ?? 'run',
-});
-
-/** Lists embed options for the displayed lesson or exercise. Assignments need storage, which embeds lack. */
-function useEmbeddableCourseContent(): readonly Content[] {
-  const lesson = useSession(shownLessonOf);
-  const task = useSession(shownExerciseOf)?.task;
-  const embedContent = (label: string, title: string, hash: string): Content => ({
-    label,
-    title,
-    address: pageUrl(hash),
-    note: undefined,
-  });
-  if (task !== undefined && task.assignment === undefined)
-    return [embedContent('Exercise', task.exercise.title, `#${task.link}`)];
-  if (lesson === undefined || lesson.hash === '') return [];
-  const { story, hash, step } = lesson;
-  const whole = embedContent('Lesson', story.title, hash);
-  const hasStepRoute = hash.startsWith('#lesson=') && step > 0 && !isLessonFinished(lesson);
-  return hasStepRoute ? [whole, embedContent(`From step ${step + 1}`, story.title, `${hash}/${step + 1}`)] : [whole];
 }
 
 interface Embed {

@@ -1,4 +1,4 @@
-// Dialog for sharing the displayed run as a link, file or embed, or saving it in this browser.
+// Dialog for sharing the displayed lesson or run as a link, file or embed, or saving the run in this browser.
 
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { exportKeysInWorker } from '../../../../interop/files/files-client';
 import { type Run, serialiseRun } from '../../../../lab/runs/run-file';
 import type { ThumbnailData } from '../../../../lab/runs/run-thumbnail';
 import { saveRun } from '../../../../lab/runs/saved-runs';
+import { pageUrl } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { download, saveJson } from '../../../browser/download';
 import { showError, withErrorToast } from '../../../browser/toast';
@@ -20,13 +21,34 @@ import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab } from '../../../context/lab-context';
 import { toFileName } from '../../../format/file-name';
 import { clockText } from '../../../format/numbers';
+import { isBuiltInLesson } from '../../../session/active-lesson';
+import { shownExerciseOf, shownLessonOf } from '../../../session/session';
+import { useSession } from '../../../session/store';
 import { shownRun, useRuns } from '../../../state/runs';
-import { EmbedForm } from './embed-form';
+import { openDialog } from '../../../state/ui-store';
+import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
+import { LessonShareDialog } from './lesson-share-dialog';
 import { LinkField } from './link-field';
 import { defaultRunName, runFileName, runLink } from './run-names-and-links';
 import { useSharedRun } from './use-shared-run';
 
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const lesson = useSession(shownLessonOf);
+  const [wantsRun, setWantsRun] = useState(false);
+  if (lesson === undefined || wantsRun) return <RunShareDialog onClose={onClose} />;
+
+  const builtIn = isBuiltInLesson(lesson) ? lesson : undefined;
+  return (
+    <LessonShareDialog text={lesson.text} title={lesson.story.title} builtIn={builtIn} onClose={onClose}>
+      <Button look="link" className="mr-auto" onClick={() => setWantsRun(true)}>
+        Share only the run
+      </Button>
+      <Button onClick={() => openDialog('make-lesson')}>{builtIn ? 'Edit a copy' : 'Edit'}</Button>
+    </LessonShareDialog>
+  );
+}
+
+function RunShareDialog({ onClose }: { readonly onClose: () => void }) {
   const shared = useSharedRun();
   if (shared.is === 'ready') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
   return (
@@ -36,10 +58,17 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-const FORMATS = [
-  { value: 'link', label: 'Link' },
-  { value: 'embed', label: 'Embed' },
-] as const;
+/** Offers the displayed exercise before its run. Assignments need storage, which embeds lack. */
+function embedContents(run: Run): [EmbedContent, ...EmbedContent[]] {
+  const content = { ...runLink(run), label: 'Run', title: run.name ?? 'run' };
+  const task = shownExerciseOf(useSession.getState())?.task;
+  if (task === undefined || task.assignment !== undefined) return [content];
+
+  return [
+    { label: 'Exercise', title: task.exercise.title, address: pageUrl(`#${task.link}`), note: undefined },
+    content,
+  ];
+}
 
 interface SharedRunDialogProps {
   readonly run: Run;
@@ -82,12 +111,12 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
       }
     >
       <div className="space-y-4">
-        <SegmentedControl label="Share as" value={format} options={FORMATS} onChange={setFormat} />
+        <SegmentedControl label="Share as" value={format} options={SHARE_FORMATS} onChange={setFormat} />
         <Labelled label="Name">
           <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
         </Labelled>
         {format === 'embed' ? (
-          <EmbedForm run={named} />
+          <EmbedForm contents={embedContents(named)} />
         ) : (
           <>
             <div data-focus-first>

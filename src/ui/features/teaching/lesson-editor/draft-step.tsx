@@ -1,159 +1,258 @@
-// Editor for one lesson step: its actions, narration and optional question.
-import { ArrowDown, ArrowUp, Merge } from 'lucide-react';
-import { LESSON_STAGES } from '../../../../course/lessons/lesson-schema';
+// Editor for one lesson step: its place, prediction, text, view and length.
+
+import { ArrowDown, ArrowUp, Merge, Play, Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import {
+  deleteStep,
+  endsEarly,
+  hasTask,
+  insertTextStep,
+  joinWithPrevious,
+  swapWithNext,
+  waitMsOf,
+  withWait,
+} from '../../../../course/lessons/editing/step-edits';
+import {
+  EMPTY_QUESTION,
+  usesFormulas,
+  withRightAnswer,
+  withStepTexts,
+} from '../../../../course/lessons/editing/text-edits';
+import type { LessonStage, StepFile } from '../../../../course/lessons/lesson-schema';
+import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
 import { Button } from '../../../components/button';
-import { Input, PlainSelect, TextArea } from '../../../components/fields';
+import { Checkbox, PlainSelect } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
 import { LESSON_STAGE_NAMES } from '../../../state/lesson-scene';
-import {
-  actionText,
-  changeDraft,
-  defaultQuestion,
-  mergeIntoPreviousStep,
-  type QuestionDefinition,
-  type StepDefinition,
-  swapWithNextStep,
-  updateStep,
-} from './draft';
+import { DraftField, MistakeAt, useMistakeAt } from './draft-field';
+import { DraftQuestion } from './draft-question';
+import { editButton, setStep } from './draft-store';
+import { StepActions } from './step-actions';
 
-interface DraftStepProps {
-  readonly step: StepDefinition;
-  readonly place: number;
-  readonly isLast: boolean;
+const STAGES: readonly LessonStage[] = [
+  'ring',
+  'messages',
+  'versions',
+  'gossip',
+  'merkle',
+  'storage',
+  'traffic',
+  'history',
+  'keys',
+  'shares',
+];
+const REQUEST_STAGES: readonly LessonStage[] = ['waterfall', 'system'];
+const MAX_WAIT_SECONDS = 3600;
+const SMALL_CONTROL = 'h-6 rounded-md border border-field-line bg-panel px-1 text-ink';
+
+interface StepProps {
+  readonly step: StepFile;
+  readonly index: number;
 }
 
-export function DraftStep({ step, place, isLast }: DraftStepProps) {
-  const { do: all = [], say, ask, show } = step;
-  const actions = all.map(actionText).filter((text) => !/^at [\d.]+$/.test(text)); // hide timing-only actions
-  const question = defaultQuestion(step);
-  const changeStep = (changes: Partial<StepDefinition>) => changeDraft((draft) => updateStep(draft, place, changes));
-  const { ask: _, ...withoutQuestion } = step;
-  const removeQuestion = () => changeDraft((draft) => ({ ...draft, steps: draft.steps.with(place, withoutQuestion) }));
+interface DraftStepProps extends StepProps {
+  readonly steps: readonly StepFile[];
+  /** The step as students get it, once the draft has been played. */
+  readonly played: NarratedStep | undefined;
+  /** Undefined while the lesson has mistakes. */
+  readonly onPreview: ((step: number) => void) | undefined;
+}
+
+export function DraftStep({ steps, step, index, played, onPreview }: DraftStepProps) {
+  const name = `step ${index + 1}`;
+  const field = `steps.${index}`;
+  const hasFormulas = usesFormulas(step);
+  const hasMistake = useMistakeAt(field) !== undefined;
+  const [hasEditedMore, setEditedMore] = useState(false);
+
+  const setTexts = (texts: Parameters<typeof withStepTexts>[1], what?: string) =>
+    setStep(index, withStepTexts(step, texts), what);
+  const setMore = (text: string) => {
+    setEditedMore(true); // keeps the field while it is empty
+    setTexts({ more: text || undefined });
+  };
+  const setFormulas = (isOn: boolean) => {
+    if (isOn) setStep(index, { ...step, literal: false });
+    else setStep(index, withoutFormulas(step, played), `Turned off the formulas of ${name}.`);
+  };
+
   return (
-    <li className="rounded-lg border border-line p-3">
-      <div className="flex items-start gap-1">
-        <strong className="w-6 pt-1 font-semibold text-ink-2">{place + 1}</strong>
-        <p className="line-clamp-3 min-w-0 flex-1 pt-1 font-mono text-xs break-words text-ink-2">
-          {actions.length === 0 ? 'nothing happens' : actions.join(', ')}
-        </p>
+    <li aria-label={`Step ${index + 1}`} className="space-y-2 rounded-lg border border-line p-3 pt-2">
+      <div className="flex items-start gap-x-1 max-sm:flex-wrap">
+        <strong className="w-6 pt-1 font-semibold max-sm:flex-1">{index + 1}</strong>
+        <StepActions steps={steps} step={step} index={index} />
+        <IconButton
+          icon={Play}
+          small
+          label={`Play from ${name}`}
+          disabled={!onPreview}
+          onClick={() => onPreview?.(index)}
+        />
         <IconButton
           icon={Merge}
           small
-          label={`Join step ${place + 1} with the previous step`}
-          disabled={place === 0}
-          onClick={() => changeDraft((draft) => mergeIntoPreviousStep(draft, place))}
+          label={`Join ${name} with the previous step`}
+          {...editButton(joinWithPrevious(steps, index), 'Joined two steps.')}
         />
         <IconButton
           icon={ArrowUp}
           small
-          label={`Move step ${place + 1} up`}
-          disabled={place === 0}
-          onClick={() => changeDraft((draft) => swapWithNextStep(draft, place - 1))}
+          label={`Move ${name} up`}
+          {...editButton(swapWithNext(steps, index - 1), `Moved ${name} up.`)}
         />
         <IconButton
           icon={ArrowDown}
           small
-          label={`Move step ${place + 1} down`}
-          disabled={isLast}
-          onClick={() => changeDraft((draft) => swapWithNextStep(draft, place))}
+          label={`Move ${name} down`}
+          {...editButton(swapWithNext(steps, index), `Moved ${name} down.`)}
+        />
+        <IconButton
+          icon={Trash2}
+          small
+          label={`Delete ${name}`}
+          {...editButton(deleteStep(steps, index), `Deleted ${name}.`)}
         />
       </div>
-      {ask !== undefined && (
-        <DraftQuestion ask={ask} onChange={(next) => changeStep({ ask: next })} onRemove={removeQuestion} />
-      )}
-      <TextArea
-        aria-label={`Text of step ${place + 1}`}
-        value={say}
-        rows={2}
-        onChange={(typed) => changeStep({ say: typed })}
-        className="mt-2 py-1.5 font-sans"
-      />
-      <label className="mr-3 text-xs text-ink-2">
-        View{' '}
-        <PlainSelect
-          aria-label={`View of step ${place + 1}`}
-          value={show?.stage ?? 'ring'}
-          options={LESSON_STAGES.filter(
-            (stage) => stage !== 'day' && (!/waterfall|system/.test(stage) || show?.request !== undefined),
-          ).map((stage) => [stage, LESSON_STAGE_NAMES[stage]])}
-          onChange={(chosen) => changeStep({ show: { ...show, stage: LESSON_STAGES.find((each) => each === chosen) } })}
-          className="h-6 rounded-md border border-field-line bg-panel px-1 text-ink"
-        />
-      </label>
-      {ask === undefined && question !== undefined && (
-        <Button look="link" className="text-xs" onClick={() => changeStep({ ask: question })}>
-          Add question
+      {/* The line is reserved, so that the fields stay in place while the draft is played again. */}
+      <p className="-mt-2 min-h-4 text-xs wrap-anywhere text-ink-2 max-sm:mt-0 sm:pl-7">
+        {played?.responses.join(' ')}{' '}
+        {endsEarly(step) && (
+          <Button
+            look="link"
+            className="text-accent!"
+            onClick={() => setStep(index, withWait(step, waitMsOf(step) ?? 0), 'The step now waits.')}
+          >
+            Wait for the response
+          </Button>
+        )}
+      </p>
+      <MistakeAt place={field} />
+      {hasMistake && Boolean(step.confirm?.length) && (
+        <Button size="small" onClick={() => setStep(index, { ...step, confirm: undefined }, 'Removed the claims.')}>
+          Stop checking this step’s claims
         </Button>
       )}
+
+      {step.ask !== undefined && (
+        <DraftQuestion
+          field={`${field}.ask`}
+          ask={step.ask}
+          confirmed={played?.ask?.right}
+          offersConditions={hasFormulas}
+          onChange={(ask, what) => setTexts({ ask }, what)}
+        />
+      )}
+      <DraftField
+        isLong
+        isCompact={step.ask === undefined && !hasTask(step)}
+        field={`${field}.say`}
+        label={step.ask || hasTask(step) ? `Text of ${name}, shown afterwards` : `Text of ${name}`}
+        value={step.say}
+        onChange={(say) => setTexts({ say })}
+      />
+      {(step.more !== undefined || hasEditedMore) && (
+        <DraftField
+          isLong
+          field={`${field}.more`}
+          label="Detail, shown on request"
+          value={step.more}
+          onChange={setMore}
+        />
+      )}
+      {hasFormulas && (
+        <p className="text-xs wrap-anywhere text-ink-2">
+          The run fills in formulas such as <code>{"{owners('cart')}"}</code>.{' '}
+          {played && `Students read: “${played.say}”`}
+        </p>
+      )}
+
+      <div className="flex flex-wrap items-center gap-x-4 gap-y-2 text-xs text-ink-2">
+        <ViewSelect step={step} index={index} />
+        <WaitField step={step} index={index} />
+        <Checkbox
+          className="mr-auto gap-1"
+          title="Fill in values and the right answer from the run"
+          checked={hasFormulas}
+          onChange={setFormulas}
+        >
+          Formulas
+        </Checkbox>
+        {step.ask === undefined && !hasTask(step) && (
+          <Button look="link" onClick={() => setTexts({ ask: EMPTY_QUESTION })}>
+            Add a prediction
+          </Button>
+        )}
+        <Button look="link" {...editButton(insertTextStep(steps, index + 1), 'Added a step.')}>
+          Add a text step below
+        </Button>
+      </div>
     </li>
   );
 }
 
-interface DraftQuestionProps {
-  readonly ask: QuestionDefinition;
-  readonly onChange: (ask: QuestionDefinition) => void;
-  readonly onRemove: () => void;
+/** Replaces the formulas with their values. If the draft cannot be played, the texts stay as typed. */
+function withoutFormulas(step: StepFile, played: NarratedStep | undefined): StepFile {
+  if (played === undefined) return { ...step, literal: true };
+
+  const plain = { ...step, literal: true, say: played.say, more: played.more };
+  if (played.ask === undefined) return plain;
+
+  const { question, because, go, whys, right } = played.ask;
+  const answers = played.ask.answers.map((answer, i) => ({ answer, why: whys[i], if: 'false' }));
+  return {
+    ...plain,
+    ask: withRightAnswer({ ...step.ask, question, answers, because: because || undefined, go }, right),
+  };
 }
 
-const MAX_ANSWERS = 5;
+function ViewSelect({ step, index }: StepProps) {
+  const { stage = 'ring', request } = step.show ?? {};
+  const stages = [...new Set([...STAGES, ...(request === undefined ? [] : REQUEST_STAGES), stage])];
 
-/** Editor for a lesson question. Each answer has a formula; the answer whose formula holds for the trace is correct. */
-function DraftQuestion({ ask, onChange, onRemove }: DraftQuestionProps) {
-  const { question, answers, because } = ask;
-  const changeAnswer = (index: number, changes: Partial<(typeof answers)[number]>) =>
-    onChange({ ...ask, answers: answers.map((each, i) => (i === index ? { ...each, ...changes } : each)) });
+  const choose = (chosen: string) => {
+    // The highlighted and hidden parts belong to the previous view.
+    const show = { ...step.show, stage: stages.find((each) => each === chosen), highlight: undefined, hide: undefined };
+    setStep(index, { ...step, show }, 'Changed the view.');
+  };
+
   return (
-    <fieldset className="mt-2 space-y-1.5 border-l-2 border-accent pl-3">
-      <legend className="sr-only">Question</legend>
-      <Input
-        aria-label="Question"
-        value={question}
-        onChange={(typed) => onChange({ ...ask, question: typed })}
-        className="h-8 font-sans"
+    <label>
+      View{' '}
+      <PlainSelect
+        aria-label={`View of step ${index + 1}`}
+        value={stage}
+        options={stages.map((each) => [each, LESSON_STAGE_NAMES[each]])}
+        onChange={choose}
+        className={`${SMALL_CONTROL} w-32`}
       />
-      {answers.map((answer, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: answers are identified by index, and their inputs are stateless
-        <div key={i} className="flex items-center gap-2">
-          <Input
-            aria-label={`Answer ${i + 1}`}
-            value={answer.answer}
-            onChange={(typed) => changeAnswer(i, { answer: typed })}
-            className="h-7 font-sans"
-          />
-          <span className="shrink-0 text-ink-2">is correct if</span>
-          <Input
-            aria-label={`Condition under which answer ${i + 1} is correct`}
-            value={answer.if}
-            spellCheck={false}
-            onChange={(typed) => changeAnswer(i, { if: typed })}
-            className="h-7"
-          />
-        </div>
-      ))}
-      <Input
-        aria-label="Why"
-        value={because}
-        onChange={(typed) => onChange({ ...ask, because: typed })}
-        className="h-8 font-sans"
-      />
-      <p className="flex gap-3 text-xs">
-        {answers.length < MAX_ANSWERS && (
-          <Button
-            look="link"
-            onClick={() => onChange({ ...ask, answers: [...answers, { answer: 'something else', if: '1 = 0' }] })}
-          >
-            Add answer
-          </Button>
-        )}
-        {answers.length > 2 && (
-          <Button look="link" onClick={() => onChange({ ...ask, answers: answers.slice(0, -1) })}>
-            Remove answer
-          </Button>
-        )}
-        <Button look="link" onClick={onRemove}>
-          Remove question
-        </Button>
-      </p>
-    </fieldset>
+    </label>
+  );
+}
+
+function WaitField({ step, index }: StepProps) {
+  const [typed, setTyped] = useState<string>();
+  const waitMs = waitMsOf(step);
+  if (waitMs === undefined) return null;
+
+  const change = (text: string) => {
+    setTyped(text);
+    setStep(index, withWait(step, Math.min(Math.max(0, Number(text)), MAX_WAIT_SECONDS) * 1000));
+  };
+
+  return (
+    <label title="The time that passes in the cluster before the step ends">
+      Then wait{' '}
+      <input
+        type="number"
+        min={0}
+        max={MAX_WAIT_SECONDS}
+        step="any"
+        value={typed ?? Number((waitMs / 1000).toFixed(2))}
+        onChange={({ target }) => change(target.value)}
+        onBlur={() => setTyped(undefined)}
+        className={`${SMALL_CONTROL} w-16`}
+      />{' '}
+      s
+    </label>
   );
 }

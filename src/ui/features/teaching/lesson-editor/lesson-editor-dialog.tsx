@@ -1,102 +1,143 @@
-// Turns the displayed run into a lesson. Steps come from the run and the user writes the text.
+// Opens the lesson editor on the displayed lesson, or on the draft with the displayed run's new actions.
 
 import { useEffect, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
-import { lessonFromRun } from '../../../../course/lessons/lesson-from-run';
-import type { LessonFile } from '../../../../course/lessons/lesson-schema';
+import { commandsOf, type Draft, sourceOf } from '../../../../course/lessons/editing/draft';
+import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import { LESSON_STAGES } from '../../../../course/lessons/lesson-schema';
-import { saveJson } from '../../../browser/download';
-import { showError } from '../../../browser/toast';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { captureRun, hasInitialDiskData } from '../../../../lab/runs/run-file';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
-import { Input, Labelled } from '../../../components/fields';
-import { toFileName } from '../../../format/file-name';
-import { startLesson } from '../../../session/start-lesson';
+import { useLab } from '../../../context/lab-context';
+import { shownLesson } from '../../../session/commands';
+import { useScreen } from '../../../session/use-screen';
+import { autoPause, autoResume } from '../../../state/auto-pause';
+import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { LinkField } from '../../laboratory/sharing/link-field';
-import { lessonLink } from '../../laboratory/sharing/run-names-and-links';
-import { useSharedRun } from '../../laboratory/sharing/use-shared-run';
-import { changeDraft, useDraft } from './draft';
-import { DraftStep } from './draft-step';
+import { downloadLesson } from '../../laboratory/sharing/lesson-share-dialog';
+import { editLesson, setDraft, takeActions, useDraft } from './draft-store';
+import { LessonEditor } from './lesson-editor';
+import { LessonSources } from './lesson-sources';
+
+interface Opened {
+  /** Undefined while a lesson drives the cluster. */
+  readonly recording?: Recording | undefined;
+  readonly error?: string;
+}
 
 export function LessonEditorDialog({ onClose }: { readonly onClose: () => void }) {
-  const draft = useDraft((state) => state.draft);
-  return draft === undefined ? <DraftLoader onClose={onClose} /> : <LessonEditor draft={draft} onClose={onClose} />;
+  const opened = useOpenedDraft();
+  const { draft, replacement } = useDraft();
+
+  if (opened === undefined)
+    return (
+      <DialogFrame title="Lesson editor" wide onClose={onClose}>
+        <p className="text-ink-2">Preparing the draft…</p>
+      </DialogFrame>
+    );
+
+  const note = opened.error ?? (draft && opened.recording && runNote(draft, opened.recording));
+  const header = (
+    <>
+      <LessonSources recording={opened.recording} />
+      {note !== undefined && (
+        <p role="alert" className="mt-3 rounded-md bg-raised px-3 py-2">
+          {note}
+        </p>
+      )}
+    </>
+  );
+
+  if (draft === undefined)
+    return (
+      <DialogFrame title="Lesson editor" wide onClose={onClose}>
+        {header}
+      </DialogFrame>
+    );
+  if (replacement !== undefined) return <ReplaceDialog draft={draft} replacement={replacement} />;
+  return <LessonEditor draft={draft} header={header} onClose={onClose} />;
 }
 
-function DraftLoader({ onClose }: { readonly onClose: () => void }) {
-  const shared = useSharedRun();
-  const [error, setError] = useState<string>();
+/** Also pauses the cluster, so that the time spent typing does not become part of the lesson. */
+function useOpenedDraft(): Opened | undefined {
+  const lab = useLab();
+  const [opened, setOpened] = useState<Opened>();
+
   useEffect(() => {
-    if (shared.is === 'failed') setError(shared.message);
-    if (shared.is !== 'ready') return;
-    try {
-      const stage = LESSON_STAGES.find((each) => each === useUiStore.getState().stage);
-      useDraft.setState({ draft: lessonFromRun(shared.run, undefined, stage) });
-    } catch (thrown) {
-      setError(thrownMessage(thrown));
-    }
-  }, [shared]);
-  return (
-    <DialogFrame
-      title="Create a lesson from this run"
-      onClose={onClose}
-      footer={<Button onClick={onClose}>Close</Button>}
-    >
-      {error !== undefined ? <p role="alert">{error}</p> : <p className="text-ink-2">Creating the draft…</p>}
-    </DialogFrame>
-  );
+    let isOpen = true;
+    let hasPaused = false;
+
+    void openDraft(lab).then((result) => {
+      if (!isOpen) return;
+      setOpened(result);
+      hasPaused = result.recording !== undefined && useUiStore.getState().viewPosition === 'live';
+      if (hasPaused) autoPause(lab);
+    });
+
+    return () => {
+      isOpen = false;
+      useDraft.setState({ replacement: undefined, undoable: undefined });
+      if (hasPaused && labOf(useRuns.getState().shown) === lab) autoResume(lab);
+    };
+  }, [lab]);
+
+  return opened;
 }
 
-const draftFileText = (draft: LessonFile): string => `${JSON.stringify(draft, undefined, 2)}\n`;
+async function openDraft(lab: ObservableLab): Promise<Opened> {
+  try {
+    const lesson = shownLesson();
+    const continuesDraft = lesson === undefined || editLesson(lesson.text);
+    if (useScreen.getState().guide !== undefined) return {};
 
-function LessonEditor({ draft, onClose }: { readonly draft: LessonFile; readonly onClose: () => void }) {
-  const renderTextField = (label: string, name: 'title' | 'about' | 'try') => (
-    <Labelled label={label}>
-      <Input
-        value={draft[name]}
-        onChange={(text) => changeDraft((now) => ({ ...now, [name]: text }))}
-        className="h-8 font-sans"
-      />
-    </Labelled>
-  );
-  const preview = () => {
-    onClose();
-    startLesson(draftFileText(draft)).catch(showError);
-  };
-  const save = () => saveJson(draftFileText(draft), `${toFileName(draft.title, 'lesson')}.json`);
+    const run = await captureRun(lab);
+    if (hasInitialDiskData(run))
+      return {
+        error:
+          'This cluster has data whose history is no longer stored. To record actions, choose Cluster → New cluster… first.',
+      };
+
+    const stage = LESSON_STAGES.find((each) => each === useUiStore.getState().stage) ?? 'ring';
+    const recording = { run, requests: lab.view('requests').recent, stage };
+    if (continuesDraft) takeActions(recording);
+    return { recording };
+  } catch (thrown) {
+    return { error: thrownMessage(thrown) };
+  }
+}
+
+function runNote(draft: Draft, { run }: Recording): string | undefined {
+  if (commandsOf(run).length === 0 || shownLesson() !== undefined) return undefined;
+  if (sourceOf(draft, run) === undefined)
+    return 'This draft has its own cluster, so the actions of the current run are not part of it.';
+  if (run.sessions === undefined) return undefined;
+  return 'Reloading the page restarted the nodes. The lesson leaves that out, so check the result of any later action.';
+}
+
+function ReplaceDialog({ draft: { lesson }, replacement }: { readonly draft: Draft; readonly replacement: Draft }) {
+  const keep = () => useDraft.setState({ replacement: undefined });
+
   return (
     <DialogFrame
-      title="Create a lesson from this run"
-      description="Each step plays with your text. Placeholders in braces are filled in from the run."
-      wide
-      onClose={onClose}
+      title="Replace your draft?"
+      onClose={keep}
       footer={
         <>
-          <Button look="link" className="mr-auto" onClick={() => useDraft.setState({ draft: undefined })}>
-            Start over from the current run
+          <Button className="mr-auto" onClick={() => downloadLesson(JSON.stringify(lesson), lesson.title)}>
+            Download my draft
           </Button>
-          <Button onClick={save}>Download file</Button>
-          <Button look="primary" onClick={preview}>
-            Preview
+          <Button onClick={keep}>Keep my draft</Button>
+          <Button look="primary" onClick={() => setDraft(replacement)}>
+            Replace
           </Button>
         </>
       }
     >
-      <div className="space-y-4">
-        <div className="grid gap-3 sm:grid-cols-2">
-          {renderTextField('Title', 'title')}
-          {renderTextField('Summary', 'about')}
-        </div>
-        <ol aria-label="Steps" className="space-y-3">
-          {draft.steps.map((step, place) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: steps are identified by index, and their inputs are stateless
-            <DraftStep key={place} step={step} place={place} isLast={place === draft.steps.length - 1} />
-          ))}
-        </ol>
-        {renderTextField('Follow-up task', 'try')}
-        <LinkField {...lessonLink(JSON.stringify(draft))} />
-      </div>
+      <p className="wrap-anywhere">
+        This browser keeps one draft. Replacing “{lesson.title}” erases its steps and text. Links that you have shared
+        keep working.
+      </p>
     </DialogFrame>
   );
 }

@@ -1,0 +1,84 @@
+// A teacher records a lesson, writes its text, embeds it, and changes it in another browser profile.
+
+import type { Page } from '@playwright/test';
+import { seriousViolations } from './support/accessibility';
+import { client, inPage, openPage, operations, putByHand, runCommand, withPlayerOptions } from './support/lab-page';
+import { expect, test } from './support/test';
+
+const TYPED = 'Only {n1, n2} and [[others]] are <b>up</b>.';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const field = (page: Page, name: string | RegExp) => page.getByRole('dialog').getByRole('textbox', { name });
+const steps = (page: Page) => page.getByRole('list', { name: 'Steps' }).getByRole('listitem');
+const card = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+const openEditor = (page: Page) => runCommand(page, 'Create or edit a lesson');
+
+async function recordAndWrite(page: Page): Promise<void> {
+  await openPage(page);
+  await inPage(page, (lab) => lab.speed(1));
+  await putByHand(page, 'cart', 'pen');
+  await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
+  await inPage(page, (lab) => lab.whenIdle());
+  await inPage(page, (lab) => lab.kill('n3'));
+  await inPage(page, (lab) => lab.start('n3'));
+  await openEditor(page);
+  await expect(steps(page)).toHaveCount(3);
+  await button(page, 'Add a text step at the start').click();
+  await field(page, 'Text of step 2').fill(TYPED);
+
+  await page.reload();
+  await client(page).getByRole('button', { name: 'Get' }).click();
+  await expect(operations(page).last()).toContainText('get cart');
+  await openEditor(page);
+  await expect(field(page, 'Text of step 2')).toHaveValue(TYPED);
+  await expect(steps(page).nth(4)).toContainText('The get returns pen.');
+  await expect(field(page, 'Text of step 1')).toHaveAccessibleDescription('Fill in this field.');
+  await field(page, 'Text of step 1').fill('Five nodes.');
+
+  await button(page, 'Add a prediction').last().click();
+  await field(page, 'Question').fill('Is it {pen}?');
+  await field(page, 'Answer A').fill('no');
+  await field(page, 'Answer B').fill('yes');
+  await expect(steps(page).last()).toContainText('Tick the right answer.');
+  await expect(button(page, 'Share or embed')).toBeDisabled();
+  expect(await seriousViolations(page.getByRole('dialog'), 'all')).toEqual([]);
+  await page.getByLabel('B is the right answer').check();
+}
+
+test('a lesson is recorded across a reload, embedded, and changed in another profile', async ({ page, browser }) => {
+  await recordAndWrite(page);
+  await button(page, 'Start over from this run').click();
+  await button(page, 'Keep my draft').click();
+
+  await button(page, 'Play from step 5').click();
+  await card(page).getByRole('radio', { name: 'yes' }).click();
+  await button(page, 'See what happens').click();
+  await expect(card(page)).toContainText('Correct.');
+
+  await button(page, 'Share').click();
+  const link = await field(page, 'Link').inputValue();
+  await page.getByRole('radio', { name: 'Embed' }).click();
+  await page.goto(/src="(.*?)"/.exec(await field(page, 'Embed code').inputValue())?.[1] ?? '');
+  await button(page, 'Next').click();
+  await expect(card(page)).toContainText(TYPED);
+  await page.goto('about:blank');
+
+  const other = await browser.newPage();
+  await other.goto(link);
+  await button(other, 'Edit').click();
+  await expect(field(other, 'Text of step 2')).toHaveValue(TYPED);
+  await field(other, 'Text of step 2').fill('Changed {again}.');
+  await button(other, 'Delete step 2').click();
+  await expect(steps(other).last()).toContainText('The get finds no value.');
+  await button(other, 'Undo').click();
+
+  await button(other, 'Add actions').click();
+  await expect(button(other, 'Back to the editor')).toBeVisible();
+  await putByHand(other, 'cart', 'ink');
+  await expect(operations(other).last()).toContainText('ink');
+  await button(other, 'Back to the editor').click();
+  await expect(steps(other)).toHaveCount(6);
+  await button(other, 'Play from step 2').click();
+  await expect(card(other)).toContainText('Changed {again}.');
+  await other.close();
+});

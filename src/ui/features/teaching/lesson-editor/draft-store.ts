@@ -1,0 +1,91 @@
+// The teacher's draft lesson. It is kept in localStorage, and shared by the browser's tabs.
+
+import { create } from 'zustand';
+import {
+  type Draft,
+  draftFromFile,
+  draftFromRun,
+  draftSchema,
+  sourceOf,
+  textDigest,
+  withNewActions,
+} from '../../../../course/lessons/editing/draft';
+import { withoutUnsentSelections } from '../../../../course/lessons/editing/step-edits';
+import type { Recording } from '../../../../course/lessons/lesson-from-run';
+import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
+import { readStored, writeStored } from '../../../browser/local-storage';
+import { countText } from '../../../format/numbers';
+
+const STORAGE_KEY = 'ringside.lesson-draft';
+
+interface DraftState {
+  readonly draft: Draft | undefined;
+  /** Replaces the draft once the teacher agrees. */
+  readonly replacement?: Draft | undefined;
+  /** Set until the next edit, so that undoing it never discards typed text. */
+  readonly undoable?: { readonly what: string; readonly before: LessonFile } | undefined;
+}
+
+const readState = (): DraftState => ({ draft: readStored(STORAGE_KEY, draftSchema) });
+
+export const useDraft = create<DraftState>()(readState);
+
+window.addEventListener('storage', ({ key }) => {
+  if (key === STORAGE_KEY) useDraft.setState(readState(), true);
+});
+
+export function setDraft(draft: Draft, undoable?: DraftState['undoable']): void {
+  useDraft.setState({ draft, undoable }, true);
+  writeStored(STORAGE_KEY, draft);
+}
+
+/** A change with a description, `what`, can be undone. */
+export function changeLesson(change: (lesson: LessonFile) => LessonFile, what?: string): void {
+  const { draft } = useDraft.getState();
+  if (draft === undefined) return;
+
+  const before = draft.lesson;
+  setDraft({ ...draft, lesson: change(before), isEdited: true }, what === undefined ? undefined : { what, before });
+}
+
+export const setStep = (index: number, step: StepFile, what?: string): void =>
+  changeLesson((lesson) => ({ ...lesson, steps: lesson.steps.with(index, step) }), what);
+
+/** Returns the props of a button that replaces the steps with the result of an edit, unless that is impossible. */
+export const editButton = (steps: readonly StepFile[] | undefined, what: string) => ({
+  disabled: steps === undefined,
+  onClick: () => steps && changeLesson((lesson) => ({ ...lesson, steps: withoutUnsentSelections(steps) }), what),
+});
+
+/** Asks first if the current draft has been edited. */
+export function replaceDraft(replacement: Draft): void {
+  if (useDraft.getState().draft?.isEdited) useDraft.setState({ replacement });
+  else setDraft(replacement);
+}
+
+/** Opens a lesson file, unless the draft already comes from it. Returns whether it does. Throws a LabError. */
+export function editLesson(text: string): boolean {
+  const { draft } = useDraft.getState();
+  const isDraft = draft?.origin === textDigest(text) || JSON.stringify(draft?.lesson) === text;
+
+  if (!isDraft) replaceDraft(draftFromFile(text));
+  return isDraft;
+}
+
+/** Appends the run's new actions, or starts a draft if there is none to keep. Throws LabError `no-lesson`. */
+export function takeActions(recording: Recording): void {
+  const { draft } = useDraft.getState();
+  if (draft === undefined || isSuperseded(draft, recording)) {
+    setDraft(draftFromRun(recording));
+    return;
+  }
+
+  const next = withNewActions(draft, recording);
+  const added = next.lesson.steps.length - draft.lesson.steps.length;
+  if (added > 0) setDraft(next, { what: `Added ${countText(added, 'step')} at the end.`, before: draft.lesson });
+  else if (next !== draft) setDraft(next);
+}
+
+/** Whether the teacher has recorded in another cluster, without ever touching the draft. */
+const isSuperseded = (draft: Draft, { run }: Recording): boolean =>
+  !draft.isEdited && draft.origin === undefined && run.commands.length > 0 && sourceOf(draft, run) === undefined;

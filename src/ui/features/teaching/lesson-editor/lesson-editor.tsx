@@ -1,0 +1,173 @@
+// The form that edits a draft lesson. Only a lesson without mistakes can be previewed or shared.
+
+import { type ReactNode, useRef, useState } from 'react';
+import { type Draft, textDigest, withSource } from '../../../../course/lessons/editing/draft';
+import { insertTextStep } from '../../../../course/lessons/editing/step-edits';
+import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
+import type { Run } from '../../../../lab/runs/run-file';
+import { showError } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
+import { countText } from '../../../format/numbers';
+import { leaveLesson } from '../../../session/commands';
+import { startLesson } from '../../../session/start-lesson';
+import { closeRun, labOf, openRun, useRuns } from '../../../state/runs';
+import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog';
+import { lessonLink } from '../../laboratory/sharing/run-names-and-links';
+import { DraftField, MistakeAt, Mistakes } from './draft-field';
+import { DraftStep } from './draft-step';
+import { changeLesson, editButton, setDraft, useDraft } from './draft-store';
+import { useRecordingRun } from './recording-strip';
+import { type DraftCheck, useDraftCheck } from './use-draft-check';
+
+interface LessonEditorProps {
+  readonly draft: Draft;
+  readonly header: ReactNode;
+  readonly onClose: () => void;
+}
+
+export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
+  const { lesson } = draft;
+  const { steps } = lesson;
+  const check = useDraftCheck(lesson);
+  const run = check.rehearsal?.run;
+  const form = useRef<HTMLDivElement>(null);
+  const [isSharing, setSharing] = useState(false);
+
+  if (isSharing && check.isValid)
+    return (
+      <LessonShareDialog text={JSON.stringify(lesson)} title={lesson.title} onClose={() => setSharing(false)}>
+        <Button onClick={() => setSharing(false)}>Back to the editor</Button>
+      </LessonShareDialog>
+    );
+
+  const preview = (step: number) => {
+    onClose();
+    if (run !== undefined) previewDraft(draft, run, step).catch(showError);
+  };
+  const record = () => {
+    onClose();
+    if (run !== undefined) recordActions(draft, run).catch(showError);
+  };
+  const showMistake = () => {
+    const message = form.current?.querySelector('[data-mistake]');
+    message?.parentElement?.querySelector<HTMLElement>('[aria-invalid=true], [type=radio]')?.focus();
+    message?.scrollIntoView({ block: 'center' });
+  };
+  const renderField = (field: LessonTextField, label: string) => (
+    <DraftField
+      field={field}
+      label={label}
+      value={lesson[field]}
+      onChange={(text) => changeLesson((now) => withLessonText(now, field, text))}
+    />
+  );
+
+  return (
+    <DialogFrame
+      title="Lesson editor"
+      description="Each action in the cluster becomes a step. This browser keeps your draft."
+      wide
+      onClose={onClose}
+      footer={
+        <>
+          <DraftStatus check={steps.length > 0 ? check : { ...check, mistakes: [] }} onShowMistake={showMistake} />
+          <Button disabled={run === undefined} onClick={record}>
+            Add actions
+          </Button>
+          <Button disabled={!check.isValid} onClick={() => preview(0)}>
+            Preview
+          </Button>
+          <Button look="primary" disabled={!check.isValid} onClick={() => setSharing(true)}>
+            Share or embed
+          </Button>
+        </>
+      }
+    >
+      <Mistakes value={check.mistakes}>
+        <div ref={form} className="space-y-3">
+          {header}
+          <div className="grid gap-3 sm:grid-cols-2">
+            {renderField('title', 'Title')}
+            {renderField('about', 'Objective')}
+          </div>
+          <Button look="link" className="text-xs" {...editButton(insertTextStep(steps, 0), 'Added a step.')}>
+            Add a text step at the start
+          </Button>
+          <ol aria-label="Steps" className="space-y-3">
+            {steps.map((step, index) => (
+              <DraftStep
+                // biome-ignore lint/suspicious/noArrayIndexKey: steps are identified by index, and their inputs are controlled
+                key={index}
+                {...{ steps, step, index }}
+                played={check.rehearsal?.steps[index]}
+                onPreview={check.isValid ? preview : undefined}
+              />
+            ))}
+          </ol>
+          {steps.length === 0 ? (
+            <p>
+              There are no steps yet. Choose “Add actions”, then put a value or kill a node. For other settings, start
+              with Cluster → New cluster.
+            </p>
+          ) : (
+            <MistakeAt place="" />
+          )}
+          {renderField('takeaway', 'Takeaway (optional)')}
+          {renderField('try', 'Follow-up task, for which students get the cluster (optional)')}
+        </div>
+      </Mistakes>
+    </DialogFrame>
+  );
+}
+
+function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; readonly onShowMistake: () => void }) {
+  const undoable = useDraft((state) => state.undoable);
+  const { mistakes, rehearsal } = check;
+
+  return (
+    <p role="status" className="flex min-h-4 flex-1 flex-wrap gap-x-3 text-xs text-ink-2 max-sm:basis-full">
+      {undoable !== undefined && (
+        <span>
+          {undoable.what}{' '}
+          <Button look="link" onClick={() => changeLesson(() => undoable.before)}>
+            Undo
+          </Button>
+        </span>
+      )}
+      {mistakes.length > 0 && (
+        <Button look="link" className="text-bad!" onClick={onShowMistake}>
+          Fix {countText(mistakes.length, 'mistake')} to share
+        </Button>
+      )}
+      {mistakes.length === 0 && rehearsal === undefined && 'Checking…'}
+    </p>
+  );
+}
+
+/** Plays the lesson at the students' address. Actions after its end are appended to the draft. */
+async function previewDraft(draft: Draft, run: Run, step: number): Promise<void> {
+  const text = JSON.stringify(draft.lesson);
+  const { address } = lessonLink(text);
+
+  setDraft({ ...withSource(draft, run), origin: textDigest(text) });
+  if (await startLesson(text, { step, hash: address === undefined ? '' : new URL(address).hash }))
+    replaceRecordingRun(undefined);
+}
+
+/** Hands the teacher the lesson's cluster as its last step leaves it. */
+async function recordActions(draft: Draft, run: Run): Promise<void> {
+  setDraft({ ...withSource(draft, run), isEdited: true });
+  leaveLesson();
+  if (!(await openRun(run, { name: draft.lesson.title || 'Lesson', onShow: replaceRecordingRun }))) return;
+
+  const lab = labOf(useRuns.getState().shown);
+  await lab?.speed('auto');
+  await lab?.play();
+}
+
+function replaceRecordingRun(run: string | undefined): void {
+  const previous = useRecordingRun.getState();
+  useRecordingRun.setState(run, true);
+  if (previous !== undefined) closeRun(previous);
+}
