@@ -24,6 +24,7 @@ import { TapTargets } from './tap-targets';
 import { isTapControl } from './task-controls';
 import { useMovableToken } from './use-movable-token';
 
+const ReplicaRing = lazyComponent(async () => (await import('../problems/replica-ring')).ReplicaRing);
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
 const DayBoard = lazyComponent(async () => (await import('./day-board')).DayBoard);
 
@@ -94,6 +95,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 )}
                 {stage === 'waterfall' && <LessonWaterfall hasEarlier={scene.highlight.includes('earlier')} />}
                 {stage === 'keys' && <StoredKeys />}
+                {stage === 'replicas' && <ReplicaRing />}
                 {stage === 'shares' && <DiskShares sizes={scene.sizes} />}
                 {stage === 'system' && <SystemPicture />}
                 {stage === 'day' && <DayBoard lesson={lesson} isNarrow={isNarrow} />}
