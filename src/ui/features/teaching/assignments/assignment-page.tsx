@@ -22,6 +22,7 @@ import { type Student, submissionText, type Work } from '../../../../course/assi
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { redirect } from '../../../browser/address';
 import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
+import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
@@ -32,7 +33,6 @@ import { requestPersistence } from '../../../state/work-store';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
-import { openTextFile, saveTextFile } from './text-files';
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');

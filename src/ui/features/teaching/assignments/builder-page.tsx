@@ -22,6 +22,7 @@ import { settingsOf } from '../../../../course/grading/task';
 import { parseLesson } from '../../../../course/lessons/lesson';
 import { pageUrl } from '../../../browser/address';
 import { scrollIntoViewRef } from '../../../browser/reveal';
+import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { Button } from '../../../components/button';
 import { Checkbox, FileButton, Input, Select } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
@@ -34,7 +35,6 @@ import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft'
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { ProblemPicker } from './problem-picker';
 import { ProblemSettings, problemNote } from './problem-settings';
-import { openTextFile, saveTextFile } from './text-files';
 import { useVerification } from './use-verification';
 
 const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };

@@ -12,6 +12,7 @@ import { REUSABLE_GOALS } from '../../../../course/grading/custom-exercise';
 import { commandText } from '../../../../lab/runs/command-text';
 import { captureRun, hasInitialDiskData, parseRun, type Run } from '../../../../lab/runs/run-file';
 import { navigate } from '../../../browser/address';
+import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -20,7 +21,6 @@ import { CLUSTER_ROUTE } from '../../../state/routes';
 import { labOf, useRuns } from '../../../state/runs';
 import { addItem, randomId, useDraft } from './draft';
 import { Field } from './page-frame';
-import { openTextFile } from './text-files';
 import { useVerification } from './use-verification';
 
 const MAX_COMMANDS = 500;

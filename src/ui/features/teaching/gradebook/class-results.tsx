@@ -12,12 +12,12 @@ import {
 } from '../../../../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../../interop/gradebook/reports';
 import { navigate } from '../../../browser/address';
+import { saveTextFile } from '../../../browser/text-files';
 import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
-import { saveTextFile } from '../assignments/text-files';
 import { MarkedTries } from './marked-tries';
 
 export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {

@@ -6,12 +6,12 @@ import { type FilledSheet, fillSheet, findGradeColumn } from '../../../../intero
 import type { Gradebook } from '../../../../interop/gradebook/gradebook';
 import { reconcileWithSheet } from '../../../../interop/gradebook/match-rows';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
+import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Checkbox, FileButton, Select } from '../../../components/fields';
 import { getDroppedItems } from '../../laboratory/file-import/dropped-items';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from '../assignments/page-frame';
-import { saveTextFile } from '../assignments/text-files';
 import { ClassResults } from './class-results';
 import {
   changeGradingInputs,

@@ -8,10 +8,10 @@ import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/g
 import { participantFromPath } from '../../../../interop/gradebook/participant';
 import { checkSheetSize, parseSheet, type Sheet } from '../../../../interop/gradebook/sheet';
 import { withChunkRetry } from '../../../browser/chunk-retry';
+import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import type { DroppedItems } from '../../laboratory/file-import/dropped-items';
 import { readDroppedFiles } from '../../laboratory/file-import/folder-files';
-import { openTextFile } from '../assignments/text-files';
 
 interface Inputs {
   readonly assignment?: Assignment;

@@ -5,12 +5,12 @@ import { LabError, thrownMessage } from '../../../../base/lab-error';
 import { draftFromFile, draftFromRun } from '../../../../course/lessons/editing/draft';
 import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import { decodeLessonLink } from '../../../../lab/runs/run-link';
+import { openTextFile } from '../../../browser/text-files';
 import { withErrorToast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { FileButton, Input, PlainSelect } from '../../../components/fields';
 import { lessonRoute, parseLessonRoute } from '../../../state/routes';
 import { loadLessonSource, useLessons } from '../../course/lessons/lesson-catalogue';
-import { openTextFile } from '../assignments/text-files';
 import { replaceDraft } from './draft-store';
 
 const openText = (text: string): void => replaceDraft(draftFromFile(text));

@@ -1,9 +1,9 @@
-// Reads and saves the small text files of assignments.
-import { LabError, thrownMessage } from '../../../../base/lab-error';
-import { decodeText } from '../../../../base/text/decode-text';
-import { download } from '../../../browser/download';
-import { toast } from '../../../browser/toast';
-import { toFileName } from '../../../format/file-name';
+// Reads and saves small text files, such as assignments and lessons.
+import { LabError, thrownMessage } from '../../base/lab-error';
+import { decodeText } from '../../base/text/decode-text';
+import { toFileName } from '../format/file-name';
+import { download } from './download';
+import { toast } from './toast';
 
 const MAX_MIB = 8;
 const MEDIA_TYPES = { json: 'application/json', csv: 'text/csv', txt: 'text/plain' };
