@@ -1,18 +1,20 @@
 // @module-tag long
-// Homework of release 00dde93, in downloads and grade sheets as they come from Canvas, Moodle and Excel.
+// Homework of earlier releases, in downloads and grade sheets as they come from Canvas, Moodle and Excel.
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
 import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
-import { run } from './grade';
+import { runGrade } from './grade';
 
 // Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.
 const outcomes = new Map<string, Promise<Outcome>>();
-const replayOnce = ({ text }: GradingJob) => outcomes.set(text, outcomes.get(text) ?? gradeJob({ text })).get(text);
-vi.mock('./grade-threads', () => ({ threadPool: () => (jobs: GradingJob[]) => Promise.all(jobs.map(replayOnce)) }));
+const replayOnce = ({ text }: GradingJob) => getOrInsert(outcomes, text, () => gradeJob({ text }));
+// Passed in, not mocked: test files share their modules, so a mock has no effect after another file has loaded `grade`.
+const cachingPool = () => (jobs: readonly GradingJob[]) => Promise.all(jobs.map(replayOnce));
 
 const folder = mkdtempSync(join(tmpdir(), 'ringside-homework-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -26,7 +28,7 @@ const readTable = (name: string) =>
   Papa.parse<Record<string, string>>(readFileSync(join(folder, name), 'utf8').trimEnd(), { header: true }).data;
 
 async function grade(...args: string[]) {
-  await run([...args, '--save', join(folder, 'grades.csv')], { as: 'grade', usage: '' });
+  await runGrade([...args, '--save', join(folder, 'grades.csv')], '', cachingPool);
   return readTable('grades.csv');
 }
 
@@ -46,6 +48,16 @@ it.each([[['canvas.zip']], [['moodle.zip']], [['student-a-submission.json', 'stu
     ]);
   },
 );
+
+it('version 1 of every kind of problem gets the same points as before, and its answers are exported', async () => {
+  const file = (name: string) => fixturePath('released/cf2f4f18/homework', `${name}.json`);
+  const submissions = [...'abcdefgh'].map((letter) => file(`student-${letter}`));
+  const answers = join(folder, 'answers.txt');
+  const rows = await grade(...submissions, '--assignment', file('assignment'), '--answers', answers);
+
+  expect(rows.map(({ points, flags }) => [points, flags])).toEqual(submissions.map(() => ['9', '']));
+  expect(readFileSync(answers, 'utf8').match(/Try 1 of 1 \(counted\)/g)).toHaveLength(8 * 9);
+});
 
 it('a coding result from an earlier release gets the same verdict as before', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
