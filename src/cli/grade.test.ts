@@ -96,3 +96,15 @@ it('the grade command writes partial results for Gradescope when it runs out of 
     tests: [{ score: 1 }, { score: 0, output: expect.stringContaining('ran out of time') }],
   });
 });
+
+it('Gradescope hides the result of a problem with withheld answers until the grades are published', async () => {
+  const item = { kind: 'problem', name: 'a', points: 1, problem: 'quorum-sizes', version: 2 } as const;
+  const assignment = assignmentOf(item, { ...item, name: 'b', tries: 1 });
+  mkdirSync(join(folder, 'submission'));
+  write('submission/work.json', solvedSubmission(assignment, 'Ann', 'a'));
+
+  await run(['--assignment', write('quorums.json', assignmentText(assignment)), '--gradescope', folder], called);
+
+  const { tests } = JSON.parse(readFileSync(join(folder, 'results/results.json'), 'utf8'));
+  expect([tests[0].visibility, tests[1].visibility]).toEqual([undefined, 'after_published']);
+});

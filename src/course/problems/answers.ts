@@ -116,7 +116,7 @@ function readPairs(names: readonly string[], targets: readonly string[], text: s
   return waiting.length > 0 ? error : { values: sorted(pairs) };
 }
 
-const RANGE = /^(?:from\s+)?([([\]]?)\s*(-?\d+)(?:\s*(?:to|\.\.+|[,;–—-])\s*|\s+)(-?\d+)\s*([)[\]]?)$/i;
+const RANGE = /^(?:from\s+)?([([\]]?)\s*(-?\d+)(?:\s+|\s*(?:to|\.\.+|[,;–—-])\s*)(-?\d+)\s*([)[\]]?)$/i;
 
 /** Reads `23 to 30`, or an interval such as `(22, 30]`. */
 function readRange([low, high]: TokenRange, text: string): Reading {

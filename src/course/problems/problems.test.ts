@@ -29,6 +29,8 @@ describe('reading an answer', () => {
     [{ type: 'list', names: ['N0', 'N32'] }, ['32, 0', 'n32 n0'], ['N32', 'N0']],
     [{ type: 'set', names }, ['none', '-', '[]'], []],
     [pairs, ['lamp→B, pen→B', 'pen, lamp to b'], ['lamp→B', 'pen→B']],
+    [{ type: 'range', range: [0, 63] }, ['0 to 5', '0-5', '[0, 5]', '(63, 5]', '[0,6)', 'from 0 to 5'], ['0', '5']],
+    [{ type: 'range', range: [-9, 9] }, ['-5 to −2', '-5 -2', '-5--2'], ['-5', '-2']],
     [{ type: 'number' }, ['3', 'R = 3', '3 nodes'], ['3']],
   ])('%j accepts %j', (format, texts, values) => {
     for (const text of texts) expect(readAnswer(format, text), text).toEqual({ values });
@@ -39,6 +41,7 @@ describe('reading an answer', () => {
     [{ type: 'list', names }, ['A, Z', '?']],
     [{ type: 'set', names: ['N8', 'K8'] }, ['8', '9']],
     [pairs, ['lamp', 'B']],
+    [{ type: 'range', range: [0, 63] }, ['5', '5 to 64', '(5, 9)']],
     [{ type: 'number' }, ['2 or 3', '-1']],
   ])('%j cannot read %j', (format, texts) => {
     for (const text of texts) expect(readAnswer(format, text), text).toHaveProperty('error');
@@ -117,6 +120,7 @@ it.each<[string, FormTexts]>([
   ['sloppy-quorum', { ...RING, w: '1', down: 'C, A', cut: 'B' }],
   ['compare-clocks', { nodes: 'b, A', x: 'A:2', y: 'b:30' }],
   ['compare-clocks', { nodes: 'A B', x: 'A2 B1', y: '2 1' }],
+  ['compare-clocks', { nodes: 'A B', x: 'B2', y: 'B1' }],
   ['write-clocks', { writes: BRANCHES }],
   ['quorum-sizes', { n: '1', quorum: 'r=1' }],
 ])('the cluster agrees on %s with the numbers %j', async (name, texts) => {

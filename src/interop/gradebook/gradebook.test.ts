@@ -8,6 +8,7 @@ import { submissionText } from '../../course/assignments/submission';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../../course/assignments/testing/simulated-students';
 import { CODING_EXERCISES } from '../../course/content/coding/index';
 import { runInThread } from '../../course/grading/testing/run-in-thread';
+import { answersText } from './answers-report';
 import { collectFiles } from './collect-files';
 import { fillSheet, findGradeColumn } from './fill-sheet';
 import { type Gradebook, gradeClass } from './gradebook';
@@ -58,9 +59,36 @@ describe('problems', () => {
     expect(await pointsOf({ ...solved(), student: { name: 'Bo', id: 'b2' } })).toEqual([0, 0]);
   });
 
+  it('are flagged if they were answered under a classmate’s id', async () => {
+    const copy = { ...solved(), student: { name: 'Bo', id: 'b2' } };
+    copy.work['problem/a'].solution.formerId = 'a1';
+    const { students } = await grade(
+      { 'a.json': JSON.stringify(solved()), 'b.json': JSON.stringify(copy) },
+      assignment,
+    );
+
+    expect(students.map(({ flags }) => flags)).toEqual([
+      [],
+      [expect.stringMatching(/from a1 to b2 .* belongs to Ann \(a1\)/)],
+    ]);
+  });
+
+  it('are exported as text in which a student cannot start a line', async () => {
+    const submission = solved();
+    submission.student.name = '=Ann\nPoints: 7 of 7';
+    submission.work['problem/b'].solution.answers = ['<b>\u2028=1\u001b[2J', '2', '2'];
+    const gradebook = await grade({ 'a.json': JSON.stringify(submission) }, assignment);
+    const text = answersText(gradebook);
+
+    expect(text.match(/^Points.*/gm)).toEqual(['Points: 6 of 7']);
+    expect(text).toMatch(/N = 5 and W = 3.*: wrong\n +Typed: <b> =1 \[2J\n +Right answer: 3\n/s);
+    expect(gradesCsv(gradebook)).toContain(`"'=Ann`);
+  });
+
   it('need version 2 of the assignment format, a known generator and valid numbers', () => {
     const reread = (item: Item) => parseAssignment(assignmentText(assignmentOf(item)));
-    expect([reread(own).version, reread(LESSON).version]).toEqual([2, 1]);
+    expect([reread(own).version, reread(LESSON).version, reread({ ...own, tries: 2 }).version]).toEqual([2, 1, 3]);
+    expect(() => reread({ ...generated, parts: ['most'] })).toThrow("no part 'most'");
     expect(() => reread({ ...generated, version: 9 })).toThrow('needs version 9 of its generator');
     expect(() => reread({ ...own, numbers: { n: '2', quorum: 'W = 3' } })).toThrow('W must not exceed N');
   });

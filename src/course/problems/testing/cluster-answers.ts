@@ -11,6 +11,7 @@ import { demonstrationOf } from '../../lessons/problem-demonstration';
 import { sceneConfig } from '../../lessons/scene-config';
 import { clockValues, sorted } from '../answers';
 import type { Problem, ProblemKind } from '../problem';
+import { replicaPlacement } from '../replica-placement';
 import type { Answers } from './naive-solvers';
 
 interface Step {
@@ -19,6 +20,8 @@ interface Step {
   readonly down: number;
   readonly r: number;
   readonly w: number;
+  /** `key→node` for each replica that the `replicas` stage draws as new. */
+  readonly drawnAsNew: readonly string[];
   readonly before: Snapshot;
   readonly after: Snapshot;
 }
@@ -74,6 +77,9 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
       events: lab.events().slice(earlier),
       results: await Promise.all(results),
       down: [...lab.view('nodes').values()].filter(({ state }) => state !== 'live').length,
+      drawnAsNew: replicaPlacement(lab.trace.latest(), lab.config).replicas.flatMap(({ key, node, state }) =>
+        state === 'new' ? `${key}→${node}` : [],
+      ),
       before,
       after: snapshotOf(lab.trace.latest()),
     });
@@ -91,7 +97,10 @@ const OBSERVERS: Readonly<Record<string, (steps: readonly Step[], problem: Probl
       results.flatMap(({ replicas }) => replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : []))),
     ),
   'moved-keys': (steps) =>
-    steps.map(({ before, after }) => sorted(after.replicas.filter((one) => !before.replicas.includes(one)))),
+    steps.map(({ before, after, drawnAsNew }) => {
+      const stored = sorted(after.replicas.filter((one) => !before.replicas.includes(one)));
+      return stored.join() === sorted(drawnAsNew).join() ? stored : [`stored ${stored}, but drawn ${drawnAsNew}`];
+    }),
   // A size counts only if the request succeeds with it, and fails or is stale one step beyond it.
   'quorum-sizes'([write, read, ...beyond], { question }) {
     if (write === undefined || read === undefined) return [];
