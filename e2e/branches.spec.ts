@@ -88,22 +88,12 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
 });
 
-test('a rerun with W = 1 changes a put’s outcome and can be renamed; at most four branches can open', async ({
-  page,
-}) => {
+test('a branch can be renamed, and at most four can open', async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
-  await inPage(page, async (lab) => {
-    await lab.partition([['n1']]);
-    await lab.put('k', 'v', { via: 'n1' });
-  });
-  await expect(operations(page).last()).toContainText('unknown · 1 ack (W=2)');
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
-  await page.getByLabel('W: write quorum').fill('1');
-  await page.getByRole('button', { name: 'Rerun' }).click();
+  await inPage(page, (lab) => lab.put('k', 'v'));
+  await page.keyboard.press('b');
   const name = page.getByRole('textbox', { name: 'Name of this run' });
-  await expect(name).toHaveValue('rerun with W = 1');
-  await expect(operations(page).last()).toContainText('ok · 1 ack (W=1)');
+  await expect(name).toHaveValue(/^from /);
   await openLanes(page);
   await name.fill('<b>one</b>');
   await expect(tracks(page).nth(1)).toHaveText('<b>one</b>');
@@ -129,47 +119,4 @@ test('a branch can be cancelled while it is being created', async ({ page }) => 
   await page.getByRole('region', { name: 'Opening a run' }).getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('region', { name: 'Opening a run' })).toBeHidden();
   await expect(tracks(page)).toHaveCount(0);
-});
-
-test('two runs appear side by side at one lab time, with a link to their first difference', async ({ page }) => {
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    await lab.put('k', 'both');
-    await lab.runFor(1000);
-    await lab.partition([['n1', 'n2']]);
-    await lab.put('k', 'alone', { via: 'n1' });
-    await lab.runFor(2000);
-  });
-  const now = await inPage(page, (lab) => lab.now());
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
-  await page.getByLabel('Consistency').selectOption('cp');
-  await page.getByRole('button', { name: 'Rerun' }).click();
-  await expect(strip(page)).toBeVisible();
-  await openLanes(page);
-  await page.getByRole('button', { name: 'side by side' }).click();
-
-  const ap = page.getByRole('region', { name: 'my cluster' });
-  const cp = page.getByRole('region', { name: 'rerun with CP strict' });
-  await expect(ap).toContainText('N3 R2 W2 · AP sloppy');
-  await expect(cp).toContainText('N3 R2 W2 · CP strict');
-  await expect(operations(page)).toHaveCount(4);
-  await expect(operations(ap).last()).toContainText('now 2 siblings');
-  await expect(operations(cp).last()).toContainText('unavailable');
-
-  await cp.getByRole('button', { name: 'First different response' }).click();
-  const clock = page.getByTestId('lab-clock');
-  const parting = await inPage(page, (lab) => lab.events({ kind: 'RequestAnswered' }).at(-1)?.at ?? 0);
-  await expect(clock).toHaveText(new RegExp(String(Math.floor(parting / 1000) % 1000).padStart(3, '0')));
-  expect(parting).toBeLessThan(now);
-  await page.getByRole('slider', { name: 'Playhead' }).press('Home');
-  await expect(operations(page)).toHaveCount(2); // the playhead is shared, and both runs have had one operation by then
-  await cp.getByRole('button', { name: 'First difference' }).click();
-  await expect(operations(page)).toHaveCount(2);
-
-  await page.getByRole('button', { name: 'Back to now' }).click();
-  await ap.getByRole('button', { name: 'my cluster' }).click();
-  await expect(strip(page)).toBeHidden();
-  await page.getByRole('button', { name: 'one at a time' }).click();
-  await expect(client(page)).toBeVisible();
 });

@@ -43,7 +43,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await expect(liveNodes(page)).toHaveCount(7);
 });
 
-test('the “What if”, “Add a node” and “Rerun” dialogs work with a cluster that has three datacenters', async ({
+test('the “What if”, “Add a node” and design dialogs work with a cluster that has three datacenters', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -61,11 +61,15 @@ test('the “What if”, “Add a node” and “Rerun” dialogs work with a cl
   await page.getByRole('combobox', { name: 'Datacenter' }).selectOption('eu');
   await click(page, 'Add the node');
   await expect(page.getByRole('img', { name: 'Datacenter eu: n5, n6, n7, n8, n13.' })).toBeVisible();
-  await runCommand(page, 'Rerun with');
+  await click(page, 'Put');
+  await expect.poll(() => inPage(page, (lab) => lab.commandLog().length)).toBe(2);
+  await runCommand(page, 'Compare designs');
+  await page.getByRole('button', { name: 'Edit' }).first().click();
   await page.getByLabel('W: write quorum').fill('2');
-  await click(page, 'Rerun');
+  await click(page, 'Run design');
+  await page.getByRole('button', { name: 'Open in the lab' }).first().click();
   await expect(page.getByRole('banner')).toContainText('N8R5W2');
-  await expect(page.getByLabel('Name of this run')).toHaveValue('rerun with W = 2');
+  await expect(page.getByLabel('Name of this run')).toHaveValue('AP, W = 2');
 });
 
 test('the workload form explains an invalid quorum and accepts a valid one', async ({ page }) => {

@@ -145,6 +145,7 @@ test('the new cluster form marks every invalid field and keeps its buttons visib
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'New cluster…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await dialog.getByText('More settings').click();
   await dialog.getByLabel('Capacity of n2').fill('');
   await expect(dialog.getByLabel('Capacity of n2')).toHaveAttribute('aria-invalid', 'true');
   await dialog.getByLabel('Nodes', { exact: true }).fill('-7e30'); // an invalid node count hides the per-node fields

@@ -78,11 +78,6 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
   await expect(page.getByText('You are viewing the past')).toHaveCount(0);
   await button(page, 'Skip to the end').click();
   await expectCure();
-  await button(page, 'Close this run').click();
-  await button(page, 'Cluster').click();
-  await page.getByRole('menuitem', { name: 'Rerun with other settings…' }).click();
-  await button(page, 'Rerun').click();
-  await expectCure();
 });
 
 test('the via menu names the sides of a partition, and a blind put leaves the Value box alone', async ({ page }) => {

@@ -28,6 +28,10 @@ test('the new cluster form offers every setting, validates while typing, and res
   await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W3 · AP sloppy · 5 nodes');
   await dialog.getByLabel('Consistency').selectOption('ca');
   await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // the form raises R automatically
+  for (const label of ['N: replicas', 'R: read', 'W: write', 'Consistency', 'Conflicts', 'Nodes'])
+    await expect(dialog.getByLabel(label).first()).toBeInViewport();
+  await expect(dialog.getByLabel('Seed')).toBeHidden();
+  await dialog.getByText('More settings').click();
   await dialog.getByLabel('Suspect after (ms)').fill('10');
   await expect(dialog.getByRole('status')).toContainText(
     '“Suspect after (ms)” must be more than “Gossip interval (ms)”',

@@ -114,6 +114,7 @@ test('the small ring beside another view has no cards, and cuts, heals, kills an
 test('with a service rate from the form, nodes and cards show how busy they are', async ({ page }) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');
+  await page.getByText('More settings').click();
   await page.getByPlaceholder('unlimited').fill('20');
   await page.getByRole('button', { name: 'Create cluster' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();

@@ -60,6 +60,19 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   await page.close();
 }
 
+/** The first ready experiment, then its first design in the Traffic view. */
+async function screenshotExperiment(browser: Browser, address: string, folder: string): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  await page.goto(`${address}#compare/partition`);
+  await page.locator('[data-comparison=finished] [data-design]:last-child canvas').waitFor();
+  await page.screenshot({ path: join(folder, 'compare.png') });
+
+  await page.getByRole('button', { name: 'Open in the lab' }).first().click();
+  await page.locator('[data-band=fault]').click();
+  await page.locator('[data-stage]').screenshot({ path: join(folder, 'traffic.png') });
+  await page.close();
+}
+
 interface Frame {
   readonly png: Uint8Array;
   readonly ms: number;
@@ -110,6 +123,7 @@ if (!ensureBuild()) process.exit(1);
 await withSite(dist, (address) =>
   withBrowser(async (browser) => {
     await screenshotViews(browser, address, join(root, 'docs/pictures'));
+    await screenshotExperiment(browser, address, join(root, 'docs/pictures'));
     await recordHandoff(browser, address);
   }),
 );

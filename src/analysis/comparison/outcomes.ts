@@ -112,11 +112,12 @@ function valuesText(values: Values, key: string, view: ClusterView): string {
   if (values.every((value) => value === undefined)) return 'nothing';
 
   const others = valuesOfKey(view, key);
-  const listed = values
-    .slice(0, MAX_LISTED_VALUES)
-    .map((value) => `“${shortValueText(value, VALUE_CHARACTERS, others)}”`);
+  const listed = values.slice(0, MAX_LISTED_VALUES).map((value) => {
+    const text = shortValueText(value, VALUE_CHARACTERS, others);
+    return value === undefined || text.includes('"') ? text : `“${text}”`;
+  });
   if (values.length > listed.length) listed.push('…');
-  return values.length === 1 ? listed.join() : `${countText(values.length, 'sibling')}: ${listed.join(', ')}`;
+  return values.length === 1 ? listed.join() : `${countText(values.length, 'sibling')}:\n${listed.join('\n')}`;
 }
 
 function signatureOf(values: Values): string {

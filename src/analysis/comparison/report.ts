@@ -34,7 +34,7 @@ export function summarise(comparison: Comparison, results: readonly DesignResult
 
   const contenders = designs.flatMap(({ name, samples, figures }) => (figures ? { name, samples, figures } : []));
   const metrics = metricsFor(
-    comparison.plot,
+    comparison,
     contenders.map(({ figures }) => figures),
   );
   return {

@@ -60,6 +60,8 @@ function mainAdvantage(
     const { name, of, weight } = metric;
     if ((rankOf(one.figures, name) ?? 0) >= (rankOf(other.figures, name) ?? 0)) return [];
     if (of !== undefined && name !== 'lostWrites' && high - low < NOTABLE_SHARE) return [];
+    // Rejecting the slow requests is no gain in latency.
+    if ((name === 'p50Ms' || name === 'p99Ms') && failedShare(one) > failedShare(other) + NOTABLE_SHARE) return [];
     if (one.samples.length >= MIN_SEEDS_FOR_NOISE && !isBeyondNoise(one.samples, other.samples, name)) return [];
 
     const highest = Math.max(...all.map(({ figures }) => comparableValue(metric, figures) ?? 0));
@@ -67,6 +69,8 @@ function mainAdvantage(
   });
   return advantages.sort((a, b) => b.score - a.score)[0];
 }
+
+const failedShare = ({ figures }: Contender): number => figures.failed / figures.requests;
 
 /** A count is compared as a share, because a design that rejects reads has fewer that could be stale. */
 function comparableValue({ name, of }: Metric, figures: Figures): number | null {

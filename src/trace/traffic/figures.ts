@@ -1,6 +1,8 @@
 // The figures of a whole run, by which designs are compared. A figure that was not measured is null, never 0.
+import { groupBy } from '../../base/collections';
 import { quantileUs } from '../../base/latency-histogram';
 import type { LabEvent, MessageKind } from '../events/event';
+import { keyStateOf } from '../facts/replicas';
 import type { ClusterView, TrafficView } from '../views/views';
 import { addTotals, NO_TOTALS } from './outcomes';
 import { hasFault } from './periods';
@@ -32,6 +34,9 @@ export interface Figures {
   readonly agreementMs: number | null;
   /** Keys whose replicas differ at the end. */
   readonly differingKeys: number | null;
+  /** The keys that were written, and those that have siblings at the end. */
+  readonly writtenKeys: number;
+  readonly keysWithSiblings: number | null;
 }
 
 const REPAIR_MESSAGES: ReadonlySet<MessageKind> = new Set([
@@ -58,10 +63,8 @@ export function countMessage(counts: MessageCounts, event: LabEvent): void {
   else if (event.request !== undefined) counts.request++;
 }
 
-export function figuresOf(
-  { traffic, loads }: Pick<ClusterView, 'traffic' | 'loads'>,
-  messages: MessageCounts,
-): Figures {
+export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
+  const { traffic, loads } = view;
   const { counts, latencies } = traffic.slices.reduce(addTotals, NO_TOTALS);
   const { requests, failed, reads, writes } = counts;
   const isTraced = [...loads.all.values()].every(({ plan }) => plan.trace === 'all');
@@ -71,6 +74,10 @@ export function figuresOf(
     const us = isTraced || failed === 0 ? quantileUs(latencies, fraction) : undefined;
     return us === undefined ? null : Math.round(us / 100) / 10;
   };
+
+  const keys = [...view.versions.keys()];
+  const hints = groupBy(view.hints.held.values(), ({ key }) => key);
+  const hasSiblings = (key: string) => keyStateOf(view, key, undefined, hints.get(key) ?? []).siblings.length > 1;
 
   return {
     requests,
@@ -88,6 +95,8 @@ export function figuresOf(
     repairMessages: isTraced ? messages.repair : null,
     agreementMs: agreementMsOf(traffic),
     differingKeys: traffic.backlog.differing ?? null,
+    writtenKeys: keys.length,
+    keysWithSiblings: isTraced && keys.length > 0 ? keys.filter(hasSiblings).length : null,
   };
 }
 

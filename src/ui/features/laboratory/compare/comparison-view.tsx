@@ -1,5 +1,4 @@
 // A comparison with its trade-off, its picture and the controls that change it. The page and embeds both show it.
-import { Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import {
   type Comparison,
@@ -79,12 +78,8 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
           {isTable ? <OutcomeTable {...picture} /> : <DesignRows {...picture} plot={plot} />}
         </div>
       </main>
-      <footer className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line bg-bg px-4 py-1.5 max-sm:px-3">
-        {designs.length < MAX_DESIGNS && (
-          <Button onClick={() => setEdited(designs.length)}>
-            <Plus aria-hidden size="0.875rem" /> Add a design
-          </Button>
-        )}
+      <footer className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3 max-sm:text-xs">
+        {designs.length < MAX_DESIGNS && <Button onClick={() => setEdited(designs.length)}>Add a design</Button>}
         <RunControl comparison={comparison} results={results} onChange={onChange} />
         <span className="ml-auto text-xs text-ink-2 max-lg:hidden">
           {!isTable && 'Select a mark or a figure to see its request in the lab.'}

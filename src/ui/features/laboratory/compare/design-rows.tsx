@@ -28,9 +28,9 @@ export function ComparisonRows({ comparison }: { readonly comparison: Comparison
 }
 
 /** Wide: name, plot and figures in one line. Medium: the figures go below the plot. Narrow: one column. */
-const GRID = 'grid gap-x-3 @2xl:grid-cols-[11rem_minmax(0,1fr)] @6xl:grid-cols-[11rem_minmax(0,1fr)_auto]';
+const GRID = 'grid gap-x-3 @2xl:grid-cols-[10rem_minmax(0,1fr)] @6xl:grid-cols-[10rem_minmax(0,1fr)_auto]';
 const FIGURES =
-  'grid grid-cols-3 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),5.75rem)]';
+  'grid grid-cols-4 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),5.125rem)]';
 
 export function DesignRows({ summary, results, plot, actionsOf, onOpen }: PictureProps & Pick<Comparison, 'plot'>) {
   const { designs, metrics } = summary;
@@ -43,6 +43,9 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
     }),
     [plots, plot],
   );
+
+  const differs = (metric: Metric) =>
+    new Set(designs.flatMap(({ figures }) => (figures ? [figureText(metric, figures)] : []))).size > 1;
 
   return (
     <div className="@container flex grow flex-col" style={{ '--figures': metrics.length } as CSSProperties}>
@@ -76,13 +79,14 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
             ) : (
               <RowPlot data={data} layout={layout} onOpen={onOpen && ((mark) => onOpen(i, { mark }))} />
             )}
-            <div className={`${FIGURES} items-start self-center @6xl:pb-4`}>
+            <div className={`${FIGURES} items-end self-center @6xl:items-start @6xl:pb-4`}>
               {measurement &&
                 metrics.map((metric) => (
                   <Figure
                     key={metric.name}
                     metric={metric}
                     design={design}
+                    differs={differs(metric)}
                     onOpen={onOpen && (() => onOpen(i, { mark: markFor(metric, measurement) }))}
                   />
                 ))}
@@ -149,16 +153,18 @@ export const MARK_TONES: Readonly<Record<MarkKind, string>> = {
   failed: 'text-bad',
   lost: 'text-bad',
   stale: 'text-warn',
-  siblings: 'text-(--siblings)',
+  siblings: 'text-(--node-2-ink)',
 };
 
 interface FigureProps {
   readonly metric: Metric;
   readonly design: DesignSummary;
+  /** A figure that all designs share is drawn quietly. */
+  readonly differs: boolean;
   readonly onOpen: (() => void) | undefined;
 }
 
-function Figure({ metric, design: { figures, samples }, onOpen }: FigureProps) {
+function Figure({ metric, design: { figures, samples }, differs, onOpen }: FigureProps) {
   if (figures === undefined) return null;
 
   const { name, label, definition, mark = 'ok' } = metric;
@@ -173,16 +179,16 @@ function Figure({ metric, design: { figures, samples }, onOpen }: FigureProps) {
       title={definition}
       disabled={onOpen === undefined}
       onClick={onOpen}
-      className="flex flex-col rounded-md px-1 py-0.5 text-left text-[0.6875rem] text-ink-2 not-disabled:hover:bg-raised @6xl:items-end @6xl:text-right @6xl:whitespace-nowrap"
+      className="flex flex-col rounded-md px-1 py-0.5 text-left text-xs leading-tight text-ink-2 not-disabled:hover:bg-raised @6xl:items-end @6xl:text-right @6xl:whitespace-nowrap"
     >
       <span className="@6xl:sr-only">{label} </span>
       <span
-        className={`leading-7 font-semibold ${value === null ? 'text-xs' : 'text-xl'} ${(text && tone) || 'text-ink'}`}
+        className={`leading-7 ${differs ? 'font-semibold' : ''} ${value === null ? 'text-xs' : 'text-xl @max-2xl:text-base'} ${(text && tone) || (differs ? 'text-ink' : '')}`}
       >
         {text ?? NOT_MEASURED}{' '}
       </span>
       {text !== undefined && <span>{metric.basis(figures)} </span>}
-      {range !== undefined && <span className="text-ink">{range}</span>}
+      {range !== undefined && <span className="whitespace-normal text-ink">{range}</span>}
     </button>
   );
 }

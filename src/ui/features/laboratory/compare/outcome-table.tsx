@@ -1,15 +1,17 @@
 // A short, hand-made run as a table: a line for each request or fault, and a column for each design.
+
 import { useState } from 'react';
 import { figureText, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
 import { type Cell, type OutcomeLine, outcomeLines } from '../../../../analysis/comparison/outcomes';
 import { Button } from '../../../components/button';
 import { countText } from '../../../format/numbers';
+import { useScreen } from '../../../session/use-screen';
 import { DesignCard, Omissions } from './design-card';
 import { MARK_TONES, MissingResult, type PictureProps } from './design-rows';
 import { markFor } from './open-design';
 
 /** Only this many equal lines precede the first difference, so that it is in view. */
-const LEADING_LINES = 6;
+const LEADING_LINES = { phone: 2, wider: 6 };
 
 const TONES: Readonly<Record<Cell['kind'], string>> = {
   ...MARK_TONES,
@@ -22,8 +24,9 @@ const CELL = 'block w-full px-2 py-1.5 text-left -outline-offset-2 hover:bg-rais
 
 export function OutcomeTable({ summary: { designs, metrics }, results, actionsOf, onOpen }: PictureProps) {
   const [isUnfolded, setUnfolded] = useState(false);
+  const leadingLines = useScreen(({ size }) => LEADING_LINES[size === 'phone' ? size : 'wider']);
   const lines = outcomeLines(results.rows.map(({ drawn }) => drawn?.outcomes));
-  const early = lines.findIndex(({ differs }) => differs) - LEADING_LINES;
+  const early = lines.findIndex(({ differs }) => differs) - leadingLines;
   const folded = isUnfolded || early < 2 ? 0 : early;
 
   return (
@@ -127,7 +130,7 @@ interface OutcomeButtonProps {
 
 const OutcomeButton = ({ cell: { kind, text, detail }, differs, onOpen }: OutcomeButtonProps) => (
   <button type="button" title={detail} className={CELL} onClick={onOpen}>
-    <span className="line-clamp-4">
+    <span className="line-clamp-6 whitespace-pre-line">
       <span className={`mr-1 ${TONES[kind]} ${differs ? 'font-semibold' : ''}`}>{text}</span>{' '}
       <span className="text-xs text-ink-2">{detail}</span>
     </span>
