@@ -79,7 +79,24 @@ export function validateLesson(
         where(['steps', i, 'scene', 'config', ...path]),
       );
   });
+  for (const i of steps.keys()) checkTokenControl(lesson, i, reject);
   return lesson;
+}
+
+/** REQUIRES: the step's scene has a valid config. */
+function checkTokenControl(lesson: Lesson, index: number, reject: RejectAt): void {
+  const { scene, task } = lesson.steps[index] ?? {};
+  const [control, second] = task?.controls.filter(({ type }) => type === 'token') ?? [];
+  if (control === undefined) return;
+  if (second !== undefined) reject(['steps', index], 'a step can have only one token control');
+
+  const nodes = scene === undefined ? [] : settingsFrom(sceneConfig(lesson, index, [])).nodes;
+  const tokens = nodes.find(({ id }) => id === control.options[0]?.value)?.tokens;
+  if (tokens?.length !== 1 || tokens[0] !== control.value)
+    reject(
+      ['steps', index],
+      `a token control needs a value, and as its option a node that the step's scene gives "tokens": ["{${control.name}}"]`,
+    );
 }
 
 function version4Field(step: ParsedStep): string | undefined {
@@ -149,8 +166,6 @@ function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): Lesso
     if (names.indexOf(control.name) < i) reject(['controls', i, 'name'], `two controls are named '${control.name}'`);
     if (['stepper', 'slider', 'choice', 'select', 'checkboxes'].includes(control.type) && control.options.length < 2)
       reject(['controls', i], `a ${control.type} control needs at least two options`);
-    if (control.type === 'token' && (control.options.length !== 1 || !Number.isInteger(control.value)))
-      reject(['controls', i], 'a token control needs its node as the only option, and its first position as the value');
     return {
       ...control,
       do: readActions(control.do, (path, message) => reject(['controls', i, 'do', ...path], message)),

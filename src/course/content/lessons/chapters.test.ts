@@ -15,6 +15,7 @@ import { CODING_EXERCISES } from '../coding';
 import { EXERCISES } from '../exercises';
 import { UNLISTED_LESSONS } from './chapter-names';
 import { CHAPTERS, type ChapterName } from './chapters';
+import consistentHashing from './consistent-hashing.json';
 import hintedHandoff from './hinted-handoff.json';
 import { LESSONS } from './index';
 
@@ -272,6 +273,11 @@ it.each([
 ])('chapter 3 explains why a token at %i overloads a node', { tags: ['long'] }, async (token, fact) => {
   const verdict = (await playStep('consistent-hashing', 3, { token }))?.task?.verdict;
   expect(verdict).toEqual({ isMet: false, text: expect.stringContaining(fact) });
+});
+
+it('rejects a token control for a node whose token the scene does not take from it', () => {
+  const changed = JSON.stringify(consistentHashing).replace('"options":["tokyo"]', '"options":["oslo"]');
+  expect(() => validateLesson(JSON.parse(changed))).toThrow('a token control needs');
 });
 
 it('asks only about the ring at the end of chapter 3', () => {
