@@ -110,8 +110,8 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
               Check
             </Button>
             <p className="leading-snug text-ink-2">
-              Take each counter’s largest value among the versions that the client read. Then count this put for {via}.
-              A put replaces only what its client read.
+              Take each counter’s largest value among the versions that the client read. Then set {via}’s counter to the
+              number of puts through it so far, including this one. A put replaces only what its client read.
             </p>
           </form>
         )}
