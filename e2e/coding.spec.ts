@@ -16,6 +16,7 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
   page,
 }) => {
   await page.goto('/#lessons');
+  await page.locator('[data-chapter="8"] summary').click();
   await page.getByRole('link', { name: COMPARE_CLOCKS.title }).click();
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', 'y[node]'));
   const card = result(page);
@@ -55,7 +56,8 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
     source: COMPARE_CLOCKS.solution,
   });
   await page.getByRole('link', { name: 'Back to the course' }).click();
-  await expect(page.getByRole('link', { name: `done ${COMPARE_CLOCKS.title}` })).toBeVisible();
+  await page.locator('[data-chapter="8"] summary').click();
+  await expect(page.getByRole('link', { name: `done Coding: ${COMPARE_CLOCKS.title}` })).toBeVisible();
 });
 
 test.describe('student code that runs too long inside a built-in function', () => {

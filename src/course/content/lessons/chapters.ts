@@ -18,7 +18,7 @@ export interface Chapter {
 
 const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> = {
   'key-value-model': { problem: 'The only server dies', exercises: [], topics: [] },
-  'modulo-partitioning': { problem: 'A new server moves almost every key', exercises: [], topics: [] },
+  'modulo-partitioning': { problem: 'One server cannot keep up', exercises: [], topics: [] },
   'consistent-hashing': {
     problem: 'The load is uneven',
     exercises: ['even-load'],
@@ -31,7 +31,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   },
   'quorum-overlap': {
     problem: 'A customer sees an old price',
-    exercises: ['read-the-past', 'read-your-own', 'any-one-may-die'],
+    exercises: ['read-the-past', 'any-one-may-die'],
     topics: ['eventual-consistency', 'tail-latency'],
   },
   'cap-theorem': {
@@ -41,7 +41,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   },
   'hinted-handoff': {
     problem: 'A write fails while a replica is down',
-    exercises: ['bring-it-home', 'strict-and-stale', 'sloppy-targets'],
+    exercises: ['bring-it-home', 'strict-and-stale', 'read-your-own', 'sloppy-targets'],
     topics: ['session-guarantees', 'hint-expiry'],
   },
   'vector-clocks': {

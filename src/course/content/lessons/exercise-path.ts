@@ -2,13 +2,48 @@
 import type { ClusterView } from '../../../trace/views/views';
 import { CHAPTERS, type Chapter } from './chapters';
 
-/** Returns the next chapter and the remaining exercises of this one. Undefined if no chapter lists the exercise. */
+/** The exercises that need more than their chapter, each with the further topic that teaches the rest. */
+const TAUGHT_BY: Readonly<Record<string, string>> = {
+  'read-quorums': 'per-request-quorums',
+  'read-your-own': 'session-guarantees',
+  'lost-by-the-clock': 'last-write-wins',
+  'find-the-liar': 'last-write-wins',
+  explosion: 'dotted-version-vectors',
+  'false-alarm': 'clock-truncation',
+  'isolated-datacenters': 'datacenters',
+  'cheap-rescue': 'disk-loss',
+  zombie: 'tombstones',
+};
+
+interface PathStep {
+  readonly kind: 'exercise' | 'lesson';
+  readonly name: string;
+}
+
+/** Returns the exercises that the chapter itself teaches, then each further topic followed by its exercises. */
+export function pathThrough({ exercises, topics }: Chapter): readonly PathStep[] {
+  const exercisesOf = (topic: string | undefined): PathStep[] =>
+    exercises.filter((name) => TAUGHT_BY[name] === topic).map((name) => ({ kind: 'exercise', name }));
+
+  return [
+    ...exercisesOf(undefined),
+    ...topics.flatMap((name): PathStep[] => [{ kind: 'lesson', name }, ...exercisesOf(name)]),
+  ];
+}
+
+/**
+ * Returns the next chapter, and the remaining exercises of this one that need no further lesson. Undefined if no
+ * chapter lists the exercise.
+ */
 export function pathAfterExercise(
   name: string,
 ): { readonly chapter: Chapter; readonly exercises: readonly string[] } | undefined {
   const own = CHAPTERS.find(({ exercises }) => exercises.includes(name));
   const chapter = own && CHAPTERS[own.number];
-  return own && chapter && { chapter, exercises: own.exercises.slice(own.exercises.indexOf(name) + 1) };
+  if (own === undefined || chapter === undefined) return undefined;
+
+  const later = own.exercises.slice(own.exercises.indexOf(name) + 1);
+  return { chapter, exercises: later.filter((each) => TAUGHT_BY[each] === TAUGHT_BY[name]) };
 }
 
 const HINTS_CHAPTER = CHAPTERS.find(({ name }) => name === 'hinted-handoff')?.number ?? 0;

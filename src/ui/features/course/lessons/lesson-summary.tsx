@@ -5,26 +5,27 @@ import { useActions } from '../../../context/lab-context';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { branchFromLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
+import { ChapterExtras } from '../overview/chapter-extras';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
-import { exerciseLinks } from './exercise-links';
 import { Review } from './review';
 
 export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
   const hasLinks = useShows('course-links');
   const { takeaway, ...story } = lesson.story;
   const { branchHere } = useActions();
-  const exercises = hasLinks ? exerciseLinks(chapterOf(lesson)?.exercises ?? []).slice(0, 3) : [];
+  const chapter = chapterOf(lesson);
+
   return (
     <div>
       <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
       {isBuiltInLesson(lesson) && hasLinks && <Review except={story.name} />}
+      {chapter !== undefined && hasLinks && (
+        <div className="mt-3 empty:hidden">
+          <ChapterExtras chapter={chapter} />
+        </div>
+      )}
       <div className="mt-3 flex flex-col items-start gap-1.5 text-ink-2">
-        {exercises.map(({ href, title }) => (
-          <a key={href} href={href} className="underline decoration-line-strong underline-offset-2 hover:text-ink">
-            Exercise: {title}
-          </a>
-        ))}
         <Button look="link" onClick={() => void branchFromLesson(branchHere)}>
           Open this cluster in the full laboratory
         </Button>
