@@ -69,6 +69,11 @@ test('a wrong answer to a chapter’s problem is explained, and new numbers comp
   await expect(task(page)).toHaveAttribute('data-task', 'solved');
   await button(page, 'Lessons').click();
   await expect(status(page, 4)).toContainText('Task solved');
+  await expect(status(page, 4).getByRole('listitem')).toHaveCount(1);
+  await status(page, 4)
+    .getByText(/more, 1 done/)
+    .click();
+  await expect(page.getByRole('link', { name: 'done Problem: Preference lists' })).toBeVisible();
 });
 
 test('work survives Previous, Next and a reload, and one live region outlasts the steps', { tag: '@main' }, async ({
@@ -78,6 +83,7 @@ test('work survives Previous, Next and a reload, and one live region outlasts th
   await page.goto('/#chapter=1');
   const region = await card(page).locator('[aria-live]').elementHandle();
   await page.getByRole('textbox', { name: 'Price' }).fill('77');
+  await expect(button(page, 'Open the lab')).toBeHidden();
   await button(page, 'Store it').click();
   await expect(card(page)).toContainText('keeps the value “77”');
   await button(page, 'Next').click();

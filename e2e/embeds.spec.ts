@@ -99,7 +99,7 @@ test('five embeds work on one cross-origin page while browser storage is blocked
       await expect.poll(() => page.evaluate(() => scrollY)).toBe(before + 40);
     };
     await expectPageScrolls(clocks.getByRole('button', { name: /^D2 / }));
-    await button(clocks, 'Try it here').click();
+    await button(clocks, 'Open the lab').click();
     await clocks.getByRole('radio', { name: 'Timeline' }).click();
     await expectPageScrolls(clocks.locator('.embed-panel canvas').last());
   });
@@ -187,7 +187,7 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   await expect(run.locator('[data-stage=gossip]')).toBeVisible();
   await page.keyboard.press('Control+k');
   await expect(run.getByText('not available in an embed')).toBeVisible();
-  await button(lesson, 'Try it here').click();
+  await button(lesson, 'Open the lab').click();
   await button(lesson, 'Back to the lesson').click();
   await button(lesson, 'Replay').click();
   await button(lesson, 'Next').click();

@@ -26,6 +26,7 @@ test.describe('on a phone', () => {
     await page.reload();
     await expect(card(page)).toContainText('1 command · target 3');
     await page.goto('/#lessons');
+    await page.locator('[data-chapter="8"] summary').tap();
     await page.getByRole('link', { name: 'Concurrent writes and siblings' }).tap(); // the exercise resumes
     await viewTab(page, 'Story').tap();
     await clientTab(page, 'laptop').tap();
@@ -122,4 +123,17 @@ test('an exercise shows only what it needs, and leads back to the course', async
   await card(page).getByRole('button', { name: 'Check' }).click();
   await card(page).getByRole('link', { name: 'Continue with chapter 4' }).click();
   await expect(page.getByText('Chapter 4 of')).toBeVisible();
+});
+
+test('in Failure detection, the small ring is whole, and a click in Gossip cuts or heals a link', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#exercise=living-dead');
+  await card(page).waitFor();
+  await page.getByRole('button', { name: 'Show the story' }).click();
+  await expect(page.locator('[data-ring]')).toBeInViewport({ ratio: 0.99 });
+
+  for (const cuts of [1, 0]) {
+    await page.locator('[data-toggle-link="n1-n2"]').click();
+    await expect(page.locator('[data-view=gossip] [data-cut="n1-n2"]')).toHaveCount(cuts);
+  }
 });

@@ -42,7 +42,7 @@ test('a lesson can be completed by keyboard, from the top bar to its completion 
 
   await test.step('the user experiments and returns to the same step', async () => {
     const step = await card.getByText(/^\d \/ \d$/).textContent();
-    await press(page, 'Try it here');
+    await press(page, 'Open the lab');
     await expect(card).toBeHidden();
     await press(page, 'Back to the lesson');
     await expect(card.getByText(String(step), { exact: true })).toBeVisible();
@@ -115,11 +115,11 @@ test.describe('on a laptop screen', () => {
     while (!(await card.getByText('Takeaway:').isVisible())) await page.clock.fastForward(2000);
     await expect(operations(page)).toContainText([/put .*1 hint/, /put .*1 hint/, /2 siblings/, /put .*ok/]);
     expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
-    await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Ring' }).click();
+    await expect(page.getByRole('button', { name: 'Kill n3' })).toBeInViewport();
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
   });
 
-  test('a lesson step hides unrelated panels, and “Try it here” opens a form with its key and value', async ({
+  test('a lesson step hides unrelated panels, and “Open the lab” opens a form with its key and value', async ({
     page,
   }) => {
     await page.goto('/#lesson=crdt-counter/3');
@@ -129,7 +129,7 @@ test.describe('on a laptop screen', () => {
     for (const name of ['Nodes', 'Timeline'])
       await expect(page.getByRole('region', { name, exact: true })).toBeHidden();
     await expect(client(page)).toBeHidden();
-    await press(page, 'Try it here');
+    await press(page, 'Open the lab');
     await expect(client(page).getByLabel('Key')).toHaveValue('likes');
     await expect(client(page).getByLabel('Value')).toHaveValue('{"phone":2,"laptop":0}');
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
@@ -156,7 +156,7 @@ test.describe('on a laptop screen', () => {
     await expect(page).toHaveURL(/#stage=gossip$/);
   });
 
-  test('a lesson step that hides token ranges enlarges the nodes, and “Try it here” shows the ranges', async ({
+  test('a lesson step that hides token ranges enlarges the nodes, and “Open the lab” shows the ranges', async ({
     page,
   }) => {
     const nodeWidth = async () => (await page.locator('[data-ring] [data-node=n4]').boundingBox())?.width;
@@ -164,7 +164,7 @@ test.describe('on a laptop screen', () => {
     await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
     await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
     const enlarged = (await nodeWidth()) ?? 0;
-    await press(page, 'Try it here');
+    await press(page, 'Open the lab');
     await expect(page.locator('[data-band]')).toHaveCount(5);
     expect(await nodeWidth()).toBeLessThan(enlarged);
     await expect(page.locator('[data-side]')).toHaveCount(2);

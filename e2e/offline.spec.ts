@@ -239,12 +239,12 @@ test('an embed in use asks before it reloads after a redeploy, and keeps its ste
   await frame.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(frame.getByText('The second step.').first()).toBeVisible();
   site.deploy('v2');
-  await frame.getByRole('button', { name: 'Try it here' }).click(); // needs a worker's script
+  await frame.getByRole('button', { name: 'Open the lab' }).click(); // needs a worker's script
 
   const dialog = frame.getByRole('alertdialog');
   await expect(dialog).toContainText('Ringside has been updated');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await frame.getByRole('button', { name: 'Try it here' }).click();
+  await frame.getByRole('button', { name: 'Open the lab' }).click();
   await dialog.getByRole('button', { name: 'Reload' }).click();
 
   await expect(frame.locator('meta[name=ringside-build]')).toHaveAttribute('content', /^v2/);

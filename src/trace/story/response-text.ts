@@ -80,6 +80,8 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
         : missed.value === undefined
           ? 'a delete'
           : facts.quoted(key, missed.value);
+    const isOldValue = !isConcurrent && valuesOf(response).length > 0;
+    const misses = `That misses ${newer}, which${isConcurrent ? ' is concurrent and' : ''}`;
     const text =
       cause?.kind === 'lost'
         ? [
@@ -87,8 +89,8 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
             `${node}’s response to ${client} lacks an acknowledged write, which is lost.`,
           ]
         : [
-            `With ${quorumText(request, needed)}, ${node} returns ${returned} to ${client}. ${isConcurrent ? `That misses ${newer}, which is concurrent and` : `That is stale: ${newer}`} was already acknowledged.`,
-            `${node}’s response to ${client} ${isConcurrent ? '' : 'is stale: it '}lacks a write that had already been acknowledged.`,
+            `With ${quorumText(request, needed)}, ${node} returns ${returned} to ${client}. ${isOldValue ? `That is stale: ${newer}` : misses} was already acknowledged.`,
+            `${node}’s response to ${client} ${isOldValue ? 'is stale: it ' : ''}lacks a write that had already been acknowledged.`,
           ];
     const tone = cause?.kind === 'lost' ? 'failure' : 'waiting';
     return [{ kind: 'read-stale', tone, nodes, text }, ...explainStaleRead(request, response, diagnosis)];

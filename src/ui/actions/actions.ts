@@ -89,7 +89,7 @@ function notifyLessonActive(lab: ObservableLab): void {
   toast('The lesson controls this cluster.', {
     id: HISTORY_TOAST,
     description: 'You can experiment from this step and return to it afterwards.',
-    action: { label: 'Try it here', onClick: () => void branchFromLesson(branchActions(lab).branchHere) },
+    action: { label: 'Open the lab', onClick: () => void branchFromLesson(branchActions(lab).branchHere) },
   });
 }
 

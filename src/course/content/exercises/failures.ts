@@ -38,10 +38,10 @@ export const LIVING_DEAD: Exercise = {
   settings: {},
   actions: ['kill', 'cut'],
   needs: [],
-  show: { stage: 'gossip' },
+  show: { stage: 'gossip', panels: [] },
   par: 1,
   hints: [
-    'The Gossip view shows each node’s membership view.',
+    'The Gossip view shows each node’s membership view. Click a link to cut or heal it.',
     'A node marks a peer down only after two others confirm its suspicion. Some other node must still reach that peer.',
     'Partition n1 and n2 from the other three nodes. Wait about seven seconds.',
   ],

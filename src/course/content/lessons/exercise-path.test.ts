@@ -1,12 +1,13 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
+import { beatsOf } from '../../../trace/story/story';
 import { referenceAttempt } from '../../grading/solvability';
 import { requireTask } from '../../grading/task';
 import type { ExercisePart } from '../../parts';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS } from './chapters';
-import { fallbackNote, pathAfterExercise } from './exercise-path';
+import { fallbackNote, pathAfterExercise, pathThrough } from './exercise-path';
 
 const TAUGHT_IN: Readonly<Partial<Record<ExercisePart, number>>> = {
   mode: 6,
@@ -68,9 +69,33 @@ it('shows the whole page if a link changes the settings or the actions', () => {
 it('leads from an exercise to the rest of its chapter and to the next chapter', () => {
   expect(pathAfterExercise('read-the-past')).toMatchObject({
     chapter: { number: 6 },
-    exercises: { 0: 'read-your-own' },
+    exercises: { 0: 'any-one-may-die' },
   });
   expect(pathAfterExercise('crash-recovery')).toMatchObject({ chapter: { name: 'whole-design' }, exercises: [] });
   expect(CHAPTERS.flatMap(({ exercises }) => exercises).filter((name) => !pathAfterExercise(name))).toEqual([]);
   expect(pathAfterExercise('my-own')).toBeUndefined();
+});
+
+it('offers every exercise and topic once, and an exercise only after the lesson that teaches it', () => {
+  const path = CHAPTERS.flatMap(pathThrough).map(({ name }) => name);
+  const before = (name: string) => path[path.indexOf(name) - 1];
+
+  expect(path.toSorted()).toEqual(CHAPTERS.flatMap(({ exercises, topics }) => [...exercises, ...topics]).sort());
+  expect(['zombie', 'false-alarm', 'read-your-own'].map(before)).toEqual([
+    'tombstones',
+    'clock-truncation',
+    'session-guarantees',
+  ]);
+  expect(pathAfterExercise('two-truths')?.exercises).toEqual(['compare-clocks']);
+});
+
+it('does not caption a read as stale that Stale reads rejects for returning no value', async () => {
+  const lab = await create({ r: 1, w: 1 });
+  await lab.partition([['n4']]);
+  await lab.put('cart:alice', 'new', { via: 'n1' });
+  await lab.get('cart:alice', { via: 'n4' });
+
+  const caption = beatsOf(lab.events()).find(({ kind }) => kind === 'read-stale')?.text;
+  expect(caption).toMatch(/returns no value.* That misses “new”, which was already acknowledged/);
+  await lab.close();
 });

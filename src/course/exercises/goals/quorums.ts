@@ -92,7 +92,7 @@ function whyNotStale(attempt: Attempt): GoalResult {
   const ofKey = puts.filter(({ key }) => key === get.key);
   if (get.missed !== undefined)
     return goalMissed(
-      `The get at ${timeText(get.startedAt)} found no value at all. It must reach a replica that stores an older value.`,
+      `The get at ${timeText(get.startedAt)} missed the write, but it returned no value, and the goal asks for an old one. Let the replica store a first value before it misses a second.`,
       where,
     );
   const newest = ofKey.filter(({ answeredAt }) => answeredAt <= get.startedAt).at(-1);

@@ -26,6 +26,8 @@ export function PracticeLayout() {
     useUiStore.getState().choose({ phoneTab: 'ring' });
   }, [isSideWanted]);
   const side = <SideColumn />;
+  const sharedHeight = hasSmallRing ? 'max-h-[48%]' : 'max-h-[55%]';
+
   return (
     <div className={`flex h-full ${hasColumn ? '' : 'flex-col'}`}>
       <div
@@ -33,7 +35,9 @@ export function PracticeLayout() {
           hasColumn ? 'flex w-[21rem] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel' : 'contents'
         }
       >
-        <CourseCard className={hasColumn ? `course-column ${hasSide ? 'max-h-[55%]' : ''}` : 'max-h-[40%]'} />
+        <CourseCard
+          className={hasColumn ? `course-column ${hasSide ? sharedHeight : 'min-h-0 shrink!'}` : 'max-h-[40%]'}
+        />
         {!hasSide && (
           <div className="shrink-0 border-y border-line bg-panel px-2.5 py-1">
             <Button look="quiet" size="small" onClick={() => setSide(true)}>
@@ -41,8 +45,10 @@ export function PracticeLayout() {
             </Button>
           </div>
         )}
-        {hasColumn && hasSide && <div className="min-h-72 flex-1 basis-0 border-t border-line">{side}</div>}
-        {hasSmallRing && <SmallRing />}
+        {hasColumn && hasSide && (
+          <div className={`flex-1 basis-0 border-t border-line ${hasSmallRing ? 'min-h-40' : 'min-h-72'}`}>{side}</div>
+        )}
+        {hasSmallRing && <SmallRing canShrink />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
         <div className="flex min-w-0 flex-1 flex-col">

@@ -4,11 +4,12 @@ import { memo, useMemo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
-import { useLab } from '../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../context/lab-context';
+import { useCanAct } from '../../context/page-context';
 import { durationText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { isIsolated } from '../../selectors/node-conditions';
-import { useShows } from '../../session/use-screen';
+import { useAllows, useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useTheme } from '../common/use-theme';
 import type { GossipState } from './gossip-focus';
@@ -65,7 +66,9 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
               />
             ))}
             {round !== undefined && (
-              <RoundMessages {...{ round, state, layout }} isNarrated={beat?.onlyIn === 'gossip'} />
+              <g pointerEvents="none">
+                <RoundMessages {...{ round, state, layout }} isNarrated={beat?.onlyIn === 'gossip'} />
+              </g>
             )}
           </svg>
         )}
@@ -90,6 +93,11 @@ function describeTables({ view, nodes }: GossipState): string {
 }
 
 function Links({ state: { view, nodes }, layout }: { readonly state: GossipState; readonly layout: NetworkLayout }) {
+  const { cutLink, healLink } = useActions();
+  const isLive = useViewSelector(({ live }) => live);
+  const canAct = useCanAct();
+  const canCut = useAllows('cut') && canAct && isLive;
+
   // Links cross, so a label is left out where an earlier one already is.
   const labels: { readonly x: number; readonly y: number; readonly reach: number }[] = [];
   return nodes.flatMap((a, i) =>
@@ -113,6 +121,20 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
               {text}
             </text>
           )}
+          {canCut && (
+            // biome-ignore lint/a11y/noStaticElementInteractions: the ring's node list cuts links by keyboard
+            <path
+              d={path?.d}
+              data-toggle-link={`${a}-${b}`}
+              fill="none"
+              stroke="transparent"
+              strokeWidth={LINK_TARGET_WIDTH}
+              className="cursor-pointer hover:stroke-accent/20"
+              onClick={() => void (isCut ? healLink(a, b) : cutLink(a, b))}
+            >
+              <title>{`Click to ${isCut ? 'heal' : 'cut'} the link between ${a} and ${b}`}</title>
+            </path>
+          )}
         </g>
       );
     }),
@@ -120,6 +142,7 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
 }
 
 const HALO = { stroke: 'var(--stage)', strokeWidth: 8, strokeLinejoin: 'round', paintOrder: 'stroke' } as const;
+const LINK_TARGET_WIDTH = 18;
 const CHARACTER_WIDTH = 7.2;
 
 interface NodeWithTableProps {

@@ -245,12 +245,12 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
       )}
       <div className={`mr-auto flex items-center gap-2.5 ${needsHelp ? 'max-sm:hidden' : ''}`}>
         {isDemo && <AutoplaySwitch lesson={lesson} />}
-        {hasLinks && (
+        {hasLinks && !hasOpenTask(lesson) && (
           <TextButton
             title="Experiment on a copy of the cluster, then return to this step."
             onClick={() => void branchFromLesson(branchHere)}
           >
-            Try it here
+            Open the lab
           </TextButton>
         )}
         {hasLinks && phase !== 'asking' && (
