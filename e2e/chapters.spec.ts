@@ -291,7 +291,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
     for (const text of texts) await expect(page.getByText(text).last()).toBeInViewport({ ratio: 0.99 });
   };
   await page.goto('/#chapter=13/4');
-  await expectInView('Your turn', 'Lost disk:', 'Open the shop');
+  await expectInView('Your turn', 'Failed requests', 'Open the shop');
   await page.goto('/#chapter=7/5');
   await button(page, 'Put').click();
   await button(page, 'Show the result').click();
@@ -333,8 +333,9 @@ for (const hasTouch of [false, true])
     for (const [i, name] of chapters)
       test(`the task of chapter ${i + 1} can be solved`, async ({ page }) => {
         const steps = stepsOf(name);
-        const { task: { controls = [], solution = [], go = undefined } = {}, problem } = steps.at(-1);
-        await page.goto(`/#chapter=${i + 1}/${steps.length}`);
+        const last = steps.findLastIndex((step: object) => 'task' in step || 'problem' in step);
+        const { task: { controls = [], solution = [], go = undefined } = {}, problem } = steps[last];
+        await page.goto(`/#chapter=${i + 1}/${last + 1}`);
         await expect(task(page)).toHaveAttribute('data-task', 'open');
         if (problem !== undefined) await solveProblem(page, lessonProblem(problem, 0));
         for (const move of solution)

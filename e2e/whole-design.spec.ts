@@ -1,6 +1,8 @@
-// The last chapter: the system picture, the busiest day and the laboratory that it ends in.
+// The last chapter: the system picture, the busiest day and the two designs that it ends on.
+
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { client } from './support/lab-page';
+import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -26,17 +28,47 @@ test('a put lights the parts that it passes, and a part links to its chapter', a
   await expect(page.getByText('Chapter 11 of 13')).toBeVisible();
 });
 
-test('a counted order opens in the story, and the course ends on the learner’s own cluster', async ({ page }) => {
-  await page.goto('/#chapter=13/4');
+test('the day of a version 5 lesson file is scored, and a counted order opens in the story', async ({ page }) => {
+  const lesson = JSON.parse(readFileSync('src/integration/fixtures/released/cf2f4f18/whole-design.json', 'utf8'));
+  await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...lesson, steps: lesson.steps.slice(-1) }))}`);
   await openTheShop(page, 'missed');
   await expect(page.locator('[data-score="Rejected orders"]')).toContainText('3');
   await page.locator('[data-result=rejected]').first().click();
   await expect(page.getByRole('region', { name: 'Story' }).locator('[data-selected]')).toContainText('Bob put');
-  await button(page, 'Back to the score').click();
-  for (const [name, label] of Object.entries({ N: '2', W: '1' }))
-    await page.getByRole('combobox', { name, exact: true }).selectOption({ label });
+});
+
+test('the course ends on the two designs that met their goals, even after a later miss and a reload', async ({
+  page,
+}) => {
+  const choose = async (choices: Readonly<Record<string, string>>) => {
+    for (const [name, label] of Object.entries(choices))
+      await page.getByRole('combobox', { name, exact: true }).selectOption({ label });
+  };
+  const total = (name: string) => page.locator(`[data-total=${name}] dd`).textContent();
+  const storedTasks = () => page.evaluate(() => JSON.parse(localStorage['ringside.progress'] ?? '{}').tasks ?? {});
+
+  await page.goto('/#chapter=13/4');
+  await choose({ W: '1', Quorum: 'sloppy (fallbacks)', Conflicts: 'keep siblings' });
   await openTheShop(page, 'solved');
+  const stale = await total('stale');
+  await choose({ Conflicts: 'last-write-wins' });
+  await openTheShop(page, 'missed');
+  expect(await storedTasks()).toEqual({});
+
   await button(page, 'Next').click();
-  await expect(client(page)).toBeVisible();
-  await expect(page.getByRole('button', { name: /^5 nodes.*N2/ })).toBeVisible();
+  await expect(page.locator('[data-task]')).toContainText('for prices');
+  await choose({ W: '3', Quorum: 'strict (no fallbacks)' });
+  await openTheShop(page, 'solved');
+  const failed = await total('failed');
+  expect(await storedTasks()).toEqual({ 'whole-design': 'solved' });
+
+  await button(page, 'Next').click();
+  await expect(page).toHaveURL(/\/6$/);
+  await page.reload();
+  await expect(page.locator('[data-design]')).toHaveText([
+    new RegExp(`^Your cart design.*W = 1.*keep siblings.*failed requests 0 .*stale reads ${stale} `),
+    new RegExp(`^Your price design.*W = 3.*failed requests ${failed} .*stale reads 0 `),
+  ]);
+  await button(page, 'Next').click();
+  await expect(page.getByText('This is the end of the course')).toBeVisible();
 });

@@ -19,6 +19,7 @@ export const DIAGRAM_PARTS = {
   storageDetails: ['entry', 'entries', 'table-entries', 'metadata', 'numbers', 'unsearched'],
   keys: ['moved'],
   history: ['read', 'write', 'outcome', 'latency', 'earlier'],
+  traffic: ['totals', 'failed', 'lost', 'stale', 'siblings', 'served'],
   waterfall: ['late'],
   system: ['coordination', 'replication', 'detection', 'conflicts', 'repair', 'storage'],
 } as const;

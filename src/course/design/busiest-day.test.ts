@@ -1,4 +1,6 @@
 // Plays the last chapter on real clusters: the parts that its requests light, and the score of each design.
+
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../lab/node-lab';
 import type { TraceLog } from '../../trace/log/trace-log';
@@ -11,11 +13,15 @@ import { BUDGET, PERIODS, scoreDay } from './busiest-day';
 import { requestPath } from './request-path';
 
 const lesson = validateLesson(wholeDesign);
-const DAY = lesson.steps.length - 1;
-const GOOD: Move = { n: 3, r: 3, w: 1 };
+const CARTS = 3;
+const PRICES = 4;
+const TASKS = [
+  [CARTS, cartFlaw],
+  [PRICES, priceFlaw],
+] as const;
 
-async function play(index: number, moves?: readonly Move[], seed = lesson.seed): Promise<NarratedStep> {
-  const [step] = await narrateAttempt({ ...lesson, seed }, index, new Map(moves && [[index, moves]]));
+async function play(index: number, moves?: readonly Move[], played = lesson): Promise<NarratedStep> {
+  const [step] = await narrateAttempt(played, index, new Map(moves && [[index, moves]]));
   if (step === undefined) throw new Error(`there is no step ${index}`);
   return step;
 }
@@ -54,39 +60,69 @@ it('captions a put’s way through its coordinator, and never calls unmerged sib
   expect(await textOf(2)).toMatch(/^(?!.*merged).*read repair/);
 });
 
+const DESIGNS = ['strict', 'sloppy'].flatMap((quorum) =>
+  ['lww', 'siblings'].flatMap((policy) => [1, 2, 3].flatMap((r) => [1, 2, 3].map((w) => ({ r, w, quorum, policy })))),
+);
+type Design = (typeof DESIGNS)[number];
+
+/** The fact that the feedback must state, from theory. Undefined if the design should meet the goal. */
+function cartFlaw({ r, w, quorum, policy }: Design): string | undefined {
+  if (quorum === 'strict') return 'A strict quorum counts only';
+  if (r === 3) return 'cannot collect R = 3';
+  if (w === 3) return 'cannot collect W = 3';
+  return policy === 'lww' ? 'writes were lost' : undefined;
+}
+
+function priceFlaw({ r, w, quorum }: Design): string | undefined {
+  if (r + w <= 3) return 'is not more than N';
+  if (quorum === 'sloppy') return r + w > 5 ? undefined : 'no node in common';
+  return r === 3 ? '% were served' : undefined;
+}
+
 describe('the busiest day', () => {
-  it.each([
-    ['the defaults', {}, 'each put needed W = 2'],
-    ['everything at its maximum', { n: 5, r: 5, w: 5, policy: 'merge' }, 'exceed the budget of 4'],
-    ['the maximum within the budget of copies', { n: 4, r: 4, w: 4, policy: 'merge' }, 'each put needed W = 4'],
-    ['the settings of the step before', { hinted: 'off', repair: 'read' }, 'n5 rejected orders'],
-    ['W = 1 alone', { w: 1 }, 'R + W = 3 is not more than N = 3'],
-    ['R above N', { n: 2, r: 3, w: 1 }, 'the day ran with R = 2'],
-    ['one replica', { n: 1, r: 1, w: 1 }, 'The only replica was down'],
-    ['four replicas', { n: 4, r: 4, w: 1 }, 'wait for distant n4'],
-    ['no hints', { ...GOOD, hinted: 'off' }, 'Dave’s get of “price” was rejected'],
-    ['last-write-wins', { ...GOOD, policy: 'lww' }, 'Alice lost an item'],
-    ['only read repair', { ...GOOD, repair: 'read' }, 'Bob’s order was only on n5'],
-  ])('fails with %s, and says why', async (_name, design, fact) => {
-    expect((await play(DAY, [design])).task?.verdict).toEqual({ isMet: false, text: expect.stringContaining(fact) });
-  });
+  it('offers exactly these designs for the same day twice, and starts each task with a flawed one', () => {
+    const [carts, prices] = [CARTS, PRICES].map((index) =>
+      JSON.stringify(lesson.steps[index]?.do.filter(({ kind }) => kind !== 'let')),
+    );
+    expect(carts?.replaceAll('cart:', 'price:').replace('"pen"', '9')).toBe(prices);
 
-  it.each([GOOD, { n: 2, r: 2, w: 1, policy: 'merge', repair: 'merkle' }])('passes with %j', async (design) => {
-    expect((await play(DAY, [design])).task?.verdict?.isMet).toBe(true);
-  });
-
-  it('passes only with overlapping quorums, and whatever the message delays', { tags: 'long' }, async () => {
-    for (const seed of [1, 2, 3]) {
-      const passed: string[] = [];
-      for (let n = 1; n <= BUDGET.copies; n++)
-        for (let r = 1; r <= n; r++)
-          if ((await play(DAY, [{ n, r, w: 1 }], seed)).task?.verdict?.isMet) passed.push(`N${n} R${r}`);
-      expect(passed).toEqual(['N2 R2', 'N3 R3']);
+    for (const [index, flawOf] of TASKS) {
+      const controls = lesson.steps[index]?.task?.controls ?? [];
+      const initial = Object.fromEntries(controls.map(({ name, value }) => [name, value]));
+      expect(controls.reduce((count, { options }) => count * options.length, 1)).toBe(DESIGNS.length);
+      expect(DESIGNS.filter(flawOf)).toContainEqual(initial);
+      expect(DESIGNS.filter((design) => !flawOf(design))).toContainEqual(lesson.steps[index]?.task?.solution[0]);
     }
   });
 
+  it.each(DESIGNS)(
+    '$quorum R$r W$w with $policy meets at most one goal, and hears why',
+    { tags: 'long' },
+    async (design) => {
+      const verdicts: unknown[] = [];
+      for (const [index, flawOf] of TASKS) {
+        const { task, wrong } = await play(index, [design], { ...lesson, steps: lesson.steps.slice(0, index + 1) });
+        const flaw = flawOf(design);
+        expect(task?.verdict).toEqual({ isMet: flaw === undefined, text: expect.stringContaining(flaw ?? '') });
+        if (flaw === undefined) expect(wrong).toEqual([]);
+        verdicts.push(task?.verdict?.isMet);
+      }
+      expect(verdicts).toContain(false);
+    },
+  );
+});
+
+describe('the day of a version 5 lesson file', () => {
+  const file = new URL('../../integration/fixtures/released/cf2f4f18/whole-design.json', import.meta.url);
+  const released = validateLesson(JSON.parse(readFileSync(file, 'utf8')));
+  const DAY = released.steps.length - 1;
+
+  it('still accepts its solution', async () => {
+    expect((await play(DAY, [{ n: 3, r: 3, w: 1 }], released)).task?.verdict?.isMet).toBe(true);
+  });
+
   it('counts each incident at a moment that the story describes', async () => {
-    const step = await play(DAY, [{ n: 3, r: 1, w: 1, hinted: 'off', policy: 'lww', repair: 'none' }]);
+    const step = await play(DAY, [{ n: 3, r: 1, w: 1, hinted: 'off', policy: 'lww', repair: 'none' }], released);
     const { entries, beats, faults } = await fromTrace(step, (trace) => ({
       ...scoreDay(trace.latest(), 'price', step.from),
       beats: beatsOf(trace.events()),
@@ -107,6 +143,6 @@ describe('the busiest day', () => {
   });
 
   it('shows the budget that its goal checks', () => {
-    expect(lesson.steps[DAY]?.task?.goal).toContain(`n <= ${BUDGET.copies} and day.latencyMs <= ${BUDGET.latencyMs}`);
+    expect(released.steps[DAY]?.task?.goal).toContain(`n <= ${BUDGET.copies} and day.latencyMs <= ${BUDGET.latencyMs}`);
   });
 });

@@ -1,4 +1,4 @@
-// Scores a day of shop traffic from its trace. The day itself is the last step of whole-design.json.
+// Scores a day of shop traffic from its trace. Lesson files of version 5 use it through `score` and the `day` stage.
 
 import type { LabTime } from '../../base/ids';
 import { diagnoseRead } from '../../trace/facts/read-diagnosis';
@@ -63,7 +63,7 @@ function medianLatencyMs(requests: readonly RequestView[], wanted: RequestView['
   return Math.round((times[Math.floor(times.length / 2)] ?? 0) / 1000);
 }
 
-/** The limits that the chapter's goal sets. */
+/** The limits that the day's goal sets. */
 export const BUDGET = { copies: 4, latencyMs: 60 } as const;
 
 /** The periods of the day. Each but the first begins with the first event of the kind `fault`. */

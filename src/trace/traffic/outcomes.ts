@@ -1,7 +1,7 @@
 // Decides what a response counts as. Marks, counts, the story and a load's result all use this one definition.
 import { addHistograms } from '../../base/latency-histogram';
 import type { ResponseEvent } from '../events/event';
-import type { MarkKind, RequestView, TrafficCounts, TrafficMark, TrafficTotals } from '../views/views';
+import type { MarkKind, RequestView, TrafficCounts, TrafficMark, TrafficTotals, TrafficView } from '../views/views';
 
 export const NO_COUNTS: TrafficCounts = {
   requests: 0,
@@ -41,6 +41,13 @@ export const hasManySiblings = ({ siblings, requests }: TrafficCounts): boolean 
   siblings > NOTABLE_SIBLINGS * requests;
 
 export const kindOfMark = ({ response, lostAt }: TrafficMark): MarkKind => (lostAt === undefined ? response : 'lost');
+
+/** Returns the share of gets that succeeded. Undefined if there were none, or if some requests have no mark. */
+export function servedReadShare({ slices }: TrafficView): number | undefined {
+  const gets = slices.flatMap(({ marks }) => marks).filter(({ op }) => op === 'get');
+  if (gets.length === 0 || slices.some(({ marks, counts }) => marks.length < counts.requests)) return undefined;
+  return gets.filter(({ response }) => response !== 'failed').length / gets.length;
+}
 
 export function addTotals(one: TrafficTotals, other: TrafficTotals): TrafficTotals {
   const a = one.counts;

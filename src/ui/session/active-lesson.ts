@@ -14,6 +14,8 @@ export interface Attempt {
   readonly moves: readonly Move[];
   /** Whether any of the learner's tries at this step has met the goal. */
   readonly wasMet: boolean;
+  /** The latest moves that met the goal. */
+  readonly metWith?: readonly Move[] | undefined;
   /** Whether the learner asked for the solution before meeting the goal. New numbers reset it. */
   readonly wasShown: boolean;
   /** The answers to a problem, by part. `round` counts the tries from 0. */
@@ -75,6 +77,14 @@ export const mustAnswer = ({ phase, step, answers, story }: ActiveLesson, isPres
 /** Whether the current step has a task or a problem whose goal the learner has not met. */
 export const hasOpenTask = ({ story, step, attempts }: ActiveLesson): boolean =>
   (story.steps[step]?.task ?? story.steps[step]?.problem) !== undefined && attempts.get(step)?.wasMet !== true;
+
+/** Whether the learner has solved all checked tasks and problems without being shown a solution. */
+export const hasSolvedEveryTask = ({ story, attempts }: ActiveLesson): boolean =>
+  story.steps.every(({ task, problem }, step) => {
+    const { wasMet, wasShown } = attempts.get(step) ?? {};
+    const isChecked = task?.isChecked || problem !== undefined;
+    return !isChecked || (wasMet && !wasShown);
+  });
 
 /** The session storage key of the latest built-in lesson's attempts. */
 export const ATTEMPTS_KEY = 'ringside.lesson';

@@ -12,6 +12,7 @@ import {
   displayedStep,
   endsInLaboratory,
   hasOpenTask,
+  hasSolvedEveryTask,
   isBuiltInLesson,
   isLessonFinished,
   mustAnswer,
@@ -358,12 +359,17 @@ export class LessonTransition {
   }
 
   private completeTask(attempt: Attempt): void {
-    this.setAttempt({ ...attempt, wasMet: true });
+    this.setAttempt({ ...attempt, wasMet: true, metWith: attempt.moves });
 
     const { lesson } = this;
     if (!this.isShown || !isBuiltInLesson(lesson) || this.step?.task?.isChecked === false) return;
-    this.effects.push({ kind: 'SaveTask', name: lesson.story.name, result: attempt.wasShown ? 'skipped' : 'solved' });
-    if (lesson.step === lesson.story.steps.length - 1) this.effects.push({ kind: 'SaveCompletion', lesson });
+
+    const { name } = lesson.story;
+    if (attempt.wasShown) this.effects.push({ kind: 'SaveTask', name, result: 'skipped' });
+    else if (hasSolvedEveryTask(lesson)) this.effects.push({ kind: 'SaveTask', name, result: 'solved' });
+
+    const lastWork = lesson.story.steps.findLastIndex(({ ask, task, problem }) => ask ?? task ?? problem);
+    if (lesson.step === lastWork) this.effects.push({ kind: 'SaveCompletion', lesson });
   }
 
   // Experiments in a branch of the lesson's run

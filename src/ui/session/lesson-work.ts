@@ -8,6 +8,7 @@ import { type ActiveLesson, ATTEMPTS_KEY, attemptsId } from './active-lesson';
 const attemptSchema = z.object({
   moves: z.array(moveSchema).max(MAX_MOVES).readonly(),
   wasMet: z.boolean(),
+  metWith: z.array(moveSchema).max(MAX_MOVES).readonly().optional(),
   wasShown: z.boolean(),
   sheet: z.object({ round: z.int().min(0), typed: z.array(z.string()).readonly(), isChecked: z.boolean() }).optional(),
 });

@@ -81,6 +81,15 @@ describe('course progress', () => {
     expect(missedPredictions(useProgress.getState())).toEqual([]);
   });
 
+  it('finds a missed question that has moved to another step', () => {
+    const predictions = { 'modulo-partitioning/1': { answers: 1, isRight: false } };
+    importProgress(serializeProgress({ ...NO_PROGRESS, predictions }));
+    expect(missedPredictions(useProgress.getState())).toEqual([{ lesson: 'modulo-partitioning', step: 2 }]);
+
+    recordPrediction('modulo-partitioning', 2, true);
+    expect(missedPredictions(useProgress.getState())).toEqual([]);
+  });
+
   it('rejects an invalid file with the error location and leaves progress unchanged', () => {
     markLessonDone('consistent-hashing');
     const before = useProgress.getState();

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { create } from 'zustand';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
-import { currentLessonName } from '../../course/content/lessons/former-names';
+import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
 import { readStored, writeStored } from '../browser/local-storage';
 
 export interface Progress {
@@ -28,7 +28,9 @@ const done = {
   lessons: z.array(name.transform(currentLessonName)).max(MAX_LESSONS),
   exercises: z.record(name, commands),
   tasks: z.record(name, z.enum(['solved', 'skipped'])).default({}),
-  predictions: z.record(name, exactObject('field', { answers: commands, isRight: z.boolean() })).default({}),
+  predictions: z
+    .record(name.transform(currentQuestionId), exactObject('field', { answers: commands, isRight: z.boolean() }))
+    .default({}),
 };
 const storedSchema = z.object(done);
 const fileSchema = exactObject('field', {

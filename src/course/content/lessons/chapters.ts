@@ -14,11 +14,13 @@ export interface Chapter {
   readonly exercises: readonly string[];
   /** Names of lessons. */
   readonly topics: readonly string[];
+  /** The name of a ready comparison. */
+  readonly experiment?: string;
 }
 
 const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> = {
   'key-value-model': { problem: 'The only server dies', exercises: [], topics: [] },
-  'modulo-partitioning': { problem: 'One server cannot keep up', exercises: [], topics: [] },
+  'modulo-partitioning': { problem: 'One server cannot keep up', exercises: [], topics: [], experiment: 'overload' },
   'consistent-hashing': {
     problem: 'The load is uneven',
     exercises: ['even-load'],
@@ -33,21 +35,25 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
     problem: 'A customer sees an old price',
     exercises: ['read-the-past', 'any-one-may-die'],
     topics: ['eventual-consistency', 'tail-latency'],
+    experiment: 'slow-disk',
   },
   'cap-theorem': {
     problem: 'The network splits',
     exercises: ['refused', 'read-quorums'],
     topics: ['linearizability', 'per-request-quorums'],
+    experiment: 'partition',
   },
   'hinted-handoff': {
     problem: 'A write fails while a replica is down',
     exercises: ['bring-it-home', 'strict-and-stale', 'read-your-own', 'sloppy-targets'],
     topics: ['session-guarantees', 'hint-expiry'],
+    experiment: 'partition',
   },
   'vector-clocks': {
     problem: 'The last write wins, and an item is lost',
     exercises: ['two-truths', 'lost-by-the-clock', 'find-the-liar', 'explosion', 'false-alarm', 'compare-clocks'],
     topics: ['siblings-and-context', 'last-write-wins', 'clock-truncation', 'dotted-version-vectors', 'actor-ids'],
+    experiment: 'concurrent-updates',
   },
   'merging-carts': {
     problem: 'One cart has two versions',
@@ -70,13 +76,14 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
     problem: 'A replica has missed some writes',
     exercises: ['cheap-rescue', 'zombie', 'read-repair-targets', 'merkle-diff'],
     topics: ['disk-loss', 'tombstones'],
+    experiment: 'repair',
   },
   'write-path': {
     problem: 'A crash empties memory',
     exercises: ['crash-recovery'],
     topics: ['read-path', 'compaction'],
   },
-  'whole-design': { problem: 'The shop’s busiest day', exercises: [], topics: [] },
+  'whole-design': { problem: 'The shop’s busiest day', exercises: [], topics: [], experiment: 'regions' },
 };
 
 export const CHAPTERS: readonly Chapter[] = CHAPTER_NAMES.map((name, i) => ({

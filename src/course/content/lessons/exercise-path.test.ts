@@ -1,5 +1,6 @@
 // Exercises continue their chapter: they use only what it has taught, and lead back to the course.
 import { expect, it } from 'vitest';
+import { EXPERIMENTS } from '../../../analysis/comparison/experiments';
 import { create } from '../../../lab/node-lab';
 import { beatsOf } from '../../../trace/story/story';
 import { referenceAttempt } from '../../grading/solvability';
@@ -98,4 +99,8 @@ it('does not caption a read as stale that Stale reads rejects for returning no v
   const caption = beatsOf(lab.events()).find(({ kind }) => kind === 'read-stale')?.text;
   expect(caption).toMatch(/returns no value.* That misses “new”, which was already acknowledged/);
   await lab.close();
+});
+
+it('links every ready experiment from a chapter', () => {
+  expect(new Set(CHAPTERS.flatMap(({ experiment }) => experiment ?? []))).toEqual(new Set(EXPERIMENTS.keys()));
 });

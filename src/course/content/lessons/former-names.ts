@@ -35,3 +35,9 @@ export const RENAMED_LESSONS: ReadonlyMap<string, string> = new Map([
 
 /** Returns the current name of a built-in lesson. Any other name is returned unchanged. */
 export const currentLessonName = (name: string): string => RENAMED_LESSONS.get(name) ?? name;
+
+/** By `lesson/step`, from 0. A step that is a key here must never get another question. */
+const MOVED_QUESTIONS = new Map([['modulo-partitioning/1', 'modulo-partitioning/2']]);
+
+/** Returns the current place of a question that stored progress names. */
+export const currentQuestionId = (id: string): string => MOVED_QUESTIONS.get(id) ?? id;

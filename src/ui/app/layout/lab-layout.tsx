@@ -89,7 +89,7 @@ export function PhoneLayout() {
 /** The ring beside another view, below the guarantees. */
 export function SmallRing({ canShrink = false }: { readonly canShrink?: boolean }) {
   return (
-    <div className={`flex h-[min(16rem,34vh)] flex-col border-t border-line ${canShrink ? 'min-h-38' : 'shrink-0'}`}>
+    <div className={`flex h-[min(16rem,34vh)] flex-col border-t border-line ${canShrink ? 'min-h-44' : 'shrink-0'}`}>
       <div className="flex shrink-0 px-2.5 pt-1.5">
         <GuaranteeSlot />
       </div>

@@ -26,7 +26,7 @@ export function PracticeLayout() {
     useUiStore.getState().choose({ phoneTab: 'ring' });
   }, [isSideWanted]);
   const side = <SideColumn />;
-  const sharedHeight = hasSmallRing ? 'max-h-[48%]' : 'max-h-[55%]';
+  const sharedHeight = hasSmallRing ? 'max-h-[46%]' : 'max-h-[55%]';
 
   return (
     <div className={`flex h-full ${hasColumn ? '' : 'flex-col'}`}>
@@ -46,7 +46,9 @@ export function PracticeLayout() {
           </div>
         )}
         {hasColumn && hasSide && (
-          <div className={`flex-1 basis-0 border-t border-line ${hasSmallRing ? 'min-h-40' : 'min-h-72'}`}>{side}</div>
+          <div className={`flex-1 border-t border-line ${hasSmallRing ? 'min-h-36 basis-72' : 'min-h-72 basis-0'}`}>
+            {side}
+          </div>
         )}
         {hasSmallRing && <SmallRing canShrink />}
       </div>

@@ -3,6 +3,7 @@
 import type { LabTime } from '../../../base/ids';
 import { hasManySiblings } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
+import { useScreen } from '../../session/use-screen';
 import type { Band, PlotScene } from './plot-scene';
 
 interface BandLabelsProps {
@@ -20,13 +21,16 @@ const FULL_LABEL_PX = 150;
 const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
 
 export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, selected, onSelect }: BandLabelsProps) {
+  const hidesStale = useScreen(({ hidden }) => hidden.includes('stale'));
+
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
     const left = Math.round(x(from));
     const width = (i === bands.length - 1 ? right : x(to)) - left;
     if (width < MIN_LABEL_PX) return null;
 
     const isSelected = period.from === selected;
-    const counts = countTexts(period.counts, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
+    const shown = hidesStale ? { ...period.counts, reads: 0 } : period.counts;
+    const counts = countTexts(shown, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
     return (
       <button
         key={period.from}

@@ -7,9 +7,11 @@ import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
 import { watchRequest } from '../../features/laboratory/traffic/watch-request';
 import { markTitle } from '../../format/traffic-marks';
+import { useShows } from '../../session/use-screen';
 
 export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readonly onClose: () => void }) {
   const lab = useLab();
+  const canWatch = useShows('view-controls');
   const { trace } = lab;
   const diagnosis = useMemo(() => diagnoseMark(trace, mark, beatsOfRequest(trace, mark)), [trace, mark]);
   const isRetained = mark.at - mark.latencyUs >= trace.beginsAt;
@@ -23,15 +25,20 @@ export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readon
       <p className="mt-0.5 wrap-anywhere">
         {isRetained ? diagnosis.join(' ') : 'The trace no longer has the beginning of this request.'}
       </p>
-      <div data-controls="" className="mt-1.5 flex justify-between">
-        <Button
-          size="small"
-          look="primary"
-          disabled={!isRetained}
-          onClick={() => watchRequest(lab, mark, beatsOfRequest(trace, mark))}
-        >
-          Watch this request
-        </Button>
+      <div
+        data-controls=""
+        className="mt-1.5 flex justify-between in-[.lesson-stage]:absolute in-[.lesson-stage]:-top-1.5 in-[.lesson-stage]:right-0 in-[.lesson-stage]:flex!"
+      >
+        {canWatch && (
+          <Button
+            size="small"
+            look="primary"
+            disabled={!isRetained}
+            onClick={() => watchRequest(lab, mark, beatsOfRequest(trace, mark))}
+          >
+            Watch this request
+          </Button>
+        )}
         <Button size="small-square" look="quiet" aria-label="Close" onClick={onClose}>
           <X aria-hidden size="1rem" />
         </Button>

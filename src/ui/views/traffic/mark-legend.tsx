@@ -8,7 +8,7 @@ import { drawMark, MARK_KINDS } from './mark-styles';
 
 const SAMPLE_PX = 16;
 
-export const MarkLegend = memo(function MarkLegend() {
+export const MarkLegend = memo(function MarkLegend({ hidden }: { readonly hidden?: readonly string[] | undefined }) {
   const theme = useTheme();
 
   const drawSample = (canvas: HTMLCanvasElement | null, kind: MarkKind) => {
@@ -20,7 +20,7 @@ export const MarkLegend = memo(function MarkLegend() {
   return (
     <p aria-hidden className="flex flex-wrap items-center gap-x-2.5 text-xs text-ink-2">
       <span className="@max-xl:hidden">One mark per request:</span>
-      {MARK_KINDS.map((kind) => (
+      {MARK_KINDS.filter((kind) => !hidden?.includes(kind)).map((kind) => (
         <span key={kind} className="flex items-center gap-0.5">
           <canvas ref={(canvas) => drawSample(canvas, kind)} style={{ width: SAMPLE_PX, height: SAMPLE_PX }} />
           {MARK_NAMES[kind]}

@@ -164,7 +164,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     latency: { top, bottom: latencyBottom, y: latencyY },
     repairs: { top: repairsTop, bottom, y: repairsY },
     isNarrow,
-    markSize: (isNarrow || row ? 0.75 : 1) * scale,
+    markSize: (isNarrow || namesFaults ? 0.75 : 1) * scale,
   };
 }
 

@@ -26,6 +26,8 @@ import { useMovableToken } from './use-movable-token';
 
 const ReplicaRing = lazyComponent(async () => (await import('../problems/replica-ring')).ReplicaRing);
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
+const TrafficStage = lazyComponent(async () => (await import('./traffic-stage')).TrafficStage);
+const LearnerDesigns = lazyComponent(async () => (await import('./learner-designs')).LearnerDesigns);
 const DayBoard = lazyComponent(async () => (await import('./day-board')).DayBoard);
 
 interface LessonStageProps {
@@ -99,7 +101,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 {stage === 'shares' && <DiskShares sizes={scene.sizes} />}
                 {stage === 'system' && <SystemPicture />}
                 {stage === 'day' && <DayBoard lesson={lesson} isNarrow={isNarrow} />}
-                {view !== undefined && (
+                {stage === 'designs' && <LearnerDesigns lesson={lesson} />}
+                {stage === 'traffic' && <TrafficStage lesson={lesson} />}
+                {view !== undefined && view !== 'traffic' && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>
                     <MovableTokenContext value={token}>
                       <StageView stage={view} />

@@ -1,13 +1,17 @@
 // The end of a lesson that stays on its last picture: the takeaway, a review question and links to further work.
 
+import { CircleCheck } from 'lucide-react';
+import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import { Button } from '../../../components/button';
 import { useActions } from '../../../context/lab-context';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { branchFromLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
+import { useProgress } from '../../../state/course-progress';
 import { ChapterExtras } from '../overview/chapter-extras';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
+import { ExperimentLink } from './experiment-link';
 import { Review } from './review';
 
 export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
@@ -18,6 +22,7 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
 
   return (
     <div>
+      {chapter?.number === CHAPTERS.length && <CourseCompletion />}
       <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
       {isBuiltInLesson(lesson) && hasLinks && <Review except={story.name} />}
       {chapter !== undefined && hasLinks && (
@@ -26,6 +31,7 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
         </div>
       )}
       <div className="mt-3 flex flex-col items-start gap-1.5 text-ink-2">
+        {chapter !== undefined && hasLinks && <ExperimentLink chapter={chapter} />}
         <Button look="link" onClick={() => void branchFromLesson(branchHere)}>
           Open this cluster in the full laboratory
         </Button>
@@ -36,6 +42,22 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
           </details>
         )}
       </div>
+    </div>
+  );
+}
+
+function CourseCompletion() {
+  const doneCount = useProgress(({ lessons }) => CHAPTERS.filter(({ name }) => lessons.includes(name)).length);
+
+  return (
+    <div role="status" className="mt-3 flex items-center gap-3 rounded-lg border border-ok bg-ok-soft px-3 py-2">
+      <CircleCheck aria-hidden size="1.75rem" className="shrink-0 text-ok" />
+      <p>
+        <strong className="block text-base font-semibold text-ok">
+          {doneCount === CHAPTERS.length ? 'You have completed the course' : 'This is the end of the course'}
+        </strong>
+        {doneCount} of {CHAPTERS.length} chapters done
+      </p>
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { pathThrough } from '../../../../course/content/lessons/exercise-path';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
 import type { ProblemKind } from '../../../../course/problems/problem';
+import { addressFields } from '../../../../course/problems/problem-address';
 import { countText } from '../../../format/numbers';
 import type { Progress } from '../../../state/course-progress';
 import { lessonRoute, problemRoute } from '../../../state/routes';
@@ -57,7 +58,8 @@ export function exerciseItem(exercise: (typeof EXERCISE_LINKS)[number], { exerci
 }
 
 /** A problem that was solved as a chapter's task counts too. */
-export function problemItem({ name, title }: ProblemKind, { tasks }: Progress): CourseItem {
+export function problemItem(kind: ProblemKind, { tasks }: Progress): CourseItem {
+  const { name, title } = kind;
   const practised = solvedCount(name);
   const inChapters = BUILT_IN_LESSONS.filter(
     (lesson) => tasks[lesson.name] === 'solved' && lesson.steps.some(({ problem }) => problem?.kind === name),
@@ -66,7 +68,7 @@ export function problemItem({ name, title }: ProblemKind, { tasks }: Progress): 
 
   return {
     kind: 'Problem',
-    href: problemRoute(name, { seed: String(practised + 1) }),
+    href: problemRoute(name, addressFields(kind, { seed: practised + 1 })),
     title,
     about: 'A short answer, with new numbers each time',
     isDone: solved > 0,

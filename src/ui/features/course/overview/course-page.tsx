@@ -142,6 +142,7 @@ function TeacherLinks() {
         Assign an exercise…
       </Button>
       {isAssigning && <AssignDialog onClose={() => setAssigning(false)} />}
+      {navLink(CLUSTER_ROUTE, 'Write a lesson', () => openDialog('make-lesson'))}
       {navLink(BUILDER_ROUTE, 'Build an assignment')}
       {navLink(GRADING_ROUTE, 'Grade submissions')}
     </nav>

@@ -3,7 +3,7 @@ import { type CSSProperties, type ReactNode, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Comparison } from '../../../../analysis/comparison/comparison';
 import { figureText, type Metric, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
-import { type DesignSummary, type Summary, summarise } from '../../../../analysis/comparison/report';
+import type { DesignSummary, Summary } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import type { MarkKind, TrafficMark } from '../../../../trace/views/views';
 import { markTitle } from '../../../format/traffic-marks';
@@ -12,19 +12,13 @@ import { type PlotData, plotDataOf, type RowLayout } from '../../../views/traffi
 import { TrafficPlot } from '../../../views/traffic/traffic-plot';
 import { DesignCard, Omissions } from './design-card';
 import { markFor, type Target } from './open-design';
-import { type Results, useResults } from './use-results';
+import type { Results } from './use-results';
 
 export interface PictureProps {
   readonly summary: Summary;
   readonly results: Results;
   readonly actionsOf?: (design: number) => ReactNode;
   readonly onOpen?: (design: number, target: Target) => void;
-}
-
-/** Runs a comparison and shows its rows, without any actions. */
-export function ComparisonRows({ comparison }: { readonly comparison: Comparison }) {
-  const results = useResults(comparison);
-  return <DesignRows summary={summarise(comparison, results.rows)} results={results} plot={comparison.plot} />;
 }
 
 /** Wide: name, plot and figures in one line. Medium: the figures go below the plot. Narrow: one column. */
