@@ -43,6 +43,9 @@ export type FramePart =
   | 'lesson-bar'
   | 'run-strip'
   | 'run-title'
+  | 'paused-lesson'
+  | 'experiment-note'
+  | 'lesson-links'
   | 'replay-progress'
   | 'course-card'
   | 'course-links'
@@ -78,6 +81,7 @@ export type RingPart =
   | 'small-ring-toolbar'
   | 'traffic-button'
   | 'ring-details'
+  | 'availability'
   | 'other-requests'
   | 'current-beat'
   | 'user-text';

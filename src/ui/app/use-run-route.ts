@@ -9,8 +9,7 @@ import { toast } from '../browser/toast';
 import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue';
 import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
-import { activeLesson, leaveLesson, returnToLesson } from '../session/commands';
-import { startLesson } from '../session/start-lesson';
+import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../session/commands';
 import { autoResume } from '../state/auto-pause';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
 import {

@@ -3,6 +3,8 @@
 import { navigate } from '../browser/address';
 import { parseBackRoute } from '../state/routes';
 import type { Attempt } from './active-lesson';
+import { awaitLoad } from './loads';
+import type { LessonRequest } from './messages';
 import type { ExerciseChange } from './open-exercise';
 import { exerciseOf, lessonOf, shownLessonOf } from './session';
 import { dispatch, useSession } from './store';
@@ -10,6 +12,10 @@ import { dispatch, useSession } from './store';
 export const activeLesson = () => lessonOf(useSession.getState());
 export const shownLesson = () => shownLessonOf(useSession.getState());
 export const activeExercise = () => exerciseOf(useSession.getState());
+
+/** Opens a lesson from its JSON source. Resolves and rejects like `openRun`. */
+export const startLesson = (text: string, options: Omit<LessonRequest, 'text'> = {}): Promise<boolean> =>
+  awaitLoad((load) => dispatch({ kind: 'OpenLesson', load, text, ...options }));
 
 export const continueLesson = (): void => dispatch({ kind: 'Continue' });
 export const goToPreviousStep = (): void => dispatch({ kind: 'Previous' });
@@ -34,7 +40,6 @@ export const runAttempt = (attempt: Attempt): void => dispatch({ kind: 'RunAttem
 export async function branchFromLesson(branch: () => Promise<void>): Promise<void> {
   if (shownLesson() === undefined) return;
 
-  dispatch({ kind: 'Branch' });
   await branch();
   dispatch({ kind: 'Branched' });
 }

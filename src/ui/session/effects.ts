@@ -1,8 +1,9 @@
 // Performs the session's effects on the runs, the playhead, the address and the browser's storage.
 
+import { assert } from '../../base/assert';
 import { thrownMessage } from '../../base/lab-error';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
-import { currentHash } from '../browser/address';
+import { currentHash, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { writeStored } from '../browser/local-storage';
 import { showError, toast } from '../browser/toast';
@@ -13,10 +14,26 @@ import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../sta
 import { useUiStore } from '../state/ui-store';
 import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, isBuiltInLesson } from './active-lesson';
 import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
-import type { Effect, Input } from './messages';
+import { loadLesson } from './load-lesson';
+import { settleLoad } from './loads';
+import type { Dispatch, Effect, EffectOf } from './messages';
 
-type Dispatch = (input: Input) => void;
-type EffectOf<Kind> = Extract<Effect, { kind: Kind }>;
+interface ExerciseEffects {
+  load(effect: EffectOf<'LoadExercise'>): Promise<boolean>;
+  save(effect: EffectOf<'SaveExercise'>): void;
+}
+
+let exerciseEffects: ExerciseEffects | undefined;
+
+/** The exercises' code is loaded on demand, but a save cannot wait for an import: its run may close meanwhile. */
+export function provideExerciseEffects(effects: ExerciseEffects): void {
+  exerciseEffects = effects;
+}
+
+function exercises(): ExerciseEffects {
+  assert(exerciseEffects !== undefined, 'an exercise is opened through openExercise');
+  return exerciseEffects;
+}
 
 /** Starts the effect at once, and passes any result to `dispatch`. Never throws. */
 export function perform(effect: Effect, dispatch: Dispatch): void {
@@ -24,12 +41,21 @@ export function perform(effect: Effect, dispatch: Dispatch): void {
 
   execute(effect, dispatch).catch((thrown: unknown) => {
     if ('change' in purpose) dispatch({ kind: 'Failed', change: purpose.change, message: thrownMessage(thrown) });
+    else if ('load' in purpose) dispatch({ kind: 'LoadEnded', load: purpose.load, result: { error: thrown } });
     else showError(thrown);
   });
 }
 
 async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
   switch (effect.kind) {
+    case 'LoadLesson':
+    case 'LoadExercise':
+      return loadActivity(effect, dispatch);
+    case 'CancelRestart':
+      return cancelRestart();
+    case 'SettleLoad':
+      return settleLoad(effect.load, effect.result);
+
     case 'Narrate':
       return narrate(effect, dispatch);
     case 'StopNarrator':
@@ -64,7 +90,11 @@ async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
       return closeRun(...effect.runs);
     case 'SetAddress':
       return setRunRoute(effect.run, effect.route);
+    case 'WriteAddress':
+      return replaceHash(effect.hash);
 
+    case 'SaveExercise':
+      return exercises().save(effect);
     case 'SaveAttempts':
       return saveAttempts(effect.lesson);
     case 'SaveCompletion':
@@ -74,6 +104,11 @@ async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
     case 'SavePrediction':
       return recordPrediction(effect.name, effect.step, effect.isCorrect);
   }
+}
+
+async function loadActivity(effect: EffectOf<'LoadLesson' | 'LoadExercise'>, dispatch: Dispatch): Promise<void> {
+  const loading = effect.kind === 'LoadLesson' ? loadLesson(effect, dispatch) : exercises().load(effect);
+  dispatch({ kind: 'LoadEnded', load: effect.load, result: { isShown: await loading } });
 }
 
 async function narrate({ change, lesson, step, moves }: EffectOf<'Narrate'>, dispatch: Dispatch): Promise<void> {
@@ -91,6 +126,11 @@ async function replayRecording(effect: EffectOf<'Replay'>, dispatch: Dispatch): 
     return { at, onShow: (run) => dispatch({ kind: 'Ready', change, run }) };
   });
   if (!isShown) dispatch({ kind: 'Cancelled', change });
+}
+
+function cancelRestart(): void {
+  const { opening } = useRuns.getState();
+  if (opening?.activity === 'exercise') opening.cancel();
 }
 
 function cancelReplay(): void {

@@ -243,8 +243,8 @@ export class LessonTransition {
 
     if (step?.run === recording) {
       this.advance(timeOf(step, change.at), { kind: 'Ready', change: change.id, run });
-    } else if (step === undefined || hasNavigated || !this.isShown) {
-      this.endChange(); // a replay would return a user who has just navigated away to this lesson
+    } else if (step === undefined || hasNavigated || !this.isShown || this.session.loading !== undefined) {
+      this.endChange(); // a replay would cancel what the user is opening, or return them to this lesson
     } else {
       this.effects.push({
         kind: 'Replay',

@@ -3,12 +3,13 @@
 import type { Action } from '../../course/exercises/exercise';
 import type { ControlPart, DiagramPart, ExercisePart, FramePart, PagePart, RingPart } from '../../course/parts';
 import { STAGES, type Stage } from '../state/ui-store';
-import { type ActiveLesson, currentScene, endsInLaboratory, isLessonFinished } from './active-lesson';
+import { type ActiveLesson, currentScene, endsInLaboratory, isLessonFinished, mustAnswer } from './active-lesson';
 import type { OpenExercise } from './open-exercise';
 import {
   type Activity,
   experimentRunOf,
   isPresentation,
+  lessonOf,
   runsOf,
   type Session,
   shownExerciseOf,
@@ -49,6 +50,10 @@ export interface Screen {
   readonly stages: readonly Stage[];
   /** The parts of the diagram that the lesson step hides. */
   readonly hidden: readonly DiagramPart[];
+  /** The panels that an exercise opens at first. Undefined where the user's remembered choice applies. */
+  readonly panels: readonly string[] | undefined;
+  /** Whether the lesson continues only after a prediction. */
+  readonly awaitsAnswer: boolean;
   readonly actions: readonly Action[] | 'all';
   /** The displayed lesson, unless it has handed over its cluster. */
   readonly guide: ActiveLesson | undefined;
@@ -59,11 +64,14 @@ interface Situation extends Viewport {
   readonly task: OpenExercise['task'] | undefined;
   readonly isMainRun: boolean;
   readonly isCourseRun: boolean;
+  readonly hasPausedLesson: boolean;
   readonly isExperiment: boolean;
   readonly isPresenting: boolean;
   /** The simplified screen of a first visit. */
   readonly isFirstScreen: boolean;
 }
+
+const DEFAULT_PANELS = ['client'];
 
 export const NO_PARTS: readonly DiagramPart[] = [];
 
@@ -80,6 +88,8 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     shows: { ...frameParts(situation, layout), ...controlParts(situation), ...ringParts(situation, layout) },
     stages: stagesOf(situation),
     hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
+    panels: situation.task && (situation.task.exercise.show?.panels ?? DEFAULT_PANELS),
+    awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
     actions: situation.task?.exercise.actions ?? 'all',
     guide,
   };
@@ -100,6 +110,7 @@ function situationOf(session: Session, viewport: Viewport): Situation {
     task: shownExerciseOf(session)?.task,
     isMainRun,
     isCourseRun: !isMainRun && runsOf(activity).includes(shown),
+    hasPausedLesson: lesson === undefined && lessonOf(session) !== undefined,
     isExperiment: !isMainRun && shown === experimentRunOf(session),
     isPresenting: lesson !== undefined && isPresentation(session),
     isFirstScreen: isMainRun && viewport.isUntouched && viewport.stage === 'ring',
@@ -136,6 +147,9 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     'lesson-bar': layout === 'lesson' && !isPresenting,
     'run-strip': !isPresenting,
     'run-title': !isMainRun && !isExperiment && lesson === undefined && task === undefined,
+    'paused-lesson': situation.hasPausedLesson,
+    'experiment-note': isExperiment,
+    'lesson-links': !isPresenting,
     'replay-progress': situation.opening !== undefined,
     'course-card': situation.isCourseRun,
     'course-links': !isEmbed,
@@ -193,11 +207,16 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
     'small-ring-toolbar': isTraffic,
     'traffic-button': (situation.lesson ?? situation.task) === undefined,
     'ring-details': !isTraffic, // messages, keys and suspicions; the plot shows the requests
+    availability: situation.lesson === undefined || !isBeforeAnswer(situation.lesson),
     'other-requests': !isWatching,
     'current-beat': true,
     'user-text': layout !== 'ring-only',
   };
 }
+
+/** Whether the learner has yet to answer this step or the next one. */
+const isBeforeAnswer = ({ phase, step, story, answers }: ActiveLesson): boolean =>
+  phase === 'asking' || (story.steps[step + 1]?.ask !== undefined && !answers.has(step + 1));
 
 function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
   const { stage, size, isStageTab, hasSelectedRequest } = situation;

@@ -38,6 +38,8 @@ export interface Session {
   readonly activity: Activity;
   /** Id of the displayed run. Undefined for the main cluster. */
   readonly shown: string | undefined;
+  /** Id of the load of a lesson or an exercise that will replace the activity. */
+  readonly loading: number | undefined;
   /** Whether lessons play at half speed. */
   readonly isSlow: boolean;
   /** Id of the latest `StepChange` in any lesson. */
@@ -46,7 +48,13 @@ export interface Session {
 
 export const LABORATORY: Activity = { is: 'laboratory' };
 
-export const INITIAL_SESSION: Session = { activity: LABORATORY, shown: undefined, isSlow: false, lastChange: 0 };
+export const INITIAL_SESSION: Session = {
+  activity: LABORATORY,
+  shown: undefined,
+  loading: undefined,
+  isSlow: false,
+  lastChange: 0,
+};
 
 /** Returns the ids of the activity's runs. Closing the first one ends the activity. */
 export function runsOf(activity: Activity): readonly string[] {

@@ -1,23 +1,41 @@
 // The session's step function. It is pure: effects.ts performs what it returns.
 
+import { shouldWriteAddress } from './address-rules';
+import { saveExercise, stepExercise, withLoad } from './exercise-transition';
 import { LessonTransition } from './lesson-transition';
-import type { Effect, Input, OpenedLesson, Transition } from './messages';
-import { type Activity, isPresentation, LABORATORY, type LessonActivity, runsOf, type Session } from './session';
+import type { Effect, Input, InputOf, OpenedLesson, Transition } from './messages';
+import {
+  type Activity,
+  exerciseOf,
+  isPresentation,
+  LABORATORY,
+  type LessonActivity,
+  runsOf,
+  type Session,
+} from './session';
 
 export function step(session: Session, input: Input): Transition {
   const { activity } = session;
   const unchanged = { session, effects: [] };
 
   switch (input.kind) {
+    case 'OpenLesson':
+      return { session: withLoad(session, input.load), effects: [{ ...input, kind: 'LoadLesson' }] };
     case 'LessonOpened':
-      return beginLesson(session, input.lesson);
+      return beginLesson({ ...session, loading: undefined }, input.lesson);
     case 'LeaveLesson':
       return activity.is === 'lesson' ? begin(session, LABORATORY) : unchanged;
     case 'ExerciseOpened':
-      return begin(session, { is: 'exercise', exercise: input.exercise });
+      return beginExercise({ ...session, loading: undefined }, input);
+    case 'OpenExercise':
+    case 'RestartExercise':
     case 'ExerciseChanged':
-      if (activity.is !== 'exercise' || activity.exercise.run !== input.run) return unchanged;
-      return update(session, { is: 'exercise', exercise: { ...activity.exercise, ...input.change } });
+    case 'CommandLogged':
+      return stepExercise(session, input);
+    case 'LoadEnded':
+      return endLoad(session, input);
+    case 'RouteChanged':
+      return shouldWriteAddress(input) ? { session, effects: [{ kind: 'WriteAddress', hash: input.to }] } : unchanged;
     case 'RunsChanged':
       return followRuns({ ...session, shown: input.shown }, input.open, input.coding);
     default:
@@ -61,13 +79,31 @@ function beginLesson(session: Session, opened: OpenedLesson): Transition {
   return { ...started, effects: [...cleanUp(session.activity), ...started.effects] };
 }
 
+function beginExercise(session: Session, { exercise, hasAttempt }: InputOf<'ExerciseOpened'>): Transition {
+  // The student may have revealed a hint during a restart.
+  const before = exerciseOf(session);
+  const hints = Math.max(exercise.hints, before?.task.link === exercise.task.link ? before.hints : 0);
+  const begun = begin(session, { is: 'exercise', exercise: { ...exercise, hints } });
+
+  // Saving an exercise that opened without an attempt could overwrite a stored one that failed to parse.
+  return hasAttempt ? { ...begun, effects: [...begun.effects, ...saveExercise(begun.session)] } : begun;
+}
+
+function endLoad(session: Session, { load, result }: InputOf<'LoadEnded'>): Transition {
+  const effects: Effect[] = [{ kind: 'SettleLoad', load, result }];
+  return { session: load === session.loading ? withLoad(session, undefined) : session, effects };
+}
+
 /** Ends an activity or an experiment whose run has been closed. A coding exercise lasts as long as it has runs. */
 function followRuns(session: Session, open: readonly string[], coding: readonly string[]): Transition {
   const { activity } = session;
   const isOpen = (run: string | undefined): boolean => run !== undefined && open.includes(run);
 
-  if (!isOpen(runsOf(activity)[0]))
-    return begin(session, coding.length > 0 ? { is: 'coding', runs: coding } : LABORATORY);
+  if (!isOpen(runsOf(activity)[0])) {
+    const ended = begin(session, coding.length > 0 ? { is: 'coding', runs: coding } : LABORATORY);
+    const wasRestarting = exerciseOf(session)?.pendingChoice !== undefined;
+    return wasRestarting ? { ...ended, effects: [{ kind: 'CancelRestart' }] } : ended;
+  }
   if (activity.is === 'lesson' && !isOpen(activity.experimentRun))
     return update(session, { ...activity, experimentRun: undefined });
   return { session, effects: [] };

@@ -1,7 +1,7 @@
 // Holds the page's session, and feeds it inputs from the user, the runs and the playhead.
 
 import { create } from 'zustand';
-import { MAIN_RUN, useRuns } from '../state/runs';
+import { MAIN_RUN, onRouteChange, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { perform } from './effects';
 import type { Input } from './messages';
@@ -27,6 +27,12 @@ export function dispatch(input: Input): void {
     queue.length = 0;
   }
 }
+
+// This input skips the queue, because the views of the new run read the address at once. It never changes the session.
+onRouteChange((change) => {
+  for (const effect of step(useSession.getState(), { kind: 'RouteChanged', ...change }).effects)
+    perform(effect, dispatch);
+});
 
 useRuns.subscribe((now, before) => {
   if (now.runs === before.runs && now.shown === before.shown) return;

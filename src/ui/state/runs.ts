@@ -1,5 +1,5 @@
 // The open runs: the user's main cluster and any replays or branches. One of them is displayed. Only this module opens,
-// replaces and closes runs, and it keeps the URL pointing to the displayed run.
+// replaces and closes runs.
 
 import { create } from 'zustand';
 import type { LabTime } from '../../base/ids';
@@ -8,7 +8,7 @@ import type { ExecutorName, ObservableLab } from '../../lab/api/lab-api';
 import { exposeDisplayedRun } from '../../lab/browser-session/page-lab';
 import type { PageRun, PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
-import { currentHash, onHashChange, replaceHash } from '../browser/address';
+import { currentHash, onHashChange } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
 import { autoPause, autoResume } from './auto-pause';
@@ -301,12 +301,30 @@ export function closeRun(...ids: readonly string[]): void {
 
 const routeOf = (id: string): string => useRuns.getState().runs.find((run) => run.id === id)?.route ?? '';
 
-/** Resets the URL to that of the displayed run, after a link failed to open. */
-export const restoreRunUrl = (): void => replaceHash(routeOf(useRuns.getState().shown));
+/** A change of the displayed run's route, while the browser is at `address`. */
+export interface RouteChange {
+  readonly cause: 'shown' | 'moved' | 'link-failed';
+  readonly from: string;
+  readonly to: string;
+  readonly address: string;
+}
 
-/** Changes the URL hash that reopens a run. Also updates the address bar, unless the user has navigated elsewhere. */
+let routeListener: ((change: RouteChange) => void) | undefined;
+
+/** Sets the only listener: the session, which writes the address. */
+export function onRouteChange(listener: (change: RouteChange) => void): void {
+  routeListener = listener;
+}
+
+const reportRoute = (cause: RouteChange['cause'], to: string): void =>
+  routeListener?.({ cause, from: routeOf(useRuns.getState().shown), to, address: currentHash() });
+
+/** Resets the URL to that of the displayed run, after a link failed to open. */
+export const restoreRunUrl = (): void => reportRoute('link-failed', routeOf(useRuns.getState().shown));
+
+/** Changes the URL hash that reopens a run. */
 export function setRunRoute(id: string, route: string): void {
-  if (useRuns.getState().shown === id && currentHash() === routeOf(id)) replaceHash(route);
+  if (useRuns.getState().shown === id) reportRoute('moved', route);
   useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, route } : run)) }));
 }
 
@@ -332,9 +350,7 @@ export function mainRunForms(): UiState['forms'] {
 
 function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
-  // Write the new run's route to the URL. If the new run has no route, clear only the old run's route: any other hash
-  // belongs to another page or to a link that is still opening.
-  if (routeOf(id) !== '' || currentHash() === routeOf(shown)) replaceHash(routeOf(id));
+  reportRoute('shown', routeOf(id));
   if (id === shown) return;
   const [from, to] = [rootRunId(shown), rootRunId(id)];
   const before = labOf(shown);

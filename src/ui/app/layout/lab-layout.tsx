@@ -9,9 +9,7 @@ import { WelcomeCard } from '../../features/laboratory/help/welcome-card';
 import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
 import { Player } from '../../features/laboratory/playback/player';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
-import { shownExerciseOf } from '../../session/session';
-import { useSession } from '../../session/store';
-import { useShows } from '../../session/use-screen';
+import { useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring/ring-diagram';
 import { CourseCard } from './course-card';
@@ -103,13 +101,12 @@ export function SmallRing({ canShrink = false }: { readonly canShrink?: boolean 
 /** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
 export function PlayerWithLanes() {
   const storageKey = useSizesKey();
-  const exercise = useSession(shownExerciseOf)?.task.exercise;
+  const panels = useScreen((screen) => screen.panels);
   const remembered = useUiStore((ui) => ui.showsLanes);
   const [inExercise, setInExercise] = useState<boolean>();
-  const isOpen =
-    exercise === undefined ? remembered : (inExercise ?? exercise.show?.panels?.includes('timeline') === true);
+  const isOpen = panels === undefined ? remembered : (inExercise ?? panels.includes('timeline'));
   const toggle = () =>
-    exercise === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
+    panels === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
   return (
     <>
       <Player areLanesOpen={isOpen} onToggleLanes={toggle} />

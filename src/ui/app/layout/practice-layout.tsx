@@ -5,8 +5,6 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../components/button';
 import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
-import { shownExerciseOf } from '../../session/session';
-import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { CourseCard } from './course-card';
@@ -14,9 +12,9 @@ import { PlayerWithLanes, SmallRing } from './lab-layout';
 import { StagePanel } from './stage-panel';
 
 export function PracticeLayout() {
-  const exercise = useSession(shownExerciseOf)?.task.exercise;
+  const panels = useScreen((screen) => screen.panels);
   const hasColumn = useScreen(({ size }) => size === 'desk');
-  const [hasSide, setSide] = useState(exercise?.show?.panels?.includes('client') ?? true);
+  const [hasSide, setSide] = useState(panels?.includes('client') ?? true);
   const hasSmallRing = useShows('small-ring');
   // Shortcuts and menus ask for the side column as they do on a phone.
   const isSideWanted = useUiStore((ui) => ui.phoneTab !== 'ring');

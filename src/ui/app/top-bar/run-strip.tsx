@@ -10,7 +10,7 @@ import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-
 import { clockText } from '../../format/numbers';
 import type { ActiveLesson } from '../../session/active-lesson';
 import { leaveLesson, returnToLesson } from '../../session/commands';
-import { experimentRunOf, lessonOf } from '../../session/session';
+import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
@@ -25,15 +25,14 @@ const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
 export function RunStrip() {
   const shown = useRuns(shownRun);
   const lesson = useSession(lessonOf);
-  const experimentRun = useSession(experimentRunOf);
-  const isLesson = shown !== undefined && shown.id === lesson?.run;
-  const isTrial = shown !== undefined && shown.id === experimentRun;
+  const isPaused = useShows('paused-lesson');
+  const isTrial = useShows('experiment-note');
   const isRecording = useRecordingRun((run) => run !== undefined && run === shown?.id);
   const isOpening = useShows('replay-progress');
   const hasTitle = useShows('run-title');
   return (
     <>
-      {lesson !== undefined && !isLesson && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
+      {lesson !== undefined && isPaused && <BackgroundLessonStrip lesson={lesson} isTrial={isTrial} />}
       {isRecording && <RecordingStrip className={STRIP_CLASS} />}
       {shown !== undefined && hasTitle && !isRecording && <ShownRunStrip run={shown} />}
       {isOpening && (

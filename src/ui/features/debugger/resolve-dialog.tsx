@@ -3,7 +3,6 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
-import { IS_EMBED } from '../../browser/embedding';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
@@ -13,6 +12,7 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vectorClockText } from '../../format/values';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
+import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
 
@@ -153,7 +153,9 @@ interface MergeFunctionButtonsProps {
 /** Shows nothing for binary siblings, which a merge function cannot take. */
 function MergeFunctionButtons({ keyName, siblings, ancestry, onWrite }: MergeFunctionButtonsProps) {
   const lab = useLab();
+  const canDebug = useShows('debug-button');
   if (siblings.some((sibling) => sibling instanceof Uint8Array)) return null;
+
   const debug = () =>
     withChunkRetry(() => import('./open-siblings')).then(
       ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry)),
@@ -166,7 +168,7 @@ function MergeFunctionButtons({ keyName, siblings, ancestry, onWrite }: MergeFun
           Write a merge function…
         </Button>
       )}
-      {!IS_EMBED && <Button onClick={() => void debug()}>Debug this conflict</Button>}
+      {canDebug && <Button onClick={() => void debug()}>Debug this conflict</Button>}
     </div>
   );
 }

@@ -22,7 +22,7 @@ import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
 import { closeRun, useRuns } from '../../../state/runs';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork, checkExercise } from './check-work';
-import { restartExercise, saveWork } from './open-exercise';
+import { restartExercise } from './open-exercise';
 import { HandInOrReturnLink } from './submission-form';
 
 export function ExerciseCard() {
@@ -93,7 +93,7 @@ function CardHeader({ open }: OpenExerciseProps) {
         {countText(count, 'command')}
         {!task.hides.includes('par') && ` · target ${par}`}
       </p>
-      <Button look="link" onClick={() => void restartExercise(open, pendingChoice, variant + 1).catch(showError)}>
+      <Button look="link" onClick={() => void restartExercise(pendingChoice, variant + 1).catch(showError)}>
         Restart
       </Button>
       {hasLinks && (
@@ -121,7 +121,7 @@ function SettingsChoices({ open }: OpenExerciseProps) {
             type="radio"
             name="choice"
             checked={i === pendingChoice}
-            onChange={() => void restartExercise(open, i, variant).catch(showError)}
+            onChange={() => void restartExercise(i, variant).catch(showError)}
             className="accent-accent"
           />
           {answerLetter(i)}. {label}
@@ -144,12 +144,8 @@ function Hints({ open: { task, hints } }: OpenExerciseProps) {
 
 function ExerciseButtons({ open }: OpenExerciseProps) {
   const { task, run, hints, check } = open;
-  const lab = useLab();
   const hasMoreHints = hints < task.exercise.hints.length && !task.hides.includes('hints');
-  const showHint = (): void => {
-    changeExercise(run, { hints: hints + 1 });
-    saveWork(lab, { ...open, hints: hints + 1 });
-  };
+  const showHint = (): void => changeExercise(run, { hints: hints + 1 });
   return (
     <div className="flex flex-wrap items-center gap-2">
       <Button

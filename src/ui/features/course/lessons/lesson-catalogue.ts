@@ -7,7 +7,7 @@ import type { Lesson } from '../../../../course/lessons/lesson';
 import { currentHash } from '../../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
-import { startLesson } from '../../../session/start-lesson';
+import { startLesson } from '../../../session/commands';
 import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../../state/routes';
 
 /** Returns the lessons in course order. */

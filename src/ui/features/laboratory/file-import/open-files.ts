@@ -12,7 +12,7 @@ import { currentHash, navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { toast } from '../../../browser/toast';
 import type { Page } from '../../../context/page-context';
-import { startLesson } from '../../../session/start-lesson';
+import { startLesson } from '../../../session/commands';
 import { importProgress } from '../../../state/course-progress';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';

@@ -5,22 +5,14 @@ import { type PreparedLesson, prepareLesson } from '../../course/lessons/narrati
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { openRuns } from '../state/runs';
-import { type ActiveLesson, stepRoute } from './active-lesson';
+import { stepRoute } from './active-lesson';
 import { truncateRun, withMoves } from './lesson-runs';
-import { dispatch } from './store';
+import type { Dispatch, EffectOf } from './messages';
 
-interface StartLessonOptions {
-  readonly step?: number | undefined;
-  readonly hash?: string;
-  readonly autoplay?: boolean;
-  /** Work to resume. */
-  readonly attempts?: ActiveLesson['attempts'] | undefined;
-}
-
-/** Opens a lesson from its JSON source at the given step. Resolves and rejects like `openRun`. */
-export const startLesson = (
-  text: string,
-  { step: wanted = 0, attempts = new Map(), hash = '', autoplay = false }: StartLessonOptions = {},
+/** Resolves and rejects like `openRun`. */
+export const loadLesson = (
+  { text, step: wanted = 0, attempts = new Map(), hash = '', autoplay = false }: EffectOf<'LoadLesson'>,
+  dispatch: Dispatch,
 ): Promise<boolean> =>
   openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
     const solved = await withChunkRetry(() => prepareLesson(text), { signal });
