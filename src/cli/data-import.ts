@@ -121,7 +121,7 @@ export async function importDataIntoLab(lab: Lab, files: readonly Data[]): Promi
         [
           `Nothing was imported from ${file.name}:`,
           ...details,
-          'If the file was misread, set --format, --header or --key.',
+          'If the file was misread, set --format, --header or --key-column.',
         ].join('\n'),
       );
     lines.push(

@@ -81,9 +81,10 @@ test('the lab command imports data before running the script, and exports the st
   expect(lines.slice(0, 2)).toEqual(['people.csv: 2 keys put, 1 skipped', '  row 5: it has no key']);
   writeFileSync(script ?? '', '{"cart:1":["pen"]}');
   await expect(run([script ?? ''], { as: 'lab', usage: '' })).rejects.toThrow(`For keys and values: --data ${script}`);
-  await expect(run([people ?? '', '--key', 'Id-Nr'], { as: 'lab', usage: '' })).rejects.toThrow(
-    'it has no column “Id-Nr”',
-  );
+  for (const option of ['--key', '--key-column'])
+    await expect(run([people ?? '', option, 'Id-Nr'], { as: 'lab', usage: '' })).rejects.toThrow(
+      'it has no column “Id-Nr”',
+    );
 });
 
 test('the lab command prints the beats of a run with --story, as text and as JSON', async () => {

@@ -68,6 +68,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
       initial: { type: 'string' },
       budget: { type: 'string' },
       key: { type: 'string' },
+      'key-column': { type: 'string' },
       header: { type: 'string' },
       numbers: { type: 'string' },
       'keys-csv': { type: 'string' },
@@ -77,6 +78,8 @@ export const run: SubcommandMain = async (args, { usage }) => {
       lesson: { type: 'string' },
     },
   });
+  if (values['key-column'] !== undefined) values.key = values['key-column'];
+
   const [path] = positionals;
   if (positionals.length + values.data.length === 0) throw new LabError('usage', usage);
   if (positionals.length > 1)

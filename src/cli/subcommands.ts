@@ -38,7 +38,8 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
       '--data FILE': 'loads keys and values first: CSV, JSON, JSON Lines, a database export, a LevelDB directory',
       '--format NAME': 'overrides detection: csv, json, jsonl, couchdb, riak, dynamodb, jepsen or shiviz',
-      '--key COLUMN': 'the column that contains the keys',
+      '--key-column NAME': 'the column that contains the keys',
+      '--key NAME': 'the same, but npm drops it silently if the "--" separator is missing',
       '--header ROW': 'the header row; 0: none',
       '--numbers HOW':
         'number format: point or comma (decimal separator), digits (integers only), text (no conversion)',
@@ -158,7 +159,7 @@ export async function runSubcommand(name: string, args: readonly string[], as: s
     console.log(`${usage}\n\nIt ${subcommand.summary}.\n\n${formatColumns(subcommand.options)}`);
     return;
   }
-  rejectSwallowedOptions(name, optionNames(subcommand), subcommand.errorExitCode ?? 1);
+  rejectSwallowedOptions(name, optionNames(subcommand), subcommand.errorExitCode ?? 1, args);
   exitOnBrokenPipe();
   try {
     const { run } = await subcommand.load();

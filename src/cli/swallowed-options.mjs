@@ -5,16 +5,55 @@
 const NPM_SETTINGS = ['--timeout', '--jobs'];
 
 /**
+ * npm takes these for switches of its own. Their values stay behind, where they look like one more input file.
+ * @type {Readonly<Record<string, Readonly<Record<string, RegExp>>>>}
+ */
+const STRAY_VALUES = {
+  lab: { '--format': /^(csv|jsonl?|couchdb|riak|dynamodb|jepsen|shiviz)$/, '--save': /./ },
+  'check-merge': { '--save': /./ },
+  grade: { '--save': /\.(csv|tsv)$/i },
+};
+
+/**
+ * @param {string} script
+ * @param {readonly string[]} args
+ * @param {Readonly<Record<string, string | undefined>>} env
+ */
+const mayLackOptions = (script, args, env) =>
+  env.npm_package_name === 'ringside-lab' &&
+  env.npm_lifecycle_event === script &&
+  !args.some((arg) => arg.startsWith('--'));
+
+/**
+ * Returns a warning if an argument looks like the value of a consumed option. It may also be meant as an input.
+ * @param {string} script
+ * @param {readonly string[]} args
+ * @param {Readonly<Record<string, string | undefined>>} env
+ */
+export function strayValueWarning(script, args, env = process.env) {
+  if (args.length < 2 || !mayLackOptions(script, args, env)) return undefined;
+
+  const [option] =
+    Object.entries(STRAY_VALUES[script] ?? {}).find(([, value]) => args.some((arg) => value.test(arg))) ?? [];
+  if (option === undefined) return undefined;
+
+  return [
+    `If you gave ${option}, npm did not pass it on. The "--" separator is missing, or PowerShell removed it.`,
+    "In that case, give the same arguments to this command, in Ringside's folder:",
+    `  ${env.npm_lifecycle_script}`,
+  ].join('\n');
+}
+
+/**
  * Returns an error message if npm consumed any of the options of `npm run SCRIPT`. They cannot be restored: npm
- * separates options from their values, and leaves no trace of some, such as `--key`.
+ * separates options from their values, and leaves no trace of `--key` and `--only`.
  * @param {string} script
  * @param {readonly string[]} options the script's options, such as `--check`
  * @param {readonly string[]} args the arguments that arrived
  * @param {Readonly<Record<string, string | undefined>>} env
  */
 export function swallowedOptionsMessage(script, options, args, env = process.env) {
-  const isNpmScript = env.npm_package_name === 'ringside-lab' && env.npm_lifecycle_event === script;
-  if (!isNpmScript || args.some((arg) => arg.startsWith('--'))) return undefined;
+  if (!mayLackOptions(script, args, env)) return undefined;
 
   const swallowed = options.filter((option) => {
     const value = env[`npm_config_${option.slice(2).replaceAll('-', '_')}`] ?? '';
@@ -30,13 +69,18 @@ export function swallowedOptionsMessage(script, options, args, env = process.env
 }
 
 /**
- * Exits with a message if npm consumed any of `options`.
+ * Exits with a message if npm consumed any of `options`, and warns if it may have.
  * @param {string} script
  * @param {readonly string[]} options
+ * @param {readonly string[]} args
  */
-export function rejectSwallowedOptions(script, options, exitCode = 2) {
-  const message = swallowedOptionsMessage(script, options, process.argv.slice(2));
-  if (message === undefined) return;
-  console.error(message);
-  process.exit(exitCode);
+export function rejectSwallowedOptions(script, options, exitCode = 2, args = process.argv.slice(2)) {
+  const message = swallowedOptionsMessage(script, options, args);
+  if (message !== undefined) {
+    console.error(message);
+    process.exit(exitCode);
+  }
+
+  const warning = strayValueWarning(script, args);
+  if (warning !== undefined) console.error(warning);
 }

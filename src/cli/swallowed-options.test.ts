@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { swallowedOptionsMessage } from './swallowed-options.mjs';
+import { strayValueWarning, swallowedOptionsMessage } from './swallowed-options.mjs';
 
 const messageFor = (env: Record<string, string>, args = ['results']) =>
   swallowedOptionsMessage('grade', ['--all-seeds', '--sheet', '--save', '--timeout'], args, {
@@ -11,6 +11,19 @@ const messageFor = (env: Record<string, string>, args = ['results']) =>
 it('names the options that npm consumed, with or without a value', () => {
   const env = { npm_config_all_seeds: 'true', npm_config_sheet: 'canvas.csv', npm_config_timeout: 'true' };
   expect(messageFor(env)).toContain('did not pass on --all-seeds, --sheet, --timeout.');
+});
+
+it.each([
+  ['lab', 'run.json copy.json', '--save'],
+  ['lab', 'people.txt csv', '--format'],
+  ['check-merge', 'cart.json run.json', '--save'],
+  ['grade', 'results grades.csv', '--save'],
+  ['grade', 'a.json b.json', undefined],
+  ['lab', 'people.csv', undefined],
+  ['lab', 'run.json --save copy.json', undefined],
+])('%s %s has a stray value of %s', (script, line, option) => {
+  const env = { npm_package_name: 'ringside-lab', npm_lifecycle_event: script };
+  expect(strayValueWarning(script, line.split(' '), env)?.match(/--\w+/)?.[0]).toBe(option);
 });
 
 it('ignores settings from .npmrc', () => {
