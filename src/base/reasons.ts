@@ -35,49 +35,101 @@ const unmetConditionsText = (unmet: readonly UnmetCondition[], verb: string): st
 const WITHOUT_MAJORITY =
   '; if too many nodes have failed permanently, remove or replace each of them, then remove it again to stop waiting for it';
 
+/** A text, with the clause that names only its cause. `brief` is shorter still. A plain string is its own clause. */
+interface Wording {
+  readonly text: string;
+  readonly clause: string;
+  readonly brief?: string;
+}
+
+const advise = (clause: string, advice: string, separator = ': '): Wording => ({
+  clause,
+  text: clause + separator + advice,
+});
+
+const unavailable = (clause: string): Wording => ({ clause, text: `unavailable: ${clause}` });
+
+const diskError = (clause: string): Wording => ({
+  clause: `the ${clause}`,
+  text: `The ${clause}. Start the node again.`,
+});
+
+function waiting(brief: string, detail: string, advice = ''): Wording {
+  const clause = `${brief}, ${detail}`;
+  return { brief, clause, text: clause + advice };
+}
+
 const TEXTS = {
   // Why a request failed. A text starts with "unavailable" or "conflict" exactly when its code does.
   unavailable: (needed: number, among: Names | null, reached: Names) =>
-    `unavailable: needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
+    unavailable(
+      `needs ${among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
+    ),
   'unavailable-majority': (needed: number, among: Names, reached: Names) =>
-    `unavailable: needs ${needed} of ${among.join(' ')}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
-  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => `unavailable: ${unmetConditionsText(unmet, 'reachable')}`,
-  'unavailable-primary': (primary: string) =>
-    `unavailable: ${primary}, the primary of this key, is unreachable: writes are rejected until it is back`,
+    unavailable(
+      `needs ${needed} of ${among.join(' ')}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
+    ),
+  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => unavailable(unmetConditionsText(unmet, 'reachable')),
+  'unavailable-primary': (primary: string) => {
+    const { clause, text } = unavailable(`${primary}, the primary of this key, is unreachable`);
+    return { clause, text: `${text}: writes are rejected until it is back` };
+  },
   conflict: (context: string, stored: string) =>
-    `conflict: the context covers [${context}], but ${stored} is now stored: read the key and retry with the new context`,
-  'quorum-not-met': (isRead: boolean, count: number, needed: number, nodes: Names) =>
-    `${isRead ? 'R' : 'W'}=${needed}: ${count} of ${needed} ${isRead ? 'answered' : 'acknowledged'}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}`,
+    advise(
+      'conflict',
+      `the context covers [${context}], but ${stored} is now stored: read the key and retry with the new context`,
+    ),
+  'quorum-not-met': (isRead: boolean, count: number, needed: number, nodes: Names) => {
+    const clause = `${count} of ${needed} ${isRead ? 'answered' : 'acknowledged'}`;
+    return {
+      clause,
+      text: `${isRead ? 'R' : 'W'}=${needed}: ${clause}${nodes.length > 0 ? ` (${nodes.join(', ')})` : ''}`,
+    };
+  },
   'request-quorum-not-met': (isRead: boolean, unmet: readonly UnmetCondition[]) =>
     unmetConditionsText(unmet, isRead ? 'answered' : 'acknowledged'),
   'ring-changed': (ring: string, mayBeStored: boolean) =>
-    `the ring changed during the request, to version ${ring}: ${mayBeStored ? 'the write may have taken effect' : 'nothing is stored'}; send the request again`,
+    advise(
+      `the ring changed during the request, to version ${ring}`,
+      `${mayBeStored ? 'the write may have taken effect' : 'nothing is stored'}; send the request again`,
+    ),
   'not-a-home-replica': (node: string, key: string, ring: string) =>
-    `the ring has changed: in ring version ${ring}, ${node} is not a home replica of ${key}; send the request again`,
+    advise(
+      'the ring has changed',
+      `in ring version ${ring}, ${node} is not a home replica of ${key}; send the request again`,
+    ),
   'coordinator-abandoned': (node: string) =>
-    `${node} was abandoned, so its data no longer counts: send the request through another node`,
+    advise(`${node} was abandoned, so its data no longer counts`, 'send the request through another node'),
   'not-a-member': (node: string) =>
-    `${node} is not a member of its current ring: send the request through another node`,
+    advise(`${node} is not a member of its current ring`, 'send the request through another node'),
   overloaded: (node: string, limit: number) =>
-    `${node} has ${limit} requests in progress: retry when some have finished`,
+    advise(`${node} has ${limit} requests in progress`, 'retry when some have finished'),
   'key-overloaded': (node: string, key: string, limit: number) =>
-    `${node} has ${limit} updates of ${key} queued, which is the limit: retry later`,
+    advise(`${node} has ${limit} updates of ${key} queued, which is the limit`, 'retry later'),
   'coordinator-overloaded': (node: string, waitMs: number) =>
-    `${node} is overloaded, with ${waitMs} ms of work queued: retry later, or add nodes`,
+    advise(`${node} is overloaded, with ${waitMs} ms of work queued`, 'retry later, or add nodes'),
   'coordinator-rebuilding': (node: string) =>
-    `${node} has lost data and is rebuilding from the other home replicas: nothing is stored; use another node, or retry later`,
+    advise(
+      `${node} has lost data and is rebuilding from the other home replicas`,
+      'nothing is stored; use another node, or retry later',
+    ),
   'coordinator-disk-full': (node: string) =>
-    `${node}'s disk is full and rejects writes: use another node, or free some space`,
-  'coordinators-disk-full': (nodes: Names) => `${fullDisksText(nodes)}: use another node, or free some space`,
+    advise(`${node}'s disk is full and rejects writes`, 'use another node, or free some space'),
+  'coordinators-disk-full': (nodes: Names) => advise(fullDisksText(nodes), 'use another node, or free some space'),
   'coordinator-hint-limit': (node: string, owner: string) =>
-    `${node} would have to keep a hint for ${owner} but has reached its hint limit; nothing is stored: use another node, or start ${owner}`,
+    advise(
+      `${node} would have to keep a hint for ${owner} but has reached its hint limit`,
+      `nothing is stored: use another node, or start ${owner}`,
+      '; ',
+    ),
   'coordinator-timeout': (nodes: Names) =>
-    `${nodes.join(', ')} did not report in time; the write may have taken effect`,
-  'all-nodes-down': () => 'every node is down or paused: start or resume one, then send the request again',
-  'node-down': (node: string) => `${node} is down: start it, or send the request through another node`,
+    advise(`${nodes.join(', ')} did not report in time`, 'the write may have taken effect', '; '),
+  'all-nodes-down': () => advise('every node is down or paused', 'start or resume one, then send the request again'),
+  'node-down': (node: string) => advise(`${node} is down`, 'start it, or send the request through another node'),
   'node-down-before-receipt': (node: string) => `${node} went down before the request reached it`,
-  'node-down-during-read': (node: string) => `${node} went down before it answered: use another node`,
-  'node-down-during-write': (node: string) => `${node} went down before it answered; the write may have taken effect`,
+  'node-down-during-read': (node: string) => advise(`${node} went down before it answered`, 'use another node'),
+  'node-down-during-write': (node: string) =>
+    advise(`${node} went down before it answered`, 'the write may have taken effect', '; '),
 
   // Details appended to the reason for a failed request.
   'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
@@ -96,65 +148,89 @@ const TEXTS = {
   // Why a ring change is rejected.
   'not-removable': (node: string) => `${node} is not a member of the ring, or is already leaving it`,
   'name-used': (node: string) =>
-    `the name ${node} has been used in this cluster: choose a new one, because node names cannot be reused`,
+    advise(`the name ${node} has been used in this cluster`, 'choose a new one, because node names cannot be reused'),
   'too-many-changes': (limit: number) =>
-    `this cluster has had ${limit} ring changes, which is the limit: create a new cluster`,
+    advise(`this cluster has had ${limit} ring changes, which is the limit`, 'create a new cluster'),
   'too-many-proposals': (node: string, limit: number) =>
-    `${node} has ${limit} ring changes queued for the claimant: retry when one of them is done`,
-  'all-members-down': () => 'every member is down or paused: start or resume one, then retry',
+    advise(`${node} has ${limit} ring changes queued for the claimant`, 'retry when one of them is done'),
+  'all-members-down': () => advise('every member is down or paused', 'start or resume one, then retry'),
   'too-few-nodes': (node: string, count: number, n: number) =>
-    `without ${node} there are ${count} nodes for N=${n} replicas: add a node first`,
+    advise(`without ${node} there are ${count} nodes for N=${n} replicas`, 'add a node first'),
   'capacity-unsupported': () =>
-    "'consistent-hash' gives each node one token, whatever its capacity: give every node capacity 1",
+    advise("'consistent-hash' gives each node one token, whatever its capacity", 'give every node capacity 1'),
   'too-few-partitions': (partitions: number, capacity: number) =>
-    `partitions is ${partitions} but the capacities would add up to ${capacity}: each unit of capacity needs a partition`,
+    advise(
+      `partitions is ${partitions} but the capacities would add up to ${capacity}`,
+      'each unit of capacity needs a partition',
+    ),
   'too-many-slots': (limit: number, capacity: number) =>
     `a 'modulo' ring can change only up to a total capacity of ${limit}, and this change would make it ${capacity}`,
   'tokens-unexpected': (node: string) =>
     `${node} has tokens, which need a tokenRange, such as [0, 63], and a placement other than 'modulo'`,
-  'tokens-missing': (node: string) => `${node} has no token: it needs a free number in tokenRange`,
+  'tokens-missing': (node: string) => advise(`${node} has no token`, 'it needs a free number in tokenRange'),
   'token-out-of-range': (node: string, token: number, low: number, high: number) =>
-    `token ${token} of ${node} is outside tokenRange: choose a number from ${low} to ${high}`,
+    advise(`token ${token} of ${node} is outside tokenRange`, `choose a number from ${low} to ${high}`),
   'token-taken': (node: string, token: number, holder: string) =>
-    `token ${token} of ${node} already belongs to ${holder}: choose another number`,
+    advise(`token ${token} of ${node} already belongs to ${holder}`, 'choose another number'),
   'dc-of-replacement': (node: string, dc: string) =>
     `${node} is in datacenter ${dc}, so its replacement must be there too`,
   'dc-unexpected': (node: string, dc: string) =>
-    `${node} has a dc, but the cluster has no replicasPerDc: omit dc, or create the cluster with replicasPerDc, such as {"${dc}": 3}`,
-  'dc-missing': (node: string, known: Names) => `${node} has no dc: set its dc to one of ${known.join(', ')}`,
+    advise(
+      `${node} has a dc, but the cluster has no replicasPerDc`,
+      `omit dc, or create the cluster with replicasPerDc, such as {"${dc}": 3}`,
+    ),
+  'dc-missing': (node: string, known: Names) => advise(`${node} has no dc`, `set its dc to one of ${known.join(', ')}`),
   'dc-unknown': (node: string, dc: string, known: Names) =>
-    `${node} is in '${dc}', which is not in replicasPerDc: set its dc to one of ${known.join(', ')}`,
+    advise(`${node} is in '${dc}', which is not in replicasPerDc`, `set its dc to one of ${known.join(', ')}`),
   'dc-too-many-nodes': (limit: number) => `a cluster with datacenters can have at most ${limit} nodes`,
   'dc-too-few-nodes': (dc: string, count: number, replicas: number) =>
-    `datacenter ${dc} would have fewer nodes (${count}) than replicas (${replicas}): add a node to it`,
+    advise(`datacenter ${dc} would have fewer nodes (${count}) than replicas (${replicas})`, 'add a node to it'),
 
   // Why a ring change waits.
   'awaiting-votes': (node: string, votes: number, voters: number) =>
-    `${node} has votes from ${votes} of ${voters} nodes and needs a majority to become claimant${WITHOUT_MAJORITY}`,
+    advise(
+      `${node} has votes from ${votes} of ${voters} nodes and needs a majority to become claimant`,
+      WITHOUT_MAJORITY,
+      '',
+    ),
   'awaiting-majority': (ring: string, late: Names) =>
-    `a majority must adopt ring ${ring} first, and ${late.join(', ')} did not confirm it${WITHOUT_MAJORITY}`,
+    waiting(`a majority must adopt ring ${ring} first`, `and ${late.join(', ')} did not confirm it`, WITHOUT_MAJORITY),
   'awaiting-transfer': (nodes: Names) => `${nodes.join(', ')} must first receive the transferred ranges`,
   'awaiting-rebuild': (node: string, sources: Names) =>
-    `${node} needs its new ranges from more previous owners, and ${sources.join(', ')} must rebuild lost data first`,
+    waiting(
+      `${node} needs its new ranges from more previous owners`,
+      `and ${sources.join(', ')} must rebuild lost data first`,
+    ),
   'awaiting-dead-sources': (node: string, sources: Names) =>
-    `${node} needs its new ranges from ${sources.join(', ')}, which ${sources.length === 1 ? 'is down: start that' : 'are down: start each'} node, or remove it again to accept the loss of its data`,
+    waiting(
+      `${node} needs its new ranges from ${sources.join(', ')}`,
+      `which ${sources.length === 1 ? 'is' : 'are'} down`,
+      `: start ${sources.length === 1 ? 'that' : 'each'} node, or remove it again to accept the loss of its data`,
+    ),
   'awaiting-contact': (node: string, contact: string) =>
-    `${node} has no response from its seed node, ${contact}, and will try the other members`,
+    waiting(`${node} has no response from its seed node, ${contact}`, 'and will try the other members'),
   'claimant-disk-full': (node: string) => `the disk of the claimant, ${node}, is full`,
 
   // Why a node crashed or cannot use its disk.
-  error: (message: string) => message,
+  error: (text: string) => ({ text, clause: text.endsWith('.') ? text.slice(0, -1) : text }),
   'removal-expired': () => 'it was removed too long ago, and its data could resurrect deleted or overwritten values',
   'node-abandoned': () => 'it was given up as lost in a cp cluster, so its data could overwrite later writes',
   'event-queue-full': (limit: number) =>
-    `${limit} events are queued at this node, which is the limit. Start it again and send fewer requests at once.`,
-  'disk-open-timed-out': () => 'The disk could not be opened in time. Start the node again.',
-  'disk-read-failed': () => 'The disk could not be read. Start the node again.',
-  'disk-write-failed': () => 'The disk could not be written. Start the node again.',
-  'disk-disconnected': () => 'The connection to the disk is closed. Start the node again.',
-  'disk-full': () => 'The disk is full: nothing more can be stored. Free some space.',
-  corrupt: (damage: Reason): string =>
-    `${describeReason(damage)}. Let the node's peers repair it, or wipe its disk so that they rebuild it.`,
+    advise(
+      `${limit} events are queued at this node, which is the limit`,
+      'Start it again and send fewer requests at once.',
+      '. ',
+    ),
+  'disk-open-timed-out': () => diskError('disk could not be opened in time'),
+  'disk-read-failed': () => diskError('disk could not be read'),
+  'disk-write-failed': () => diskError('disk could not be written'),
+  'disk-disconnected': () => diskError('connection to the disk is closed'),
+  'disk-full': () => ({
+    clause: 'the disk is full',
+    text: 'The disk is full: nothing more can be stored. Free some space.',
+  }),
+  corrupt: (damage: Reason): Wording =>
+    advise(describeReason(damage), "Let the node's peers repair it, or wipe its disk so that they rebuild it.", '. '),
   damage: (where: string, detail: Reason): string => `${where} ${describeReason(detail)}`,
   'damage-before-restart': (_hashed: string) => 'some of its records are corrupt',
 
@@ -245,7 +321,7 @@ const TEXTS = {
 
 export type ReasonCode = keyof typeof TEXTS;
 export type ReasonArgs<Code extends ReasonCode> = Parameters<(typeof TEXTS)[Code]>;
-export type ReasonTexts = { readonly [Code in ReasonCode]?: (...args: ReasonArgs<Code>) => string };
+export type ReasonTexts = { readonly [Code in ReasonCode]?: (...args: ReasonArgs<Code>) => string | Wording };
 
 export const reasonFor = <Code extends ReasonCode>(code: Code, ...args: ReasonArgs<Code>): Reason => ({ code, args });
 
@@ -262,11 +338,18 @@ export function overloadedNodesOf(reason: Reason | undefined): Names {
 
 export const isOverload = (reason: Reason | undefined): boolean => overloadedNodesOf(reason).length > 0;
 
-/** Renders a reason and its notes using the given texts. A reason without a text is rendered as its code. */
-export function renderReason(texts: ReasonTexts, { code, args, notes = [] }: Reason): string {
-  const text = (texts as Readonly<Record<string, (...args: readonly unknown[]) => string>>)[code];
-  return [text?.(...args) ?? code, ...notes.map((note) => renderReason(texts, note))].join('; ');
+/** A reason without a text is worded as its code. */
+function wordingOf(texts: ReasonTexts, { code, args }: Reason): Wording {
+  const word = (texts as Readonly<Record<string, (...args: readonly unknown[]) => string | Wording>>)[code];
+  const wording = word?.(...args) ?? code;
+  return typeof wording === 'string' ? { text: wording, clause: wording } : wording;
 }
+
+/** Renders a reason and its notes using the given texts. */
+export const renderReason = (texts: ReasonTexts, reason: Reason): string =>
+  [wordingOf(texts, reason).text, ...(reason.notes ?? []).map((note) => renderReason(texts, note))].join('; ');
+
+export const reasonWording = (reason: Reason): Wording => wordingOf(TEXTS, reason);
 
 export const describeReason = (reason: Reason): string => renderReason(TEXTS, reason);
 

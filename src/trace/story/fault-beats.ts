@@ -40,7 +40,7 @@ export class FaultBeats {
         this.group('node-crashed', 'failure', subject, (nodes) => agree(nodes, 'crashes', 'crash'));
         return;
       case 'NodeCrashed':
-        say('node-crashed', 'failure', `${subject} crashes: ${shortReason(event.reason)}.`, `${subject} crashes.`);
+        say('node-crashed', 'failure', `${subject} crashes: ${shortReason(event)}.`, `${subject} crashes.`);
         return;
       case 'NodeStarted':
         if (event.incarnation === 1 && event.freshDisk) return; // a new node is announced by NodeAdded

@@ -275,7 +275,7 @@ function explainFailure(request: StoryRequest, response: Response): Sentence[] {
 
 function describeFailure(request: StoryRequest, response: Response): Sentence {
   const { client, refusal } = request;
-  const { op, outcome, answered, needed, reason = 'no reason is given', reasonData } = response;
+  const { op, outcome, answered, needed, reasonData } = response;
   const nodes =
     response.node === LAB
       ? entryNodes(request)
@@ -283,7 +283,7 @@ function describeFailure(request: StoryRequest, response: Response): Sentence {
   const own = `${client}’s ${op}`;
   const code = reasonData?.code;
   const result = outcome === 'unknown' ? `${own} may or may not take effect` : `${own} fails`;
-  const wordings = [`${result}: ${shortReason(reason)}.`, `${result}.`];
+  const wordings = [`${result}: ${shortReason(response)}.`, `${result}.`];
   const [unmet] = unmetConditionsOf(response);
   const overloaded = overloadedNodesOf(reasonData) as readonly NodeId[];
   if (overloaded.length > 0)

@@ -1,6 +1,7 @@
 // Beats for ring changes: the request, the keys on their way, and one total at the end.
 
 import { type NodeId, usFromMs } from '../../base/ids';
+import { reasonWording } from '../../base/reasons';
 import type { RingChange } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
@@ -79,12 +80,7 @@ export class RingBeats {
         this.begin(event);
         return;
       case 'RingChangeRefused':
-        this.say(
-          'ring-change-rejected',
-          `${node} rejects the ring change: ${shortReason(event.reason)}.`,
-          [node],
-          'failure',
-        );
+        this.say('ring-change-rejected', `${node} rejects the ring change: ${shortReason(event)}.`, [node], 'failure');
         return;
       case 'RingChangeWaits':
         if (!this.isSeedReachable(event)) this.newWait = { ...event, index };
@@ -108,7 +104,7 @@ export class RingBeats {
         this.say(
           'data-left-behind',
           [
-            `${node} does not hand off its data: ${shortReason(event.reason)}.`,
+            `${node} does not hand off its data: ${shortReason(event)}.`,
             `${node} does not hand off its data: ${event.reason.split(',')[0]}.`,
             `${node} leaves without handing off all its data.`,
           ],
@@ -184,8 +180,9 @@ export class RingBeats {
     if (this.waits.has(reason)) return;
     this.waits.add(reason);
 
-    const why = shortReason(wait.reason);
-    const reasons = [why, why.replace(/, (and|which) .*/, '')].map((each) => `The ring change waits: ${each}.`);
+    const why = shortReason(wait);
+    const brief = wait.reasonData && reasonWording(wait.reasonData).brief;
+    const reasons = [why, brief ?? why].map((each) => `The ring change waits: ${each}.`);
     const text = [...reasons, `The ring change waits at ${wait.node}.`];
     this.list.add({ kind: 'ring-change-waits', topic: 'ring', text, tone: 'waiting', nodes: [wait.node] }, [
       wait.index,

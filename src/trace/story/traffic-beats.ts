@@ -166,12 +166,12 @@ export class TrafficBeats {
     const kind = `traffic-${outcome}`;
     if (outcome === 'ok' || this.said.has(kind)) return;
 
-    const { op, key, via, reason = '' } = request;
+    const { op, key, via } = request;
     const subject = `A ${op} of key ${this.facts.keyText(key)}${via === 'lab' ? '' : ` via ${via}`}`;
     const about = { key, request: event.request };
     if (outcome === 'failed') {
       const ends = `${subject} ${request.outcome === 'failed' ? 'fails' : 'has an unknown outcome'}`;
-      this.say(kind, 'failure', [`${ends}: ${shortReason(reason)}.`, `${ends}.`], about);
+      this.say(kind, 'failure', [`${ends}: ${shortReason(event)}.`, `${ends}.`], about);
     } else if (outcome === 'stale') {
       const responders = nodesText(respondersOf(request).map(({ node }) => node));
       const text = [`${subject} is stale: ${responders} missed an acknowledged write.`, `${subject} is stale.`];

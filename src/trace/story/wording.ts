@@ -1,5 +1,7 @@
 // The words of a beat: short keys, values and lists of nodes, within the limit of a caption.
+
 import type { NodeId } from '../../base/ids';
+import { type Reason, reasonWording } from '../../base/reasons';
 import { joinWithAnd } from '../../base/text/format-list';
 import { truncateMiddle } from '../../base/text/truncate';
 import type { SiblingSummary, ValueSummary } from '../events/event';
@@ -43,8 +45,11 @@ export const nodesText = (nodes: readonly (NodeId | 'itself')[]): string =>
 export const agree = ({ length }: { readonly length: number }, one: string, many: string): string =>
   length === 1 ? one : many;
 
-/** The part of a reason before its advice, as a clause: `n1 is down: start it` becomes `n1 is down`. */
-export function shortReason(reason: string): string {
-  const [clause = reason] = reason.replace(/^unavailable: /, '').split(/[:;.] |\.$/);
-  return clause.replace(/^(The|An?) /, (article) => article.toLowerCase());
+interface Failure {
+  readonly reason?: string | undefined;
+  readonly reasonData?: Reason | undefined;
 }
+
+/** An event's reason as a clause, without advice or notes: `n1 is down`. */
+export const shortReason = ({ reason = 'no reason is given', reasonData }: Failure): string =>
+  reasonData === undefined ? reason : reasonWording(reasonData).clause;
