@@ -66,6 +66,14 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   const other = await browser.newPage();
   await other.goto(link);
   await button(other, 'Edit').click();
+  await button(other, 'Share or embed').click();
+  const [download] = await Promise.all([other.waitForEvent('download'), button(other, 'Download file').click()]);
+  await button(other, 'Back to the editor').click();
+  await button(other, 'Open a link…').click();
+  await field(other, 'Link or embed code').fill(new URL('#lesson=demo', link).href);
+  await button(other, 'Open').click();
+  await expect(field(other, 'Title')).not.toHaveValue('My lesson');
+  await other.getByLabel('Open a lesson file').setInputFiles(await download.path());
   await expect(field(other, 'Text of step 2')).toHaveValue(TYPED);
   await field(other, 'Text of step 2').fill('Changed {again}.');
   await button(other, 'Delete step 2').click();

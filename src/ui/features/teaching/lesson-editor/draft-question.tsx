@@ -88,6 +88,7 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
   return (
     <fieldset aria-label="Prediction" className="min-w-0 space-y-1.5 border-l-2 border-accent pl-3">
       <DraftField
+        isLong
         field={`${field}.question`}
         label="Question, asked before the step plays"
         value={ask.question}
@@ -96,6 +97,7 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
       {answers.map(renderAnswer)}
       <MistakeAt place={`${field}.answers`} />
       <DraftField
+        isLong
         field={`${field}.because`}
         label="Why the right answer is right (optional)"
         value={ask.because}

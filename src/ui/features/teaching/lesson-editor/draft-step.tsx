@@ -116,7 +116,7 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
       {/* The line is reserved, so that the fields stay in place while the draft is played again. */}
       <p className="-mt-2 min-h-4 text-xs wrap-anywhere text-ink-2 max-sm:mt-0 sm:pl-7">
         {played?.responses.join(' ')}{' '}
-        {endsEarly(step) && (
+        {endsEarly(step) && Boolean(played?.responses.length) && (
           <Button
             look="link"
             className="text-accent!"
