@@ -27,6 +27,7 @@ test('two clicks after a partition show the put that differs, and each cell open
   await openQuiet(page);
   const hash = await inPage(page, async (lab) => {
     for (let i = 0; i < 20; i++) await lab.client('phone').put('cart:alice', { items: ['book'], i });
+    await lab.runFor(2000);
     await lab.client('laptop').get('cart:alice');
     await lab.runFor(2000);
     await lab.partition([['n1', 'n2']]);

@@ -5,6 +5,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { runComparison } from '../../src/analysis/comparison/compare';
+import { validateComparison } from '../../src/analysis/comparison/comparison';
+import { EXPERIMENTS } from '../../src/analysis/comparison/experiments';
+import { summarise } from '../../src/analysis/comparison/report';
 import { TeacherClient } from '../../src/classroom/client/teacher-client';
 import { lessonWith, OPEN_CART, pollWithId } from '../../src/classroom/testing/states';
 import { randomSecret } from '../../src/classroom/wire/random-secret';
@@ -193,6 +197,18 @@ async function lesson(): Promise<void> {
   expect(await page.evaluate((lab) => lab.events({ kind: 'RequestAnswered' }).length)).toBeGreaterThan(0);
 }
 
+async function comparison(): Promise<void> {
+  const experiment = validateComparison(EXPERIMENTS.get('concurrent-updates'));
+  const { tradeOff } = summarise(experiment, await runComparison(experiment));
+  await page.load('compare/concurrent-updates');
+  await expect.poll(() => textOf('[data-comparison=finished] [role=status]')).toBe(String(tradeOff));
+
+  await tap('[data-figure=siblings]');
+  await waitFor('[data-stage=traffic] [data-band]');
+  await page.evaluate(() => history.back());
+  await waitFor('[data-comparison=finished]');
+}
+
 /** WebKit throws after 100 history writes in ten seconds, and Firefox after 200. */
 async function rapidViewChanges(): Promise<void> {
   await page.load('stage=gossip');
@@ -264,6 +280,7 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
   it('previews a function typed into the merge editor', mergeEditor);
   it('replays a link from an earlier release to its recorded trace hash', releasedLink);
+  it('compares designs with the same figures as Node, and opens one in Traffic', comparison);
   it('grades an exercise', exercise);
   it('plays a lesson to its end', lesson);
   it('keeps the address and Back working when views change faster than history may', rapidViewChanges);

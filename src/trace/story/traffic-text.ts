@@ -26,7 +26,8 @@ const FAULT_STATES: Readonly<Record<NodeFault['kind'], string>> = {
   paused: 'paused',
   full: 'out of disk space',
   rebuilding: 'rebuilding',
-  'disk-latency': 'on a changed disk speed',
+  'slow-disk': 'on a slow disk',
+  'fast-disk': 'on a fast disk',
   'clock-skew': 'on a skewed clock',
 };
 

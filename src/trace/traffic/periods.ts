@@ -65,13 +65,16 @@ function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions 
 /** Examines only the event's node where it can, because a cluster may have 10,000. */
 function faultsAfter(
   event: LabEvent,
-  { nodes }: ClusterView,
+  { nodes, cluster }: ClusterView,
   before: readonly NodeFault[] | undefined,
 ): readonly NodeFault[] {
   const faultsOf = (node: NodeId): NodeFault[] => {
     const state = nodes.get(node);
     const kinds = state === undefined ? [] : faultsOfNode(state);
-    return kinds.map((kind) => ({ node, kind: kind === 'crashed' ? 'down' : kind }));
+    return kinds.map((kind): NodeFault => {
+      if (kind !== 'disk-latency') return { node, kind: kind === 'crashed' ? 'down' : kind };
+      return { node, kind: meanMs(state?.disk) < meanMs(cluster.settings?.disk) ? 'fast-disk' : 'slow-disk' };
+    });
   };
   if (before === undefined || event.kind === 'LabOpened') return [...nodes.keys()].flatMap(faultsOf);
 
@@ -79,6 +82,8 @@ function faultsAfter(
   if (subject === 'lab' || !changesFaults(event)) return before;
   return [...before.filter(({ node }) => node !== subject), ...faultsOf(subject)];
 }
+
+const meanMs = ({ minMs, maxMs } = { minMs: 0, maxMs: 0 }): number => (minMs + maxMs) / 2;
 
 const areSame = (one: Conditions, other: Conditions): boolean =>
   one.cutLinks === other.cutLinks &&

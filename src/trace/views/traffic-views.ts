@@ -62,7 +62,7 @@ export interface TrafficSlice extends TrafficTotals {
 
 export interface NodeFault {
   readonly node: NodeId;
-  readonly kind: 'down' | 'paused' | 'full' | 'rebuilding' | 'disk-latency' | 'clock-skew';
+  readonly kind: 'down' | 'paused' | 'full' | 'rebuilding' | 'slow-disk' | 'fast-disk' | 'clock-skew';
 }
 
 /** The faults, membership and load in force. */

@@ -123,7 +123,11 @@ function runText({ source, lab }: OpenRun): string {
 
 async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {
   // An address that names a lesson or an exercise opens it, even if it had not yet replaced the displayed run.
-  const isSamePage = saved.hash === currentHash() && !/[#&-](lesson|chapter|exercise)=/.test(saved.hash);
+  const opensActivity = /[#&-](lesson|chapter|exercise)=/.test(saved.hash);
+  // Displaying a run writes its address, which would leave a page such as Compare.
+  const isBehindPage = saved.runs.some(({ id, route }) => id === saved.shown && route !== '' && route !== saved.hash);
+  const isSamePage = saved.hash === currentHash() && !opensActivity && !isBehindPage;
+
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
   const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
   if (ids.has(MAIN_RUN)) {

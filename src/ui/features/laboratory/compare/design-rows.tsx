@@ -24,7 +24,7 @@ export interface PictureProps {
 /** Wide: name, plot and figures in one line. Medium: the figures go below the plot. Narrow: one column. */
 const GRID = 'grid gap-x-3 @2xl:grid-cols-[10rem_minmax(0,1fr)] @6xl:grid-cols-[10rem_minmax(0,1fr)_auto]';
 const FIGURES =
-  'grid grid-cols-4 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),5.125rem)]';
+  'grid grid-cols-4 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),5.25rem)]';
 
 export function DesignRows({ summary, results, plot, actionsOf, onOpen }: PictureProps & Pick<Comparison, 'plot'>) {
   const { designs, metrics } = summary;
@@ -177,7 +177,7 @@ function Figure({ metric, design: { figures, samples }, differs, onOpen }: Figur
     >
       <span className="@6xl:sr-only">{label} </span>
       <span
-        className={`leading-7 ${differs ? 'font-semibold' : ''} ${value === null ? 'text-xs' : 'text-xl @max-2xl:text-base'} ${(text && tone) || (differs ? 'text-ink' : '')}`}
+        className={`leading-7 ${differs ? 'font-semibold' : ''} ${value === null ? 'text-xs' : 'text-lg @max-2xl:text-base'} ${(text && tone) || (differs ? 'text-ink' : '')}`}
       >
         {text ?? NOT_MEASURED}{' '}
       </span>
