@@ -34,6 +34,7 @@ const ON_DEMAND = [
   'src/ui/features/course/exercises',
   'src/ui/features/teaching/assignments',
   'src/ui/features/teaching/gradebook',
+  'src/ui/features/teaching/lesson-editor',
   'src/ui/features/teaching/live-class',
   'src/course/exercises',
   'src/course/grading',
