@@ -48,10 +48,10 @@ function layOut({ range: [low, high], tokens, keys }: RingFigure) {
 /** A label extends away from the ring. At the top and bottom it is centred, unless a neighbour is on one side. */
 function labelAnchor(turn: number, turns: readonly number[]): 'start' | 'middle' | 'end' {
   const { x, y } = pointAt(turn, RADIUS);
-  if (Math.abs(x) >= 0.3 * RADIUS) return x > 0 ? 'start' : 'end';
+  if (Math.abs(x) >= 0.25 * RADIUS) return x > 0 ? 'start' : 'end';
   const near = turns
     .map((other) => pointAt(other, RADIUS))
-    .filter((point) => Math.hypot(point.x - x, point.y - y) < 3 * NODE_RADIUS);
+    .filter((point) => Math.hypot(point.x - x, point.y - y) < 4 * NODE_RADIUS);
   const [hasLeft, hasRight] = [near.some((point) => point.x < x), near.some((point) => point.x > x)];
   if (hasLeft === hasRight) return 'middle';
   return hasLeft ? 'start' : 'end';

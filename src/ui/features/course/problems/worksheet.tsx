@@ -120,7 +120,7 @@ function Sheet({ title, problems }: Variant & { readonly title: string }) {
                     format.names.map((choice) => <span key={choice}>☐ {choice}</span>)
                   ) : (
                     <span
-                      className={`min-h-4 grow border-b border-ink-2 ${format.type === 'number' ? 'w-10' : 'w-32'}`}
+                      className={`min-h-4 grow border-b border-ink-2 ${format.type === 'pairs' ? 'w-56' : 'w-24'}`}
                     />
                   )}
                 </p>

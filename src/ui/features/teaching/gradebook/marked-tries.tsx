@@ -1,5 +1,6 @@
 // A student's tries at one problem: each question, the typed answers and the right ones. The counted try is open.
 import type { MarkedTry, ProblemGrade } from '../../../../course/assignments/problem-tries';
+import { unbroken } from '../../../../course/problems/answers';
 import { answerRows, tryHeading } from '../../../../interop/gradebook/answers-report';
 import { CompactProblem } from '../../course/problems/compact-problem';
 
@@ -34,7 +35,7 @@ function AnswerTable({ marked }: { readonly marked: MarkedTry }) {
           <tr key={label} className="border-t border-line align-top *:py-1 *:not-last:pr-2">
             <td>{label}</td>
             <td className="font-medium whitespace-pre-wrap">{typed}</td>
-            <td>{right}</td>
+            <td>{unbroken(right)}</td>
             <td className={mark === 'right' ? 'text-ok' : 'font-semibold text-bad'}>{mark}</td>
           </tr>
         ))}
