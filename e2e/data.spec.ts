@@ -49,6 +49,7 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
     await readFile(await (await diagram).path(), 'utf8'),
   );
   expect(drawn).toEqual({ text: expect.stringContaining('<img'), others: 0 });
+  expect(drawn.text).not.toContain('Preference list'); // a side panel
   expect(await page.title()).toContain('Ringside');
 });
 

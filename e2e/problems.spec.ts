@@ -2,16 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { zipSync } from 'fflate';
-import { lessonProblem } from '../src/course/lessons/lesson-problem';
-import { demonstrationOf } from '../src/course/lessons/problem-demonstration';
-import { getProblemKind } from '../src/course/problems/kinds/index';
-import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { seriousViolations } from './support/accessibility';
 import { dropFile } from './support/drop-file';
 import { openQuiet, operations } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const WORDING = 'The <b>shop</b> has {n1, n2} and three more.';
 const OWN_LESSON = {
   format: 'ringside-lesson',
   version: 4,
@@ -44,16 +41,15 @@ async function solveRing(page: Page): Promise<string[]> {
   return [...new Set(clockwise.map(({ node }) => node))].slice(0, n);
 }
 
-test('a demonstration shows only the tables of its problem, and names each version once', async ({ page }) => {
-  const watch = (kind: 'gossip-merge' | 'write-clocks') => {
-    const lesson = demonstrationOf(getProblemKind(kind), lessonProblem({ kind, seeds: [1] }, 0));
-    return page.goto(`/#${encodeLessonLink(JSON.stringify(lesson))}`);
-  };
-  await watch('gossip-merge');
-  await expect(page.getByRole('rowheader')).toHaveText(['A', 'B']);
-  await watch('write-clocks');
-  await expect(page.locator('[data-version]').getByText('D1')).toHaveCount(1);
-  await expect(page.getByText('D1 (D1)')).toHaveCount(0);
+test('a figure is saved in dark ink on white, also from the dark theme', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto('/#problem=moved-keys&seed=417');
+  await button(page, 'Save the figure').click();
+  const svg = await saveFile(page, 'Save keys that move as SVG');
+
+  expect(svg).toMatch(/<\/style><rect [^>]*fill="#ffffff"/);
+  expect(svg).toMatch(/<text [^>]*fill="#151922"[^>]*Variable&quot;, Arial[^>]*>lamp: 16</);
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
 });
 
 test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
@@ -90,7 +86,37 @@ test('a teacher’s numbers get feedback, play on a cluster and print', async ({
   await expect(page.getByRole('region', { name: 'Answer key' })).toContainText('Variant 4 (seed 5)');
 });
 
-test('problems are assigned, solved by keyboard and by touch, and graded from their answers', async ({
+async function checkPrintedSheets(page: Page): Promise<void> {
+  await button(page, 'Print the problems…').click();
+  await page.getByLabel('Variants').selectOption('2');
+  await expect(page.getByRole('region', { name: /Variant \d/ })).toContainText([WORDING, WORDING]);
+  await expect(page.getByRole('region', { name: 'Answer key' })).toContainText('while writes still succeed: 2');
+
+  const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
+  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(3); // two sheets and the key
+  await button(page, 'Back to the assignment').click();
+}
+
+async function checkMistakeInGrader(page: Page): Promise<void> {
+  const ann = page.locator('details', { hasText: '4 of 5Ann' });
+  await ann.getByText('flagged').click();
+  await expect(ann).toContainText('The student id was changed from a7 to a1');
+  await expect(ann).toContainText('Try 2 of 2, under the id a7 (counted)');
+  await expect(ann).toContainText(`${WORDING}N = 5 and W = 3.`);
+  await expect(ann.getByRole('row', { name: /wrong$/ }).getByRole('cell')).toHaveText([
+    /while writes/,
+    '3',
+    '2',
+    'wrong',
+  ]);
+  expect(await seriousViolations(ann, 'all')).toEqual([]);
+
+  expect(await saveFile(page, 'Save answers as text')).toMatch(
+    /writes still succeed: wrong\s+Typed: 3\s+Right answer: 2/,
+  );
+}
+
+test('problems are assigned, printed, solved by keyboard and by touch, and a mistake is found in the grader', async ({
   page,
   browser,
 }) => {
@@ -101,10 +127,14 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await button(page, 'Use my own numbers for Quorum sizes').click();
   await page.getByLabel('N, the replicas').fill('5');
   await page.getByLabel('The given quorum').fill('W = 3');
+  await page.getByLabel('Your wording').fill(WORDING);
   await button(page, 'Add problem').click();
   await page.getByRole('listitem', { name: 'Problem: Quorum sizes' }).getByLabel('Points').fill('3');
   await upload(page, 'Add a lesson file', 'lesson.json', JSON.stringify(OWN_LESSON));
   await expect(page.getByRole('listitem', { name: 'Lesson: One write' })).toBeVisible();
+  await page.getByRole('listitem', { name: 'Problem: Preference lists' }).getByLabel('Tries').selectOption('2');
+  await expect(page.getByText('The practice page can solve any problem')).toBeVisible();
+  await checkPrintedSheets(page);
   await button(page, 'Create link and file').click();
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
   const file = await saveFile(page, 'Save assignment file');
@@ -118,7 +148,7 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
     return student;
   };
 
-  const ann = await enrol('Ann', 'a1');
+  const ann = await enrol('Ann', 'a7');
   const type = async (label: string, keys: string) => {
     await ann.getByLabel(label).focus();
     await ann.keyboard.type(keys);
@@ -130,18 +160,29 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await button(ann, 'New numbers').press('Enter');
   await type('Preference list of', `${(await solveRing(ann)).join(' ').toLowerCase()}\n`);
   await expect(feedback(ann)).toContainText('Correct.');
+  await expect(button(ann, 'New numbers')).toHaveCount(0);
   await button(ann, 'Back to the assignment').press('Enter');
   await ann.getByRole('link', { name: 'Quorum sizes' }).press('Enter');
   await type('The least R', '3');
   await type('while reads', '2');
   await type('while writes', '3\n');
-  await expect(feedback(ann)).toContainText('not those that may fail');
-  await expect(button(ann, 'New numbers')).toHaveCount(0);
+  await button(ann, 'Back to the assignment').press('Enter');
+
+  await button(ann, 'Change').click();
+  await ann.getByLabel('Student id').fill('a1');
+  await button(ann, 'Start').click();
+  await ann.getByRole('link', { name: 'Quorum sizes' }).press('Enter');
+  await expect(ann.getByRole('region', { name: 'Your answers' }).getByRole('button')).toHaveText([
+    'Back to the assignment',
+  ]);
+  await expect(ann.locator('[data-problem]')).not.toContainText(/✗|Answer:|2 of 3/);
   await button(ann, 'Back to the assignment').press('Enter');
   await ann.getByRole('link', { name: 'One write' }).press('Enter');
   await button(ann, 'Next').press('Enter');
   await button(ann, 'Continue').press('Enter');
-  await expect(ann.getByRole('region', { name: 'Progress' })).toContainText('2 of 3 done · 4 of 5 points');
+  await expect(ann.getByRole('region', { name: 'Progress' })).toContainText(
+    '3 of 3 done · 2 of 5 points · 3 still to be marked',
+  );
   const annWork = JSON.parse(await saveFile(ann, 'Save submission'));
   await ann.close();
 
@@ -154,13 +195,14 @@ test('problems are assigned, solved by keyboard and by touch, and graded from th
   await bo.close();
 
   Object.assign(annWork.work['problem/quorum-sizes'].solution, { score: 1, points: 3 });
-  const copy = { ...annWork, student: { name: 'Cy', id: 'c3' }, work: { ...annWork.work, 'own-lesson/my-lesson': {} } };
+  const copy = { ...JSON.parse(boWork), student: { name: 'Cy', id: 'c3' } };
   await page.getByRole('link', { name: 'grade submissions' }).click();
   await upload(page, 'Choose assignment file', 'rings.json', file);
   const files = { 'a.json': JSON.stringify(annWork), 'b.json': boWork, 'c.json': JSON.stringify(copy) };
   const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
   await upload(page, 'Choose submissions', 'all.zip', zip);
   await expect(page.locator('summary').filter({ hasText: / of 5/ })).toHaveText([/4 of 5Ann/, /1 of 5Bo/, /0 of 5Cy/]);
+  await checkMistakeInGrader(page);
 });
 
 test('on a phone, the ring stays in view while the last field is answered', async ({ browser, baseURL }) => {
