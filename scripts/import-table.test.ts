@@ -87,6 +87,7 @@ test('each import rule reports a file that violates it', () => {
     'src/cluster/conductor/conductor.ts': thing,
     'src/cluster/node/host.ts': "import '../conductor/conductor';\n",
   });
+
   expect(violations).toEqual([
     'base-imports: base/up.ts',
     'cluster-node-imports: cluster/node/host.ts',

@@ -109,6 +109,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
   const packed = crypto.getRandomValues(new Uint8Array(PACKED_BYTES));
   const perTransaction = Math.ceil((IN_FLIGHT * (VALUE_BYTES + 16)) / PACKED_BYTES);
   const singles = 1_000;
+
   const writeInBatches = async (
     slice: number,
     write: (keys: typeof present, first: number) => Promise<unknown>,
@@ -118,6 +119,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       await write(keys.slice(n, n + IN_FLIGHT), (slice * count) / SLICES + n);
     }
   };
+
   const measured = await measureInterleaved(SLICES, [
     {
       name: 'raw: one put per transaction',
@@ -159,6 +161,7 @@ async function measureWrites({ present }: Keys, raw: IDBDatabase, level: Level, 
       run: (slice) => writeInBatches(slice, (keys) => level.batch(keys.map((key) => ({ type: 'put', key, value })))),
     },
   ]);
+
   // Write filler to flush and compact the data, so that the read benchmarks hit SSTables.
   for (let n = 0; n < 40; n++) {
     await engine.append([{ key: text.encode(`zzz-${n}`), value: new Uint8Array(1_000_000) }]);

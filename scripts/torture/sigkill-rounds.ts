@@ -89,6 +89,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
   let isOpen = false;
   let isDying = false;
   let checkCondition = (): void => undefined;
+
   const onMessage = (message: PageMessage): void => {
     // Browser processes do not die simultaneously, so the page may still report that its storage process is gone.
     if (message.kind === 'Wrong') failure ??= isDying ? undefined : message.message;
@@ -102,10 +103,12 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
     }
     checkCondition();
   };
+
   const durability = generation % 2 === 0 ? 'strict' : 'relaxed';
   const little = isTorn ? { most: AFTER_TEAR.most } : {};
   const task = { kind: 'Write', spec: { database: 'killed', seed, generation, durability, ...little } } as const;
   const browser = harness.launchBrowser(kind, profile, task, onMessage);
+
   const waitUntil = (condition: () => boolean, limitMs: number): Promise<boolean> =>
     new Promise((resolve) => {
       const timer = setTimeout(() => resolve(false), limitMs);
@@ -116,6 +119,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
       };
       checkCondition();
     });
+
   try {
     if (!isLast && !isTorn && random.chance(EARLY.share)) {
       await waitUntil(() => false, random.integer(0, EARLY.maxMs));
@@ -128,6 +132,7 @@ async function runRound(harness: Harness, spec: SigkillSpec, round: Round): Prom
     isDying = true;
     await browser.kill();
   }
+
   if (failure !== undefined) throw new Error(failure);
   return acknowledged > 0;
 }

@@ -82,6 +82,7 @@ function planFromArguments(): Plan {
         seed: { type: 'string', default: '1' },
       },
     });
+
     const { terminate, sigkill, visit, writes, changes } = values;
     const isSample = [terminate, sigkill, visit, writes, changes].every((value) => value === undefined);
     const named = values.browsers.split(',');
@@ -89,6 +90,7 @@ function planFromArguments(): Plan {
     const delays = (isSample ? '0.5' : values.delays).split(',').map(Number);
     const kinds = values.of?.split(',') ?? (isSample ? SAMPLED_CHANGES : Object.keys(CHANGES));
     const known = kinds.filter((name): name is ChangeName => name in CHANGES);
+
     const numbers = {
       terminate: Number(terminate ?? 0),
       sigkill: Number(sigkill ?? (isSample ? 4 : 0)),
@@ -97,6 +99,7 @@ function planFromArguments(): Plan {
       jobs: Number(values.jobs),
       seed: Number(values.seed),
     };
+
     const isValid =
       browsers.length === named.length &&
       known.length === kinds.length &&
@@ -110,6 +113,7 @@ function planFromArguments(): Plan {
   } catch {
     // unknown option: print the usage below
   }
+
   console.error(USAGE);
   process.exit(2);
 }

@@ -110,6 +110,7 @@ export function pageChunks(): Plugin {
     ...STARTUP.map((entry) => ({ name: parse(entry).name, test: (id: string) => id === entry })),
     { name: (id, graph) => (isLoadedNext(graph, id) ? 'next' : null) },
   ];
+
   return {
     name: 'page-chunks',
     apply: 'build',
@@ -120,6 +121,7 @@ export function pageChunks(): Plugin {
       handler(code, id) {
         // Vite's helper needs `window`, and retryable-imports.ts does its job.
         if (id === PRELOAD_HELPER) return { code: 'export const __vitePreload = (load) => load();', map: null };
+
         const emitWorker = (_: string, path: string): string => {
           const worker = normalizePath(join(dirname(id), path));
           const name = parse(worker).name;

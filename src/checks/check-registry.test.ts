@@ -88,6 +88,7 @@ describe('checkRun', () => {
     expect(reported(trace.events)).toContain(
       'convergence: k was not read from all its home replicas since the last fault',
     );
+
     trace
       .by('n1', {
         kind: 'CoordinationStarted',
@@ -105,6 +106,7 @@ describe('checkRun', () => {
         replicas: [{ node: node('n1'), role: 'primary', standsInFor: undefined, state: 'acknowledged' }],
       });
     expect(mustHold(trace.events)).toContain('convergence');
+
     const active = opened({ antiEntropy: true, antiEntropyIntervalMs: 1000 })
       .at(1000)
       .by('lab', { kind: 'LinkHealed', from: node('n1'), to: node('n2') })
@@ -121,6 +123,7 @@ describe('checkRun', () => {
     expect(reported(active.events)).toContain(
       'convergence: only 6000 ms have passed since the last fault or change, but anti-entropy takes up to 6500 ms to cover all ranges',
     );
+
     active.at(7500).by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: 2 });
     expect(mustHold(active.events)).toContain('convergence');
   });

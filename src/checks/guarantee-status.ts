@@ -122,6 +122,7 @@ function evaluateGuarantee(
   const [now, eventual] = [guaranteedVerdicts(always), guaranteedVerdicts(settled)];
   const [main] = [...now, ...eventual];
   if (main === undefined) return undefined;
+
   const found = eventual.flatMap(({ violations }) => violations.slice(-MAX_SHOWN_VIOLATIONS));
   const due = found.map((violation) => ({
     violation,
@@ -132,6 +133,7 @@ function evaluateGuarantee(
     // Ignore a violation that repair may still fix. Keep an undecided one, because waiting will not decide it.
     ...due.flatMap(({ violation, because }) => (because === undefined || violation.undecided ? [violation] : [])),
   ];
+
   const state = { name, meaning, examined: examinedText(main) };
   if (wrong.length > 0) {
     const causeOf = (violation: Violation) => violation.exemption ?? lostWrite(run, violation);
@@ -149,6 +151,7 @@ function evaluateGuarantee(
       moments: latestViolations(wrong),
     };
   }
+
   const [first] = due;
   if (awaits && first !== undefined) {
     return { ...state, state: 'not-yet', because: first.because, moments: latestViolations(found) };

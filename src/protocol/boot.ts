@@ -88,6 +88,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   const freshIdentity = incarnation === 1 ? spec.self : `${spec.self}~${incarnation}`;
   const identity =
     storedIdentity === undefined ? freshIdentity : chooseActorId(spec, incarnation, decodeText(storedIdentity));
+
   const merkleIndex = spec.settings.antiEntropy ? new MerkleIndex(spec.settings) : undefined;
   const { hints, tombstones, purged, events } = indexRecoveredRecords(spec.recovered, merkleIndex);
   const storedNumber = (name: string): number => {
@@ -96,6 +97,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   };
   const counterFloor = storedNumber(FLOOR_KEY);
   const fallbackActors = storedNumber(FALLBACK_ACTORS_KEY);
+
   const freshDisk = storedIdentity === undefined;
   const dataLoss = detectDataLoss(spec, records.get(REBUILDING_KEY), freshDisk);
   const hasLostVotes = freshDisk ? spec.hasStored : spec.logWasCut && !spec.isRingUntouched;
@@ -104,6 +106,7 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
     newestRing: dataLoss && spec.newestRing,
   });
   const purgedKeys = recoverPurgedKeys(spec.settings, purged, ringState.configuration.changes.length);
+
   const core = newCore(spec, {
     incarnation,
     identity,
@@ -116,11 +119,13 @@ export function prepareBoot(spec: BootSpec): PreparedBoot {
   });
   const overrides = spec.overridesOf?.(core);
   if (overrides !== undefined) Object.assign(core, { overrides, versioning: overrides.versioning ?? core.versioning });
+
   if (votesFor(ringState, ringState.configuration)) ringState.followers.add(spec.self);
   applyRingConfiguration(core);
   beginRangeTransfer(core, dataLoss === undefined ? records.get(STREAM_KEY) : undefined);
   beginUnownedScan(core);
   for (const { key, set } of tombstones) indexTombstone(core, key, set);
+
   const writes = [
     ...(ringState.voting ? [] : [{ key: RING_KEY, value: encodeRingState(ringState) }]),
     { key: INCARNATION_KEY, value: encodeNumber(incarnation) },

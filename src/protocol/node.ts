@@ -101,12 +101,14 @@ export function createProtocolNode(
       core.now = now;
       core.outputs = [...recovered];
       if (diskFull !== undefined) enterDiskFullMode(core, writes, diskFull);
+
       for (const row of core.members.rows()) {
         row.lastHeartbeatAt = now;
         row.statusSince = now;
       }
       core.lastHeardAt = now;
       core.hearingSince = now;
+
       startRing(core);
       startGossip(core);
       core.tombstones.blockPurgesUntil(now + maxRequestLifetimeUs(core.settings));
@@ -191,6 +193,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
     case 'ReportWrite':
       onReportWrite(core, from, message);
       break;
+
     case 'ReplicatePut':
       serveReplicaRequest(core, from, message, () => onReplicatePut(core, from, message));
       break;
@@ -198,6 +201,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
     case 'RefuseWrite':
       onRefuseWrite(core, from, message);
       break;
+
     case 'ReadReplica':
       serveReplicaRequest(core, from, message, () => onReadReplica(core, from, message));
       break;
@@ -208,6 +212,7 @@ function onMessage(core: Core, from: NodeId, message: Message): void {
     case 'RefuseRead':
       onRefuseRead(core, from, message.request);
       break;
+
     case 'RefuseOutdated':
       onRefuseOutdated(core, from, message);
       break;
@@ -233,6 +238,7 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
     case 'AcknowledgeHint':
       onAcknowledgeHint(core, from, message);
       break;
+
     case 'CompareMerkle':
       onCompareMerkle(core, from, message);
       break;
@@ -247,6 +253,7 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
     case 'ReturnCopies':
       onRoundResponse(core, from, message);
       break;
+
     case 'StreamCopies':
       serveTransferBatch(core, from, () => onStreamCopies(core, from, message));
       break;
@@ -262,6 +269,7 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
     case 'AcknowledgeHandOff':
       onTransferMessage(core, from, message);
       break;
+
     case 'ProposeRingChange':
     case 'RefuseRingChange':
     case 'AmendRing':
@@ -272,6 +280,7 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
     case 'PromiseRing':
       onRingMessage(core, from, message);
       break;
+
     case 'ConfirmTombstone':
       onConfirmTombstone(core, from, message);
       break;
@@ -284,6 +293,7 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
     case 'AcknowledgeReap':
       onAcknowledgeReap(core, from, message);
       break;
+
     case 'Gossip':
       onGossip(core, from, message);
       break;
@@ -313,18 +323,21 @@ function onTimer(core: Core, timer: Timer): void {
       tickRebuild(core);
       setTimer(core, usFromMs(core.settings.gossipIntervalMs), timer);
       return;
+
     case 'ReplicaTimeout':
       onPeerTimeout(core, timer.request, timer.replica);
       return;
     case 'RequestTimeout':
       onRequestTimeout(core, timer.request);
       return;
+
     case 'ServiceTurn':
       onServiceTurn(core, timer.ticket);
       return;
     case 'UtilisationTick':
       reportUtilisation(core);
       return;
+
     case 'HintTimeout':
       onHintTimeout(core, timer.owner, timer.key);
       return;
@@ -337,6 +350,7 @@ function onTimer(core: Core, timer: Timer): void {
     case 'RoundTimeout':
       onRoundTimeout(core, timer.round, timer.step);
       return;
+
     case 'StreamTimeout':
       onStreamTimeout(core, timer.source, timer.since, timer.after);
       return;

@@ -105,6 +105,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false, 
   const hashed = { ...generated, ...shortWindows, ...shortGrace, ...given };
   const config = tokens ? { ...hashed, ...generateChosenTokens(randomStream(seed, 'swarm tokens'), hashed) } : hashed;
   const settings = settingsFrom(config);
+
   const features = new Set(generateFeatures(randomStream(seed, 'swarm features')));
   if (shortWindows !== undefined)
     for (const feature of ['delete', 'modify', 'any-node'] as const) features.add(feature);
@@ -115,6 +116,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false, 
     settings,
     isPlain ? Math.ceil(operations * PLAIN_SHARE) : operations,
   );
+
   // Some plans get no disk losses, because a write with W = 1 could not survive one.
   const initialLosses =
     quorums && quorumRandom.chance(0.4) ? [] : pickDiskLossNodes(seed, settings, hasRingChangeFeature(features));
@@ -124,9 +126,11 @@ function randomPlan(seed: number, { operations, config: given, quorums = false, 
   const joinRandom = randomStream(seed, 'swarm joined nodes');
   const mayLose = withJoinedNode(joinRandom, initialLosses, members);
   const context = { ...initial, mayLose, joins: members.joins };
+
   const purges = shortGrace === undefined ? [] : generatePurges({ ...context, random: purgeRandom });
   const routed = throughJoinedNodes({ ...context, random: joinRandom }, workload.steps);
   const requests = quorums ? withRandomQuorums(quorumRandom, settings, mayLose.length, routed) : routed;
+
   const faults = [
     ...generateFaults({ ...context, random: randomStream(seed, 'swarm faults') }, features),
     ...generateConnectionFaults({ ...context, random: randomStream(seed, 'swarm connections') }),
@@ -134,6 +138,7 @@ function randomPlan(seed: number, { operations, config: given, quorums = false, 
   ];
   const partitions = shortWindows === undefined ? [] : generateLongPartitions({ ...context, random: partitionRandom });
   const backups = generateBackups({ ...context, random: randomStream(seed, 'swarm backups') });
+
   const steps = inOrder(
     [...requests, ...members.steps, ...faults, ...partitions, ...purges, ...backups],
     FIRST_SCRIPTED_REQUEST,

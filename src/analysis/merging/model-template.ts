@@ -154,6 +154,7 @@ function mergeCode(field: Field, indent: string): string {
   const items = entries.flatMap((one) => [...one.values()]);
   const mergeItem =
     item === undefined ? 'register' : removableMergeCode(nullableMergeCode(item, items, indent), spec.conflict);
+
   switch (spec.type) {
     case 'counter':
       return 'counter';
@@ -169,6 +170,7 @@ function mergeCode(field: Field, indent: string): string {
       return `lines(${JSON.stringify(separatorOf(samples.map(String)))})`;
     case 'tombstones':
       return 'union';
+
     case 'max':
     case 'min':
     case 'version':
@@ -176,6 +178,7 @@ function mergeCode(field: Field, indent: string): string {
       return `greatest((value) => ${spec.type === 'min' ? '-' : ''}${sortKeyCode(field, 'value')})`;
     case 'lww':
       return `greatest((item) => ${sortKeyCode(fieldAt(field, spec.by ?? '') ?? field, accessorCode(spec.by ?? ''))})`;
+
     case 'map':
       return `record({}, ${mergeItem})`;
     case 'set':
@@ -185,6 +188,7 @@ function mergeCode(field: Field, indent: string): string {
       const key = keys.length > 1 ? `[${keys.join(', ')}]` : (keys[0] ?? 'item');
       return `${spec.type === 'ordered-list' ? 'orderedList' : 'list'}((item) => ${key}, ${mergeItem})`;
     }
+
     case 'record': {
       const lines = [...children].map(([name, child]) => {
         const values = entries.map((one) => one.get(name));
@@ -193,6 +197,7 @@ function mergeCode(field: Field, indent: string): string {
         return `${indent}  ${isIdentifier(name) ? name : `[${JSON.stringify(name)}]`}: ${isOptional ? removableMergeCode(merge) : merge},\n`;
       });
       if (spec.atomic) return 'register';
+
       const merge = `${isArray(samples[0]) ? 'tuple' : 'record'}({\n${lines.join('')}${indent}})`;
       const ranks = [...children.keys()].flatMap((name) => {
         const path = spec.by?.includes('*') ? clockPath(field, name) : undefined;

@@ -50,6 +50,7 @@ export function predictAvailability(
   const isClean = sides.every((side) =>
     side.every((node) => live.every((other) => model.canReceive(node, other) === side.includes(other))),
   );
+
   const keysOf = groupBy(keys, (key) => ring.arcOf(ring.tokenOf(key)));
   const results = sides.map((nodes) => ({ nodes, groups: new Map<string, KeyGroup>() }));
   let writtenApart = 0;
@@ -62,6 +63,7 @@ export function predictAvailability(
       const get = availabilityOf(through.map((via) => model.get(via, walk)));
       const replicasHere = walk.slice(0, settings.n).filter((node) => nodes.includes(node)).length;
       if (put.through !== 'none') writers++;
+
       const name = `${replicasHere} ${put.through} ${get.through}`;
       const known = groups.get(name);
       groups.set(name, {
@@ -72,6 +74,7 @@ export function predictAvailability(
     }
     if (writers > 1) writtenApart += share;
   }
+
   return {
     sides: results.map(({ nodes, groups }) => ({
       nodes,

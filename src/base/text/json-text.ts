@@ -38,11 +38,13 @@ export function parseJson(text: string): JsonText {
   let respelt: ChangedNumber | undefined;
   /** The field names seen so far in each enclosing object. */
   const names: Set<string>[] = [];
+
   let depth = 0;
   const enterNesting = (line: number, column: number): void => {
     if (++depth > MAX_DEPTH)
       throw jsonError(positionText(line, column), `brackets are nested more than ${MAX_DEPTH} deep`);
   };
+
   visit(
     text,
     {
@@ -76,6 +78,7 @@ export function parseJson(text: string): JsonText {
     },
     { disallowComments: true },
   );
+
   return { value: parseNatively(text), where: (path) => positionOf(text, path), lost, respelt };
 }
 

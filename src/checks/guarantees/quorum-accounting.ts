@@ -54,12 +54,14 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       if (!state.all.has(event.request)) state.all.set(event.request, newTally(event));
       return [];
     }
+
     case 'CoordinationStarted': {
       const tally = state.all.get(event.request);
       for (const node of event.preference) tally?.primaries.add(node);
       for (const { node, standsInFor } of event.targets) tally?.ownerOf.set(node, standsInFor ?? node);
       return [];
     }
+
     case 'ReplicaTimedOut':
     case 'ReplicaRefused': {
       const tally = state.all.get(event.request);
@@ -68,12 +70,14 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       }
       return [];
     }
+
     case 'ReplicaAnswered': {
       const tally = state.all.get(event.request);
       tally?.responders.add(event.replica);
       tally?.answeredFor.add(tally.ownerOf.get(event.replica) ?? event.replica);
       return [];
     }
+
     case 'StorePhaseStarted': {
       // A `cp` request counts its store phase separately from its read phase. Start the new count with the replicas
       // that already hold the version.
@@ -86,6 +90,7 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
       }
       return [];
     }
+
     case 'VersionMinted':
       return onVersionCreated(state, event);
     case 'VersionStored':
@@ -98,6 +103,7 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
         state.accounted.isCoveredByHint(event.key, event, dot),
       );
       return [];
+
     case 'RequestAnswered':
       return checkResponse(state, event);
     default:

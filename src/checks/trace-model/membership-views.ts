@@ -66,6 +66,7 @@ export class MembershipViews {
       this.#views.delete(event.subject);
       this.#raiseHeartbeat(event.subject, { incarnation: event.incarnation, heartbeat: 0 });
     }
+
     if (event.node === 'lab') return;
     const { node } = event;
     switch (event.kind) {
@@ -76,6 +77,7 @@ export class MembershipViews {
         for (const [of, incarnation, heartbeat] of event.rose)
           this.#viewOf(node).rows.set(of, { incarnation, heartbeat });
         break;
+
       case 'NodeSuspected':
         this.#viewOf(node).suspicions.set(event.of, { confirmedBy: new Set(), needed: 1 });
         break;
@@ -95,6 +97,7 @@ export class MembershipViews {
         this.#viewOf(node).suspicions.delete(event.of);
         this.#viewOf(node).verdicts.delete(event.of);
         break;
+
       case 'RingAdopted':
         this.#dropNonMembers(this.#viewOf(node), event);
         break;

@@ -113,6 +113,7 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
     paused.delete(node);
     for (const links of [cut, lossy]) for (const link of links) if (linkTouchesNode(link, node)) links.delete(link);
   };
+
   let ring: AdoptedRing | undefined;
   for (const event of events) {
     ring = newerRing(ring, event);
@@ -134,6 +135,7 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
       case 'NodeResumed':
         paused.delete(event.subject);
         break;
+
       case 'LinkCut':
         cut.add(`${event.from} → ${event.to}`);
         break;
@@ -147,9 +149,11 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
       default:
     }
   }
+
   // In `cp`, the others ignore an abandoned node even if it runs (rule 33).
   if (consistency === 'cp') for (const node of ring?.extras?.abandoned ?? []) down.add(node);
   for (const node of removedNodes(ring)) if (down.has(node)) forget(node);
+
   const reasons = [
     describeFaultState(down, 'down'),
     describeFaultState(paused, 'paused'),

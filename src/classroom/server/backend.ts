@@ -46,12 +46,14 @@ export async function redisBackend(url: string, log: (message: string) => void):
   let onOutage = (): void => undefined;
   const redis = await connectToRedis(url, () => status === 'connecting');
   status = 'up';
+
   const markDown = (cause: string): void => {
     if (status !== 'up') return;
     status = 'down';
     log(`Lost the connection to Redis (${cause}). Classes wait until it is back.`);
     onOutage();
   };
+
   let missed = 0;
   const store = new RedisStore({
     get isReady() {
@@ -59,6 +61,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
     },
     sendCommand: (words) => redis.sendCommand(words),
   });
+
   const checkHeartbeat = async (): Promise<void> => {
     if (++missed > MAX_MISSED_HEARTBEATS) markDown('it does not respond');
     if (missed > 1) return;
@@ -73,6 +76,7 @@ export async function redisBackend(url: string, log: (message: string) => void):
   };
   const timer = setInterval(checkHeartbeat, HEARTBEAT_MS).unref();
   redis.on('error', (thrown) => markDown(thrownMessage(thrown)));
+
   return {
     store,
     guesses: new RateLimiterRedis({

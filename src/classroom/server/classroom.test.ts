@@ -30,6 +30,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
   cleanups.push(() => redis?.stop());
   const redisLink = await startBalancer(redis === undefined ? [] : [Number(new URL(redis.url).port)]);
   cleanups.push(redisLink.close);
+
   const ports: number[] = [];
   const logged: string[] = [];
   const log = (message: string) => void logged.push(message);
@@ -43,11 +44,13 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     ports.push((server.address() as AddressInfo).port);
     return { key: classroom.key, url: `http://127.0.0.1:${ports.at(-1)}/` };
   };
+
   const first = await addServer();
   const { key } = first; // the first server's teacher key must work on both servers
   if (usesRedis) await addServer();
   const network = await startBalancer(ports);
   cleanups.push(network.close);
+
   const settled = <Client extends TeacherClient | StudentClient>(create: (onChange: () => void) => Client) =>
     new Promise<Client>((resolve) => {
       const client = create(() => client.status === 'connecting' || resolve(client));
@@ -59,6 +62,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     settled((onChange) => new StudentClient(url, credentials, onChange));
   const join = (teacher: TeacherClient, name: string, url?: string) =>
     connect({ code: teacher.room?.code ?? '', name }, url);
+
   /** Opens a bare Socket.IO connection, so that a test can send arbitrary events. */
   const rawSocket = async (auth: object, headers: Record<string, string> = { origin: network.url.slice(0, -1) }) => {
     const socket = io(network.url, {
@@ -74,11 +78,13 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
     });
     return { socket, rejection: error && (error.data ?? error.message) };
   };
+
   const separateNetwork = async () => {
     const own = await startBalancer(ports);
     cleanups.push(own.close);
     return own;
   };
+
   return { key, teach, connect, join, rawSocket, separateNetwork, redis, redisLink, logged, first, addServer };
 }
 

@@ -38,14 +38,17 @@ const PING_INTERVAL_MS = 10_000;
 export async function openClassroom(options: ClassroomOptions): Promise<Classroom> {
   const { backend, publicUrl, log, maxRooms = MAX_ROOMS, lifetimeMs = ROOM_LIFETIME_MS } = options;
   const key = await backend.store.adoptKey(randomSecret());
+
   const logged = new Set<string>();
   const logOnce = (message: string): void => {
     if (!logged.has(message) && logged.size < MAX_LOGGED_OBSTACLES && logged.add(message)) log(message);
   };
+
   const webSocketRejectionReason = (origin: string | undefined, host: string | undefined): Obstacle | undefined => {
     if (!isAllowedOrigin({ origin, host }, publicUrl())) return 'wrong-origin';
     return io.engine.clientsCount < MAX_CONNECTIONS ? undefined : 'too-many-connections';
   };
+
   let isUpgradeStripped = false;
   // This server never listens. The HTTP servers (one per address) pass their upgrade requests to it.
   const upgrades = createServer();
@@ -65,10 +68,12 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       decide(null, obstacle === undefined);
     },
   });
+
   // Drop all connections during an outage, so that clients show that they are waiting and reconnect.
   backend.onOutage?.(() => {
     for (const socket of io.sockets.sockets.values()) socket.conn.close();
   });
+
   const sessions = new Sessions(io, options);
   io.use((socket, next) => {
     authenticate(socket.handshake.auth, socket.handshake.address, { backend, key, maxRooms, lifetimeMs })
@@ -79,11 +84,13 @@ export async function openClassroom(options: ClassroomOptions): Promise<Classroo
       );
   });
   io.on('connection', (socket) => sessions.serve(socket));
+
   return {
     key,
     onUpgrade: (...upgrade) => void upgrades.emit('upgrade', ...upgrade),
     onRequest({ url = '', headers }, response) {
       if (!url.startsWith('/socket.io/')) return false;
+
       const query = new URLSearchParams(url.slice(url.indexOf('?')));
       const isHandshake = query.get('transport') === 'websocket';
       isUpgradeStripped ||= isHandshake;

@@ -62,11 +62,13 @@ export async function runFailover(command: readonly string[], roomCount: number,
   const servers = await Promise.all([0, 1].map(() => startClassProcess(command, ['--redis', redis.url])));
   const network = await startBalancer(servers.map(({ port }) => port));
   const rooms: Awaited<ReturnType<typeof openRoom>>[] = [];
+
   try {
     const [victim] = servers;
     if (victim === undefined) throw new Error('No server started.');
     // The balancer is round-robin, so an odd number of connections per room spreads the teachers over both servers.
     for (let i = 0; i < roomCount; i++) rooms.push(await openRoom(network.url, victim.key, roomSize, i % 4 < 2));
+
     const planned = rooms.reduce((sum, { isPoll }) => sum + roomSize * (isPoll ? 1 : REQUESTS_PER_STUDENT), 0);
     let [sent, acknowledged, answered, inFlightAtKill] = [0, 0, 0, 0];
     const send = async (call: Promise<void>): Promise<void> => {
@@ -80,6 +82,7 @@ export async function runFailover(command: readonly string[], roomCount: number,
       // second diagnoses the failure), so round-robin alone could send every attempt of the last client there.
       setTimeout(() => Object.assign(network, { ports: network.ports.slice(1) }), HEALTH_CHECK_MS).unref();
     };
+
     for (let seat = 0; seat < roomSize; seat++) {
       for (const { students, isPoll } of rooms) {
         const { client, when } = students[seat] ?? {};
@@ -96,6 +99,7 @@ export async function runFailover(command: readonly string[], roomCount: number,
       }
       if (seat % 10 === 9) await sleep(0);
     }
+
     const polls = rooms.filter(({ isPoll }) => isPoll);
     const carts = rooms.filter(({ isPoll }) => !isPoll);
     const requests = carts.length * roomSize * REQUESTS_PER_STUDENT;
@@ -108,6 +112,7 @@ export async function runFailover(command: readonly string[], roomCount: number,
     await waitUntil(
       () => acknowledged === planned && answered === requests && countMiscounts().every((count) => count === 0),
     );
+
     const executions = carts.flatMap((room) => [...room.executions.values()]);
     return {
       inFlightAtKill,

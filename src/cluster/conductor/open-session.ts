@@ -112,6 +112,7 @@ async function resumeCluster(
   if (first.executor === 'in-process' || (pages !== undefined && pages.standing === undefined)) {
     return createCluster(storage, first);
   }
+
   const executor = await storage.executorFor(first);
   if (pages?.standing !== undefined) {
     const { now, standing: saved } = pages;
@@ -121,8 +122,10 @@ async function resumeCluster(
     const standing = reconcileSnapshot(first.settings, { ...saved, at: labTime(at) }, disks, undefined);
     return continueCluster(storage, { first, now, hasLog, standing, disks, executor, unreadable });
   }
+
   const disks = await executor.disks();
   if (earlier === undefined && disks.length === 0) return createCluster(storage, first);
+
   const settings = earlier?.cluster.settings ?? inferSettings(disks, first.settings);
   const standing = reconcileSnapshot(
     settings,

@@ -250,6 +250,7 @@ export class NodeHost {
         case 'Clock':
           this.#clock = command.clock;
           break;
+
         case 'Client': {
           const { at, request } = command;
           this.#queue.push({ kind: 'Client', at, source: FROM_CONDUCTOR, order: this.#nextOrder++, request });
@@ -261,6 +262,7 @@ export class NodeHost {
         case 'LoadOperation':
           this.#loads.perform(command.load, command.operation, command.at);
           break;
+
         case 'RingRequests':
         case 'RecoverRing':
           this.#stepProtocol(command);

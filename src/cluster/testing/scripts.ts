@@ -137,6 +137,7 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
   const [a = '', b = ''] = random.sample(settings.nodes, 2).map(({ id }) => id as string);
   const key = `k${random.integer(1, 5)}`;
   const via = random.chance(0.5) ? node() : undefined;
+
   switch (random.integer(0, 15)) {
     case 0:
       return kill(node());
@@ -151,6 +152,7 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
       const link = { latency: { minMs: 2, maxMs: 30 }, loss: 0.1, duplicate: 0.2 };
       return { kind: 'SetLink', links: [linkOf(`${a}>${b}`)], settings: link };
     }
+
     case 10:
       return pause(node());
     case 11:
@@ -159,6 +161,7 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
       return setDisk(node(), 0.5, random.integer(1, 20));
     case 13:
       return setClock(node(), random.integer(-5000, 5000));
+
     case 14:
       return load(number, random);
     case 15:

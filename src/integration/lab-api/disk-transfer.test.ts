@@ -114,12 +114,14 @@ describe('importing a disk', () => {
     const zip = await lab.exportDisk('n1');
     await expect(lab.importDisk('n1', zip)).rejects.toMatchObject({ code: 'node-runs' });
     await lab.kill('n1');
+
     const files = unzipSync(zip);
     const table = Object.keys(files).find((name) => name.endsWith('.ldb')) ?? '';
     const changed = (name: string, change: (bytes: Uint8Array) => Uint8Array): Uint8Array =>
       zipSync({ ...files, [name]: change((files[name] ?? new Uint8Array(0)).slice()) });
     const zipWithout = (name: string): Uint8Array =>
       zipSync(Object.fromEntries(Object.entries(files).filter(([each]) => each !== name)));
+
     const bad: [Uint8Array | string, RegExp][] = [
       ['a text', /bytes of a zip/],
       [new Uint8Array(64 * 1024 * 1024 + 1), /more than 64 MiB/],
@@ -148,6 +150,7 @@ describe('importing a disk', () => {
       await expect(refused).rejects.toMatchObject({ code: 'bad-import', message: expect.stringMatching(reason) });
     }
     expect(await lab.exportDisk('n1')).toEqual(zip);
+
     const onWindows = Object.entries(inFolder('a folder', files)).map(([path, bytes]) => [
       path.replace('/', '\\'),
       bytes,

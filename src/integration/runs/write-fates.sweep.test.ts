@@ -132,6 +132,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
   const keepsSiblings = settings.consistency !== 'cp' && settings.conflicts !== 'last-write-wins';
   const minted = events.filter((event) => event.kind === 'VersionMinted').filter((event) => event.key === key);
   const repairs = beatsOf(events, { key }).filter((beat) => beat.kind === 'read-repair-sent' && beat.key === key);
+
   const compared = new Map<string, number>();
   const errors: string[] = [];
   for (const [index, event] of events.entries()) {
@@ -140,6 +141,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     const selected = story.before(index + 1);
     const { held, index: selectedIndex } = selected.at(-1) ?? {};
     if (held === undefined || selectedIndex !== index) continue;
+
     const node = event.node as NodeId;
     const check = (holds: boolean, what: string) =>
       holds || errors.push(`event ${index}: Messages has ${node} as ${held.status} for ${key}, but ${what}`);
@@ -151,6 +153,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
         );
       check(held.versions.every(isSeen), 'no write has seen its version');
     }
+
     const caption = isResponse
       ? repairs.find(({ request, text }) => request === event.request && text.includes(`that ${node} `))
       : undefined;
@@ -159,9 +162,11 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
       seen.add('caption');
       check(status === held.status, `the caption says: ${caption.text}`);
     }
+
     const topic = `${event.kind} ${held.status}`;
     if ((compared.get(topic) ?? 0) >= MOMENTS) continue;
     compared.set(topic, (compared.get(topic) ?? 0) + 1);
+
     const view = trace.atIndex(index + 1);
     const cards = cardValues(view, key, node, true, { lines: 1, characters: 40, naming: 'version' });
     if (isResponse && cards.some(({ status }) => status === 'hint')) continue; // a response includes the node's hints
@@ -169,6 +174,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     check((cards[0]?.status ?? 'empty') === held.status, `the ring says ${cards[0]?.status}`);
     const lane = layoutLanes(selectModel(view, undefined), 0).lanes.find(({ id }) => id === node);
     if (lane?.status !== undefined) check(lane.status.status === held.status, `Versions says ${lane.status.status}`);
+
     const { items, lanes } = storySequence(selected, view);
     for (const each of view.nodes.values()) {
       if (!lanes.some(({ id }) => id === each.node) || each.since === event.at) continue;
@@ -176,6 +182,7 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
       const fault = faultsOfNode(each).find(stopsNode)?.replace('crashed', 'down');
       if (drawn !== fault) errors.push(`event ${index}: Messages draws ${each.node} as ${drawn}, but it is ${fault}`);
     }
+
     const item = items.findLast((each) => each.start.index === index && !isOutage(each));
     if (item === undefined || held.versions.length === 0) continue;
     const said = /^[^“]*stale /.test(item.text) ? 'stale' : item.text.includes('will lose') ? 'losing' : undefined;

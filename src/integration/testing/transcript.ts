@@ -81,6 +81,7 @@ function parseStep(command: string, disks: ReadonlyMap<string, string>): ScriptS
   }
   const oneWay = rest.at(-1) === 'one-way' ? { oneWay: true } : {};
   if (rest.at(-1) === 'one-way') rest.pop();
+
   switch (verb) {
     case 'put':
       return validateStep({ put: [rest[0], JSON.parse(rest.slice(1).join(' '))], ...options });
@@ -97,12 +98,14 @@ function parseStep(command: string, disks: ReadonlyMap<string, string>): ScriptS
       });
     case 'link':
       return validateStep({ setLink: [rest[0], rest[1], JSON.parse(rest.slice(2).join(' '))], ...oneWay });
+
     case 'add':
       return validateStep({ addNode: rest.length === 0 ? {} : JSON.parse(rest.join(' ')) });
     case 'remove':
       return validateStep({ removeNode: rest[0] });
     case 'replace':
       return validateStep({ replaceNode: [rest[0], rest.length === 1 ? {} : JSON.parse(rest.slice(1).join(' '))] });
+
     case 'pause':
       return validateStep({ pauseNode: rest[0] });
     case 'resume':
@@ -115,6 +118,7 @@ function parseStep(command: string, disks: ReadonlyMap<string, string>): ScriptS
       return validateStep({ flipBit: rest });
     case 'import':
       return validateStep({ importDisk: [rest[0], disks.get(rest[1] ?? '')] });
+
     case 'run':
       return validateStep({ runFor: Number(rest[0]) });
     case 'idle':

@@ -29,14 +29,17 @@ export function readTable(rows: readonly (readonly string[])[], options: ImportO
   const body = all.filter(({ number }) => number > header);
   if (body.length === 0) return rejectData(all.length === 0 ? 'it is empty' : 'it has no rows below the header');
   if (body.length > MAX_ENTRIES) return rejectTooManyEntries('rows');
+
   const { columns, width, notes } = columnsOf(names, body);
   if (columns.length < 2) return rejectData('it has only one column, but an import needs a key and a value');
+
   const excluded = new Map(findAnnotationRows(body, names));
   for (const row of body.filter(({ cells }) => cells.slice(width).some(isFilled)))
     excluded.set(
       row,
       `it has ${row.cells.length} cells for ${width} columns: quote any text that contains the separator`,
     );
+
   const parsed = parseTableBody(
     columns,
     body.filter((row) => !excluded.has(row)),

@@ -59,6 +59,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
   const reads = calls
     .filter(isSuccessfulRead)
     .map((call) => ({ call, elements: new Set([...(isCollection(call.result) ? call.result : [])].map(ednText)) }));
+
   // Maps each element to the first completed operation that proves it is in the set.
   const known = new Map(
     calls.filter(({ f, outcome }) => f === 'add' && outcome === 'ok').map((add) => [ednText(add.argument), add]),
@@ -68,6 +69,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     for (const element of elements)
       if (!adds.has(element)) unexpected.set(element, call);
       else if (endTimeOf(call) < (known.get(element)?.to ?? Infinity)) known.set(element, call);
+
   const last = reads.at(-1);
   if (last === undefined) return inconclusiveResult(model, 'no read succeeded');
   const lost = [...known].filter(
@@ -78,6 +80,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     const absent = reads.findLast(({ elements }) => !elements.has(element));
     return absent !== undefined && absent.call.from > (known.get(element)?.to ?? Infinity);
   });
+
   const problems: string[] = [];
   if (lost.length > 0) {
     const elements = elementListText(lost.map(([element]) => element));
@@ -87,6 +90,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     const elements = elementListText([...unexpected.keys()]);
     problems.push(`${countOf(unexpected.size, 'element')} read but never added (${elements})`);
   }
+
   if (problems.length > 0) {
     const evidence = [
       ...lost.slice(0, MAX_LISTED).flatMap(([, first]) => [first, last.call]),
@@ -94,6 +98,7 @@ function checkSet(calls: readonly Call[]): WorkloadResult {
     ];
     return { valid: false, message: `Invalid set: ${problems.join('; ')}.`, model, evidence };
   }
+
   if (stable.length === 0) return inconclusiveResult(model, 'no added element was ever read');
   const counts = `${stable.length} of ${countOf(adds.size, 'attempted element')} present, none lost, ${stale.length} missing from a stale read`;
   return validResult(model, `Valid set: ${counts}.`);
@@ -105,8 +110,10 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
   const reads = calls.filter(isSuccessfulRead);
   const finalReads = reads.filter(({ isFinal }) => isFinal);
   if (calls.some(({ isFinal }) => isFinal)) return checkFinalReads(adds, finalReads);
+
   const model =
     'counter starting at 0, as in Jepsen’s counter checker: every read includes the adds acknowledged before it';
+
   // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
   const createAddSummer = (timeOf: (add: Call) => number) => {
     const timed = adds
@@ -123,6 +130,7 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       return times.map((time) => sums.get(time) ?? 0);
     };
   };
+
   const [acknowledged, attempted] = [createAddSummer(endTimeOf), createAddSummer(({ from }) => from)];
   const boundPerRead = (sign: number) => {
     const possible = attempted(-sign, reads.map(endTimeOf));
@@ -132,12 +140,14 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
     ).map((certain, i) => certain + (possible[i] ?? 0));
   };
   const [lower, upper] = [boundPerRead(1), boundPerRead(-1)];
+
   const wrong = reads
     .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))
     .filter(({ read, low, high }) => Number(read.result) < low || Number(read.result) > high);
   const [first] = wrong;
   if (reads.length === 0) return inconclusiveResult(model, 'no read succeeded');
   if (first === undefined) return validResult(model, `Valid counter: ${countOf(reads.length, 'read')} within bounds.`);
+
   const hint =
     wrong.at(-1)?.read === reads.at(-1) ? '' : ' The last read is within bounds, so the others may only be stale.';
   const message = `Invalid counter: ${wrong.length} of ${countOf(reads.length, 'read')} out of bounds. Process ${first.read.process} read ${Number(first.read.result)}, but the value was between ${first.low} and ${first.high}.${hint}`;

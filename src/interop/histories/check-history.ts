@@ -50,16 +50,19 @@ export function checkHistory(
   const parsed = parseEdn(initialEdn ?? 'nil');
   if (parsed?.length !== 1) return rejectData('the initial value must be one EDN value, such as nil, 0 or "text"');
   const initial = ednText(parsed[0]);
+
   const calls = pairCalls(events, spans);
   const unpaired = describeUnpairedCompletion(events, spans);
   const added = unpaired === undefined ? checkSetOrCounterHistory(calls) : undefined;
   if (added !== undefined) return toHistoryCheck(added);
+
   const workload = unpaired ?? toRegisterWorkload(calls, initial);
   if (typeof workload === 'string')
     return {
       verdict: { valid: undefined, linearizable: undefined, message: `Not checked: ${workload}.`, assumptions: [] },
       counterexamples: minimiseViolations([]),
     };
+
   const { registers, keySource } = workload;
   const { violations, undecided } = searchRegisters(registers);
   const assumptions = [
@@ -69,6 +72,7 @@ export function checkHistory(
     verdict: { valid: linearizable, linearizable, message, assumptions },
     counterexamples: minimiseViolations(violations.slice(0, MAX_MINIMISED_REGISTERS)),
   });
+
   const total = countOf(registers.length, 'register');
   const first = violations.find((violation) => !dependsOnInitialValue(violation)) ?? violations[0];
   if (first !== undefined) {

@@ -118,11 +118,13 @@ export class RingLab implements ObservableLab {
       executor,
       unsaved: undefined,
     };
+
     this.warnings = new Warnings((message) => {
       warnInConsole(message);
       this.listeners.emit('warning', message);
     });
     this.ringWarnings = new RingChangeWarnings(this.warnings, () => this.trace.latest());
+
     this.loads = new Loads({
       settings,
       session: port.opening.value.session,
@@ -131,6 +133,7 @@ export class RingLab implements ObservableLab {
       view: () => this.trace.latest(),
       now: this.now,
     });
+
     this.queue = new CallQueue({
       port: () => this.requireOpenPort(),
       now: this.now,

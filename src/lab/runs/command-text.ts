@@ -12,6 +12,7 @@ export function commandText(command: Command): string {
   switch (command.kind) {
     case 'Request':
       return requestText(command);
+
     case 'Kill':
       return `${command.node} is killed`;
     case 'Start':
@@ -30,10 +31,12 @@ export function commandText(command: Command): string {
       return `${command.node} is paused`;
     case 'ResumeNode':
       return `${command.node} resumes`;
+
     case 'AddNode':
       return `${command.member.id} ${command.replaces === undefined ? 'joins' : `replaces ${command.replaces}`}`;
     case 'RemoveNode':
       return `${command.node} leaves`;
+
     case 'Message':
       return `manual action on message ${command.id}`;
     case 'Cut':
@@ -42,6 +45,7 @@ export function commandText(command: Command): string {
       return `healed: ${linksText(command.links)}`;
     case 'SetLink':
       return `changed: ${linksText(command.links)}`;
+
     case 'Load':
       return `${command.plan.load}: ${describeLoadPlan(command.plan)}`;
     case 'StopLoad':

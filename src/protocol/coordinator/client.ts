@@ -42,6 +42,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
       ...(all ? { all } : {}),
       ...given,
     });
+
   const overload = overloadReason(core) ?? shedLoad(core, 'Client');
   if (overload !== undefined) {
     rejectRequest(core, rejected, 0, overload);
@@ -51,11 +52,13 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     rejectRequest(core, rejected, 0, reasonFor(isMember(core) ? 'coordinator-abandoned' : 'not-a-member', core.self));
     return;
   }
+
   const quorum = given && resolveQuorum(core.settings, op, given.quorum, datacenterOf(core, core.self));
   if (request.op === 'get') {
     coordinateRead(core, request.request, key, all ? planReadAll(core, key) : planRequest(core, key), quorum);
     return;
   }
+
   const plan = planRequest(core, key);
   const clientWrite: ClientWrite = {
     request: request.request,
@@ -67,6 +70,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     mayBeAt: [],
     origin: undefined,
   };
+
   const coordinator = chooseCoordinator(core, plan, quorum);
   if (coordinator === undefined)
     rejectUnavailable(

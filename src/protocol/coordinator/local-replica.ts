@@ -95,6 +95,7 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
       core.fallbackActors = Math.max(core.fallbackActors, last.epoch) + 1;
       epoch = core.fallbackActors;
     };
+
     return {
       stored,
       floor: 0, // fallback actors never lose their counters
@@ -116,18 +117,21 @@ function readAsFallback(lock: LockedKey, owner: NodeId, then: (replica: LocalRep
           trace(core, event());
           traceLwwDiscards(core, key, created.overruled);
         };
+
         const counted = { key: FALLBACK_ACTORS_KEY, value: encodeNumber(core.fallbackActors) };
         const records = [{ key: hintKey(owner, key), value }, actor, ...(epoch === last.epoch ? [] : [counted])];
         lock.write(records, emitStored);
       },
     };
   };
+
   lock.read([hintKey(owner, key), fallbackActorRecordKey(key)], (result) => {
     if (result.kind !== 'Read') {
       // `discardUnreadableRecord` gives the node a new actor ID, so its fallback actor numbers can safely restart at 0.
       discardUnreadableRecord(lock, 'hint', result, () => then(toLocalReplica(EMPTY_SET, { epoch: 0, counter: 0 })));
       return;
     }
+
     const [hint, actor] = result.values;
     const stored = hint === undefined ? EMPTY_SET : decodeHint(hint).set;
     then(toLocalReplica(stored, actor === undefined ? { epoch: 0, counter: 0 } : decodeActor(actor)));

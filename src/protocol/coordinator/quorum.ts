@@ -77,6 +77,7 @@ export function openRequest(
     context: EMPTY_CLOCK,
   };
   core.coordinated.set(request, open);
+
   const { preference, targets } = plan;
   if (!isMetricsOnly(request)) {
     const newOwners = plan.newOwners.length === 0 ? {} : { gainers: plan.newOwners };
@@ -89,6 +90,7 @@ export function openRequest(
     const because = row.status === 'down' ? 'down' : 'suspected';
     trace(core, { kind: 'NodeSkipped', request, skipped: node, because, since: row.statusSince, standIn: fallback });
   }
+
   setTimer(core, usFromMs(core.settings.requestTimeoutMs), { kind: 'RequestTimeout', request });
   return open;
 }

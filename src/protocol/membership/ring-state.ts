@@ -160,6 +160,7 @@ export function recoverRingState(
       : decodeRingState(record);
   const { promisedLife, lives = {}, ...stored } = hasLostVotes ? { ...known, voting: false, proposals: [] } : known;
   const proposals = joining === undefined ? stored.proposals : withProposal(stored.proposals, joining.change);
+
   const state: NodeRingState = {
     ...stored,
     promisedIncarnation: promisedLife,
@@ -187,6 +188,7 @@ export function recoverRingState(
     stalledMs: 0,
     lastTracedReason: undefined,
   };
+
   if (recovery !== undefined) acceptRecovery(state, recovery);
   return state;
 }

@@ -64,12 +64,14 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
   const index = new TokenIndex(tokens);
   const owners = tokens.map(({ node }) => node); // a flat array for cache locality
   const arcOf = (token: bigint): number => index.firstAtOrAfter(placeOf(token));
+
   const nodes = members.map(({ id }) => id);
   const racks = racksOf(members);
   const walks = new Map<number, readonly NodeId[]>();
   const { replicasPerDc, tokenRange } = settings;
   const isScaled = tokenRange !== undefined && settings.placement !== 'modulo';
   const datacenters = datacentersOf([...settings.nodes, ...changes.flatMap((change) => joiningNodeOf(change) ?? [])]);
+
   const extendedPreferenceOfArc = (arc: number): readonly NodeId[] => {
     const known = walks.get(arc);
     if (known !== undefined) return known;
@@ -82,6 +84,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     walks.set(arc, order);
     return order;
   };
+
   const keyTokens = new Map<string, bigint>();
   let lists: (readonly NodeId[] | undefined)[] = [];
   let lengthOfLists = 0;
@@ -98,6 +101,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     }
     return list;
   };
+
   return {
     ...placement,
     nodes,

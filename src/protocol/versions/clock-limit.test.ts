@@ -42,6 +42,7 @@ describe('vector clock truncation (rule 14)', () => {
           }
           replicas[at] = set;
         };
+
         const covered: Clock[] = [];
         const dots: string[] = [];
         history.forEach(({ at, from, blind, merge }, i) => {
@@ -65,6 +66,7 @@ describe('vector clock truncation (rule 14)', () => {
           store(at, minted.set);
         });
         expect(new Set(dots).size).toBe(dots.length); // no dot is reused (rule 15)
+
         for (let round = 0; round < 6; round++) {
           for (const [at, from] of [
             [0, 1],
@@ -76,6 +78,7 @@ describe('vector clock truncation (rule 14)', () => {
         }
         const [a = EMPTY_SET, b = EMPTY_SET, c = EMPTY_SET] = replicas;
         expect([sameSets(a, b), sameSets(b, c)]).toEqual([true, true]);
+
         const held = new Set(a.siblings.map(({ dot }) => `${dot.actor}:${dot.counter}`));
         for (const text of dots) {
           const [actor = '', counter = '0'] = text.split(':');

@@ -48,6 +48,7 @@ function play(
   const incarnations: number[] = Array.from({ length: NODES }, () => 1);
   const copy = (at: number): VersionSet => copies[at] ?? EMPTY_SET;
   const writes: Write[] = [];
+
   history.forEach((step, i) => {
     switch (step.kind) {
       case 'put': {
@@ -78,6 +79,7 @@ function play(
       }
     }
   });
+
   const survivors = copies.reduce(mergeSets, EMPTY_SET).siblings.map(({ dot }) => dotText(dot));
   const expected = writes.filter(({ dot }, i) => !writes.slice(i + 1).some(({ context }) => covers(context, dot)));
   return { survivors: survivors.sort(), expected: expected.map(({ dot }) => dotText(dot)).sort() };

@@ -125,12 +125,14 @@ class FaultState {
       case 'RefuseOpen':
         this.refuseOpen = true;
         return;
+
       case 'Full':
         this.full = true;
         return;
       case 'NearlyFull':
         this.maxCommitBytes = fault.bytes;
         return;
+
       case 'Mend':
         this.maxCommitBytes = Number.POSITIVE_INFINITY;
         this.full = false;
@@ -139,6 +141,7 @@ class FaultState {
         this.failRead = false;
         this.failCommit = undefined;
         return;
+
       case 'Damage':
         this.#damageChunk(fault);
         return;

@@ -42,6 +42,7 @@ describe('the engine reports corruption (rule 37)', () => {
       '000004.ldb',
       '000006.ldb',
     ]);
+
     const unnoticed: string[] = [];
     for (const [name, bytes] of files) {
       for (let flip = 0; flip < 8 * bytes.length; flip++) {
@@ -52,6 +53,7 @@ describe('the engine reports corruption (rule 37)', () => {
             return copy;
           }),
         );
+
         let outcome: ReturnType<typeof readAll>;
         try {
           outcome = readAll(damaged);
@@ -59,6 +61,7 @@ describe('the engine reports corruption (rule 37)', () => {
           expect(thrown).toMatchObject({ code: 'corrupt', message: expect.stringMatching(/peers repair it, or wipe/) });
           continue;
         }
+
         const reported = outcome.events.some(
           (event) => event.kind === 'CorruptionFound' || (event.kind === 'EngineRecovered' && event.droppedBytes > 0),
         );
@@ -71,6 +74,7 @@ describe('the engine reports corruption (rule 37)', () => {
         expect(outcome.found).toEqual(expected);
       }
     }
+
     // Only flips in the unused padding of the two table footers go unnoticed.
     expect(new Set(unnoticed)).toEqual(new Set(['000004.ldb', '000006.ldb']));
     expect(unnoticed.length).toBeLessThan(8 * 80);

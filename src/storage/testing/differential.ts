@@ -35,6 +35,7 @@ export async function compareWithLevel(
     let [ours, level] = [await openOurs(), await openLevel(path)];
     const counts = { reads: 0, entries: 0, compactions: 0, finalKeys: 0 };
     const key = (): Uint8Array => utf8(`${random.integer(0, 9)}/${random.integer(0, KEYS / 10)}`);
+
     for (let done = 0; done < operations; ) {
       const batch: BatchEntry[] = [];
       for (; batch.length < OPERATIONS_PER_ROUND / 2; done++) {
@@ -50,6 +51,7 @@ export async function compareWithLevel(
           one.value ? { type: 'put', key: one.key, value: one.value } : { type: 'del', key: one.key },
         ),
       );
+
       const readKeys = Array.from({ length: OPERATIONS_PER_ROUND / 2 }, key);
       done += readKeys.length;
       counts.reads += readKeys.length;
@@ -57,17 +59,20 @@ export async function compareWithLevel(
       for (const [i, one] of readKeys.entries()) assertSame(await ours.get(one), theirs[i]);
       if (random.chance(0.3))
         counts.entries += await compareRange(ours, level, rangeAt(key, random.integer(0, 7), random.integer(1, 200)));
+
       if (random.chance(0.003)) {
         counts.compactions += ours.stats().written.compactions;
         await Promise.all([ours.close(), level.close()]);
         [ours, level] = [await openOurs(), await openLevel(path)];
       }
     }
+
     const everything = await ours.scan(new Uint8Array(0));
     assertSamePairs(everything, await level.iterator().all());
     counts.compactions += ours.stats().written.compactions;
     counts.finalKeys = everything.length;
     await Promise.all([ours.close(), level.close()]);
+
     await inDirectory(filesOf(disk), async (exported) => {
       const reader = await openLevel(exported);
       assertSamePairs(everything, await reader.iterator().all());

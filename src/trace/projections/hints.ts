@@ -40,11 +40,13 @@ function applyHintEvent(state: HintsState, event: LabEvent, holder: NodeId): voi
       storeHint(state, { ...(isGrown ? known : fresh), holds });
       return;
     }
+
     case 'HintSent': {
       const known = state.held.get(hintKey(holder, event.owner, event.key));
       if (known !== undefined) storeHint(state, { ...known, sentAttempts: event.attempt });
       return;
     }
+
     case 'HintDeleted':
       state.held.delete(hintKey(holder, event.owner, event.key));
       state.delivered++;
@@ -56,6 +58,7 @@ function applyHintEvent(state: HintsState, event: LabEvent, holder: NodeId): voi
       state.held.delete(hintKey(holder, event.owner, event.key));
       state.expired++;
       return;
+
     case 'HintKept': {
       const known = state.held.get(hintKey(holder, event.owner, event.key));
       const { primaries, needed } = event;
@@ -68,6 +71,7 @@ function applyHintEvent(state: HintsState, event: LabEvent, holder: NodeId): voi
     case 'HintRefused':
       state.refused++;
       return;
+
     case 'HintsRecovered': {
       const listed = new Set(event.hints.map(({ owner, key }) => hintKey(holder, owner, key)));
       dropHintsHeldBy(state, holder, (hint) => listed.has(hintKey(holder, hint.owner, hint.key)));

@@ -38,6 +38,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
     case 'NodeLeft':
       state.delete(event.subject);
       return;
+
     case 'NodeStarted': {
       const { incarnation } = event;
       const empty = event.freshDisk ? NOTHING_HELD : {};
@@ -63,6 +64,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
     case 'NodeResumed':
       updateNode(state, event.subject, at, { paused: event.kind === 'NodePaused', since: at, service: undefined });
       return;
+
     case 'DiskChanged': {
       const defaults = whole.cluster.settings?.disk;
       const disk = defaults !== undefined && sameLatency(defaults, event.latency) ? undefined : event.latency;
@@ -75,6 +77,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
       updateNode(state, event.subject, at, { clock: isRight ? undefined : { offsetMs, driftPpm, setAt: at } });
       return;
     }
+
     case 'DiskWiped': {
       // A wipe removes the data that caused a crash, so a 'crashed' node becomes just 'dead'.
       const isCrashed = state.get(event.subject)?.state === 'crashed';
@@ -95,6 +98,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
     case 'DiskRebuilt':
       updateNode(state, event.subject, at, { rebuilding: undefined });
       return;
+
     case 'NodeCrashed':
       updateNode(state, event.subject, at, {
         ...fieldsToResetOnStop(state, event.subject, at),
@@ -122,6 +126,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
       if (had !== has) updateNode(state, node, at, { keys: keyCountOf(state, node) + (has ? 1 : -1) });
       return;
     }
+
     case 'KeyHandedOff': {
       if (event.hintFor !== undefined) {
         updateNode(state, node, at, { hintsHeld: Math.max(0, (state.get(node)?.hintsHeld ?? 0) - 1) });
@@ -131,6 +136,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
       if (had) updateNode(state, node, at, { keys: keyCountOf(state, node) - 1 });
       return;
     }
+
     case 'HintStored':
     case 'HintDeleted':
     case 'HintExpired':
@@ -148,11 +154,13 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
       });
       return;
     }
+
     case 'RecordUnreadable': {
       const had = event.what === 'copy' && whole.versions.get(event.key)?.holders.get(node)?.hasValue === true;
       if (had) updateNode(state, node, at, { keys: keyCountOf(state, node) - 1 });
       return;
     }
+
     case 'HeartbeatRaised':
     case 'SuspicionRefuted':
       if (state.get(node)?.incarnation !== event.incarnation) {
@@ -164,6 +172,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
       updateNode(state, node, at, { service: { utilisation, accepted, rejected, waitUs } });
       return;
     }
+
     case 'DiskFull':
       updateNode(state, node, at, { full: { reason: event.reason, since: at } });
       return;
@@ -176,6 +185,7 @@ function applyNodeEvent(state: NodesState, event: LabEvent, node: NodeId, whole:
     case 'CopiesRebuilt':
       updateNode(state, node, at, { rebuilding: undefined });
       return;
+
     case 'SelfDoubted':
     case 'SelfDoubtEnded':
       updateNode(state, node, at, { selfDoubt: event.kind === 'SelfDoubted' });

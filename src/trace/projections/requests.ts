@@ -230,6 +230,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
       return applyCoordinationStarted(view, event, event.node as NodeId);
     case 'StorePhaseStarted':
       return applyStorePhase(view, event);
+
     case 'NodeSkipped': {
       const { skipped: node, because, since, standIn } = event;
       const replicas = withReplica(view.replicas, node, { state: 'skipped', replacedBy: standIn });
@@ -237,6 +238,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
     }
     case 'RequestRefused':
       return applyRejection(view, event, event.node as NodeId);
+
     case 'ReplicaAnswered': {
       const replicas = withReplica(view.replicas, event.replica, {
         state: 'acknowledged',
@@ -247,6 +249,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
       const counted = counts ? [...view.counted, event.replica] : view.counted;
       return { ...view, replicas, counted, answered: event.answered, needed: event.needed };
     }
+
     case 'ReplicaTimedOut':
       return withFailedReplica(view, event.replica, { state: 'timed-out' }, event.replacement);
     case 'ReplicaRefused': {
@@ -257,6 +260,7 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
       return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'lost-copies' });
     case 'RequestOutdated':
       return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'newer-ring' });
+
     case 'RequestAnswered':
       return applyResponse(view, event);
     case 'RequestClosed': {

@@ -57,6 +57,7 @@ export const ringProjection: Projection<RingState> = {
       case 'DiskWiped':
         state.followed.delete(event.subject);
         return;
+
       case 'RingAdopted':
         applyRingAdopted(state, event, cluster.settings?.consistency === 'cp');
         return;
@@ -76,6 +77,7 @@ export const ringProjection: Projection<RingState> = {
         state.moves = { change, ownedShare, share, gains, keysStreamed: 0, keysHandedOff: 0 };
         return;
       }
+
       case 'VersionStored':
         if (event.cause === 'streamed' && state.moves !== undefined) {
           state.moves = { ...state.moves, keysStreamed: state.moves.keysStreamed + 1 };

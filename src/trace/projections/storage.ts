@@ -84,6 +84,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
         logRecords: view.logRecords + event.records,
       };
     }
+
     case 'MemtableRotated': {
       const { entries, bytes, at: since } = event;
       const immutable = { entries, bytes, since };
@@ -97,6 +98,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
         immutable,
       };
     }
+
     case 'TableWritten': {
       const { table, level, entries, bytes, smallest, largest, at } = event;
       const written = { ...view.written, flushBytes: view.written.flushBytes + bytes };
@@ -104,6 +106,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
       const lastFlush = { fullAt: view.immutable?.since ?? at, at, table, entries, bytes };
       return { ...view, written, tables, lastFlush, olderLogBytes: 0, immutable: undefined };
     }
+
     case 'CompactionStarted': {
       const { because, level, outputLevel, inputs, bytes, at } = event;
       return { ...view, merging: { because, level, outputLevel, inputs, bytes, since: at } };
@@ -116,10 +119,12 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
       const { table, toLevel: level } = event;
       return { ...view, tables: view.tables.map((one) => (one.table === table ? { ...one, level } : one)) };
     }
+
     case 'ReadServed': {
       const { key, memtable, immutable, tables, found, at } = event;
       return { ...view, lastRead: { key, at, isOutdated: false, memtable, immutable, tables, found } };
     }
+
     case 'EngineRecovered':
       return applyRecovery(view, event);
     case 'CorruptionFound': {
@@ -135,6 +140,7 @@ function applyStorageEvent(view: StorageView, event: LabEvent, versions: Cluster
     }
     case 'RecordUnreadable':
       return event.what === 'copy' ? withUnreadableKeys(view, [event.key], event.at) : view;
+
     case 'VersionStored': {
       const { key, at } = event;
       if (!view.unreadable.some((known) => known.key === key && known.backAt === undefined)) return view;

@@ -59,6 +59,7 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
       }));
       return;
     }
+
     case 'NodeDeclaredDown': {
       const verdict = { at, incarnation: event.incarnation, from: undefined };
       updateSuspicion(state, believer, event.of, () => ({ verdict }));
@@ -70,6 +71,7 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
       pushBounded(state.suspicions, { ...newSuspicion(believer, event.of, at), verdict }, MAX_SUSPICIONS);
       return;
     }
+
     case 'NodeSeenUp':
       updateSuspicion(state, believer, event.of, () => ({ ended: { at, incarnation: event.incarnation } }));
       return;
@@ -78,6 +80,7 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
       pushBounded(state.refutations, { node: believer, at, incarnation, heardFrom }, MAX_REFUTATIONS);
       return;
     }
+
     case 'SelfDoubted': {
       const lastHeardAt = event.lastHeardAt as LabTime;
       pushBounded(state.selfDoubts, { node: believer, at, lastHeardAt, ended: undefined }, MAX_REFUTATIONS);

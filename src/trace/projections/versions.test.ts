@@ -231,6 +231,7 @@ describe('the trace’s versions projection', () => {
       )
       .by('n2', recovered('n2:1', [['n2:1', 'old']]))
       .by('n2', stored('other', 'n3+1:1 n3~2:1', [sibling('n3+1:1', 'x'), sibling('n3~2:1', 'y')], 'recovered'));
+
     expect(cart(trace)?.versions.get('n1:4')).toEqual({
       id: 'n1:4',
       label: 'D1',
@@ -248,6 +249,7 @@ describe('the trace’s versions projection', () => {
       ['D2', 'n2:2', 'n2:1'],
       ['D3', 'n2:1'],
     ]);
+
     put(trace, {
       request: 1,
       at: 'n1',

@@ -44,12 +44,14 @@ export const versionsProjection: Projection<VersionsState> = {
             ? applyVersionCreated(view, event, whole, limit)
             : applyVersionStored(view, event, limit);
         setBounded(state, event.key, next, MAX_KEYS);
+
         const [had, has] = [view, next].map(({ holders }) => holders.get(event.node as NodeId)?.holds ?? []);
         const dropped = had?.filter((id) => !has?.includes(id)) ?? [];
         if (event.kind === 'VersionStored' && dropped.some((id) => next.versions.get(id)?.removal))
           markRemoved(state, event.key, dropped, undefined);
         return;
       }
+
       case 'RequestAnswered':
         markAcknowledged(state, event, whole);
         return;
@@ -58,6 +60,7 @@ export const versionsProjection: Projection<VersionsState> = {
         amend(state, event.key, event.dots.map(versionId), ({ purge = event }) => ({ purge }));
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
+
       case 'WriteOverruled': {
         if (isOverwrite(state, event)) return;
         const losers = event.losers.map(({ dot }) => versionId(dot));
@@ -70,6 +73,7 @@ export const versionsProjection: Projection<VersionsState> = {
       case 'KeyResurrected':
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
+
       case 'KeyHandedOff':
         if (event.hintFor === undefined) dropReplica(state, event.key, event.node as NodeId, event);
         else markHintRemoved(state, event, event.hintFor, whole);
@@ -81,6 +85,7 @@ export const versionsProjection: Projection<VersionsState> = {
       case 'HintLost':
         markHintRemoved(state, event, event.owner, whole);
         return;
+
       case 'RecordUnreadable':
         if (event.what === 'copy') dropReplica(state, event.key, event.node as NodeId, event);
         return;
@@ -92,6 +97,7 @@ export const versionsProjection: Projection<VersionsState> = {
           if (holder === node && !recovered.has(id)) markRemoved(state, key, holds, event);
         return;
       }
+
       case 'DiskWiped':
       case 'NodeLeft':
       case 'NodeStarted':

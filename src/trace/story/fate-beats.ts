@@ -73,6 +73,7 @@ export class FateBeats {
       this.removedCount = removed.size;
       this.affected = this.heldBy([...removed.keys()]);
     }
+
     if (this.affected !== undefined) {
       const { keys, hints } = this.affected;
       const recovered = event.kind === 'HintsRecovered' ? event.hints : [];
@@ -89,6 +90,7 @@ export class FateBeats {
       this.review(event, new Set([...keys, ...[...hints, ...recovered].map(({ key }) => key)]), true);
       return;
     }
+
     switch (event.kind) {
       case 'VersionMinted':
         this.duplicate(event);
@@ -104,6 +106,7 @@ export class FateBeats {
       case 'KeyResurrected':
         this.review(event, [event.key], true);
         return;
+
       case 'WriteOverruled':
         this.review(event, [event.key]);
         return;
@@ -112,6 +115,7 @@ export class FateBeats {
         if (event.op !== 'get' && event.outcome === 'ok' && mayBeDiscarded) this.review(event, [event.key]);
         return;
       }
+
       case 'VersionStored':
       case 'HintStored':
       case 'HintDeleted':

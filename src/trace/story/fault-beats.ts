@@ -35,6 +35,7 @@ export class FaultBeats {
     const { subject } = event;
     const say = (kind: string, tone: Beat['tone'], ...text: readonly string[]) =>
       void this.list.add({ kind, topic: 'fault', tone, text, nodes: [subject] });
+
     switch (event.kind) {
       case 'NodeKilled':
         this.group('node-crashed', 'failure', subject, (nodes) => agree(nodes, 'crashes', 'crash'));
@@ -51,12 +52,14 @@ export class FaultBeats {
         }
         this.group('node-restarted', 'success', subject, (nodes) => agree(nodes, 'restarts', 'restart'));
         return;
+
       case 'NodePaused':
         say('node-paused', 'waiting', `${subject} is paused: it handles no message until it resumes.`);
         return;
       case 'NodeResumed':
         say('node-resumed', 'success', `${subject} resumes and handles the messages that were waiting.`);
         return;
+
       case 'DiskWiped':
         say('disk-wiped', 'failure', `${subject}’s disk is wiped, so it loses everything that it stored.`);
         return;
@@ -79,6 +82,7 @@ export class FaultBeats {
           `An import with ${countText(event.records, 'record')} replaces ${subject}’s disk.`,
         );
         return;
+
       case 'DiskChanged':
       case 'NodeClockSet':
         say('conditions-changed', 'waiting', `${describeEvent(event)}.`);
@@ -99,6 +103,7 @@ export class FaultBeats {
     const say = (kind: string, tone: Beat['tone'], nodes: readonly NodeId[], text: string) =>
       void this.list.add({ kind, topic: 'fault', tone, text, nodes });
     const { node } = event;
+
     switch (event.kind) {
       case 'LinkChanged': {
         const { from, to } = event;
@@ -114,6 +119,7 @@ export class FaultBeats {
         this.list.extend(beat, { kind: 'link-changed', topic: 'fault', tone: 'waiting', nodes, text });
         return;
       }
+
       case 'MessageLost':
       case 'MessageRetimed':
       case 'MessageCopied': {
@@ -123,6 +129,7 @@ export class FaultBeats {
         say('message-changed', 'waiting', [event.from, event.to], text);
         return;
       }
+
       case 'DiskFull':
         say('disk-full', 'failure', [node], `${node}’s disk is full, so it rejects writes.`);
         return;

@@ -29,6 +29,7 @@ export class MembershipBeats {
     const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], ...others: NodeId[]) =>
       void this.list.add({ kind, topic: 'failure-detection', tone, text, nodes: [node, ...others] });
     const isFollowed = 'of' in event && this.suspicion?.by === node && this.suspicion.of === event.of;
+
     switch (event.kind) {
       case 'NodeSuspected': {
         const { of } = event;
@@ -45,6 +46,7 @@ export class MembershipBeats {
         );
         return;
       }
+
       case 'SuspicionConfirmed':
         if (!isFollowed || event.count >= event.needed || event.count > 1) return;
         say(
@@ -55,6 +57,7 @@ export class MembershipBeats {
           event.of,
         );
         return;
+
       case 'NodeDeclaredDown': {
         const { of, confirmers } = event;
         if (this.verdicts.get(of) === 'down') return;
@@ -67,6 +70,7 @@ export class MembershipBeats {
         say('marked-down', 'failure', `${why}${node} marks ${of} as down and gossips the news.`, of, ...confirmers);
         return;
       }
+
       case 'NodeSeenUp':
         if (isDown(this.facts.view, event.of)) {
           if (isGone(this.facts.view, event.of) || !this.verdicts.delete(event.of)) return;

@@ -79,6 +79,7 @@ export class RepairBeats {
     const hint = this.hints.get(id);
     const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], request?: Draft['request']) =>
       void this.list.add({ kind, topic: 'hint', tone, text, nodes: [node, owner], key, request });
+
     switch (event.kind) {
       case 'HintStored': {
         setBounded(this.hints, id, { siblings: event.siblings, delivery: hint?.delivery ?? 'waiting' }, MAX_REMEMBERED);
@@ -96,6 +97,7 @@ export class RepairBeats {
         );
         return;
       }
+
       case 'HintSent': {
         const { view } = this.facts;
         const fault = obstacleBetween(view, node, owner);
@@ -108,6 +110,7 @@ export class RepairBeats {
               : isFull
                 ? `${owner}’s disk is full`
                 : undefined;
+
         const delivery = obstacle === undefined ? 'sent' : 'failed';
         if (hint?.delivery === delivery) return;
         setBounded(this.hints, id, { siblings: hint?.siblings, delivery }, MAX_REMEMBERED);
@@ -120,6 +123,7 @@ export class RepairBeats {
           );
           return;
         }
+
         const sends = (what: string) => `${node} can reach ${owner}, so it hands over ${what}.`;
         const value =
           hint?.siblings === undefined
@@ -128,6 +132,7 @@ export class RepairBeats {
         say('hint-sent', 'neutral', [...value, sends(`its hint for ${this.facts.keyText(key)}`)]);
         return;
       }
+
       case 'HintDeleted':
         this.hints.delete(id);
         if (this.list.follows('hints', key)) {
@@ -140,6 +145,7 @@ export class RepairBeats {
           (count) => `${countText(count, 'other hint is', 'other hints are')} delivered.`,
         );
         return;
+
       case 'HintExpired':
       case 'HintLost': {
         this.hints.delete(id);
@@ -160,12 +166,14 @@ export class RepairBeats {
     const { node, key, request } = event;
     const read = this.requests.followed.find(({ received }) => received.request === request);
     if (read === undefined) return;
+
     setBounded(this.repairs, `${event.to} ${key}`, true, MAX_REMEMBERED);
     const earlier = this.list.current((each) => each.kind === 'read-repair-sent' && each.request === request);
     this.stale = [...(earlier === undefined ? [] : this.stale), event];
     const statusOf = ({ to: replica }: typeof event) =>
       read.statuses.get(replica) ??
       (this.facts.isFullyTraced ? responseStatus(this.facts.view, key, replica).status : 'current');
+
     // A replica with the current version is repaired too if its clock is behind, which is not worth a mention.
     const behind = this.stale.filter((each) => statusOf(each) !== 'current');
     const listed = behind.length > 0 ? behind : this.stale;
@@ -174,6 +182,7 @@ export class RepairBeats {
     const areEmpty = listed.every((each) => each.had === 'nothing');
     const held = had === 'older' ? read.returned.get(to) : undefined;
     const [status = 'current', ...others] = new Set(listed.map(statusOf));
+
     const finding = agree(stale, ...FINDINGS[others.length === 0 ? status : 'current']);
     const what = areEmpty
       ? 'what it read'
@@ -185,6 +194,7 @@ export class RepairBeats {
     const repairs =
       stale.length === 1 && to === node ? 'updates itself' : `sends ${agree(stale, 'it', 'them')} ${what}`;
     const repair = `so ${node} ${repairs} (read repair).`;
+
     const text = [
       ...(areEmpty
         ? [`The read found that ${nodesText(stale)} ${agree(stale, 'has', 'have')} no value, ${repair}`]
@@ -195,6 +205,7 @@ export class RepairBeats {
       `The read found that ${nodesText(stale)} ${had === undefined ? 'may be stale' : finding}, ${repair}`,
       `${nodesText(stale)} ${had === undefined ? 'may be stale' : finding}, ${repair}`,
     ];
+
     const nodes = [...new Set([node, ...stale])];
     this.list.extend(earlier, {
       kind: 'read-repair-sent',
@@ -209,6 +220,7 @@ export class RepairBeats {
 
   private store({ node, key, cause, siblings, at }: NodeEvent<'VersionStored'>): void {
     if (cause === 'recovered' || cause === 'coordinated') return;
+
     const before = this.facts.stored(node, key);
     const isInRound = this.round?.nodes.includes(node) === true && at - this.round.at < ROUND_TIMEOUT_US;
     const [topic, source, isFollowed] =
@@ -224,6 +236,7 @@ export class RepairBeats {
                 this.requests.followed.some((each) => each.received.key === key && !each.isClosed),
               ] as const);
     if (!isFollowed) return;
+
     const ids = siblings.map(({ dot }) => versionId(dot));
     const isConflict = siblings.length > 1 && siblings.length > (before?.length ?? 0);
     if (isConflict && this.isNewConflict(ids.join(), key, source === undefined)) {
@@ -255,6 +268,7 @@ export class RepairBeats {
         ...(why === undefined ? [] : [`was ${why === 'cut' ? 'cut off' : why} and missed the`]),
         'had missed the later',
       ];
+
       const text = [
         ...(isMissed && before
           ? missed.map(
@@ -286,8 +300,10 @@ export class RepairBeats {
     const both = () => nodesText(nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
     const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], onlyIn?: 'merkle') =>
       void this.list.add({ kind, topic: 'anti-entropy', tone, text, nodes, onlyIn });
+
     const isFollowed = this.round?.id === round;
     if (isFollowed) this.round = { id: round, nodes, at };
+
     if (event.kind === 'MerkleLevelCompared') {
       const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
       if (isFollowed) this.differingHashes = differing;
@@ -298,6 +314,7 @@ export class RepairBeats {
           `Level ${event.level}: ${levelText(event.level, differing, event.nodes.length, this.facts.settings?.merkleBuckets)}.`,
           'merkle',
         );
+
       if (event.level > 0 || at - (this.round?.at ?? Number.NEGATIVE_INFINITY) < ROUND_TIMEOUT_US) return;
       if (differing > 0 && this.requests.open.size === 0 && at - this.repairedAt >= REPAIR_BURST_US) {
         this.round = { id: round, nodes, at };

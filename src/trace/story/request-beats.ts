@@ -174,6 +174,7 @@ export class RequestBeats {
         this.step(request, { kind: 'request-forwarded', text, nodes: [node, event.to] });
         return;
       }
+
       case 'VersionMinted': {
         const { write } = request;
         if (write === undefined) return;
@@ -190,6 +191,7 @@ export class RequestBeats {
         request.isClockGiven = request.detail === 'full';
         return;
       }
+
       case 'MessageSent':
         this.send(request, event);
         return;
@@ -199,6 +201,7 @@ export class RequestBeats {
       case 'NodeSkipped':
         this.skip(request, event);
         return;
+
       case 'ReplicaTimedOut':
         this.timeOut(request, event);
         return;
@@ -208,12 +211,14 @@ export class RequestBeats {
         this.setback(request, { kind: 'timed-out', text, nodes: [node, event.asked] });
         return;
       }
+
       case 'RequestQueued': {
         if (request.isDecided) return;
         const text = `${node} is busy, so the request waits ${timeSpanText(event.waitUs)} in its queue.`;
         this.step(request, { kind: 'request-queued', text, tone: 'waiting', nodes: [node] });
         return;
       }
+
       case 'ReplicaRefused': {
         const next = retryText(node, event.replacement, 'tries');
         const text = `${event.replica} rejects ${REJECTIONS[event.because]}${next}.`;

@@ -72,6 +72,7 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
   const returned = returnedText(response, facts);
   const read = facts.view.requests.recent.get(response.request);
   const diagnosis = read && diagnoseRead(facts.view, read);
+
   if (diagnosis !== undefined) {
     const { missed, cause, isConcurrent } = diagnosis;
     const newer =
@@ -95,11 +96,13 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     const tone = cause?.kind === 'lost' ? 'failure' : 'waiting';
     return [{ kind: 'read-stale', tone, nodes, text }, ...explainStaleRead(request, response, diagnosis)];
   }
+
   if (merged !== undefined && siblings.length > 1) {
     const merges = `${node} merges ${siblings.length} siblings and returns`;
     const text = [`${merges} ${returned} to ${client}.`, `${merges} the result to ${client}.`];
     return [{ kind: 'read-merged', tone: 'success', nodes, text }, ...explainSiblings(key, siblings, facts, nodes)];
   }
+
   if (valuesOf(response).length > 1) {
     const count = valuesOf(response).length;
     const short = `${node} returns ${count} siblings to ${client}, which must merge them.`;
@@ -108,6 +111,7 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     const causes = [...explainSiblings(key, siblings, facts, nodes), ...explainFailedMerge(request)];
     return [{ kind: 'read-siblings', tone: 'waiting', nodes, text }, ...causes];
   }
+
   const [only] = valuesOf(response);
   const fate = only && fateOfVersion(facts.view, key, versionId(only.dot));
   if ((fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes !== undefined) {
@@ -115,18 +119,21 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
       `${node} returns ${what} to ${client}, although it was deleted: ${undoneText(fate.undoes as VersionNode)}.`;
     return [{ kind: 'read-returned', tone: 'waiting', nodes, text: [deleted(returned), deleted('a value')] }];
   }
+
   if (fate !== undefined && siblings.length > 1 && survivesDelete(facts.view, fate)) {
     const text = [returned, 'a value'].map(
       (what) => `${node} returns ${what} to ${client}: it survives a delete that had not seen it.`,
     );
     return [{ kind: 'read-returned', tone: 'waiting', nodes, text }, ...explainSiblings(key, siblings, facts, nodes)];
   }
+
   if (read !== undefined && fate !== undefined && revealsUnknownWrite(facts.view, read, fate.version)) {
     const text = [returned, 'a value'].map(
       (what) => `${node} returns ${what} to ${client}, so the put whose outcome was unknown did take effect.`,
     );
     return [{ kind: 'read-returned', tone: 'neutral', nodes, text }];
   }
+
   const differ = new Set(request.responders.flatMap((each) => request.returned.get(each) ?? [])).size > 1;
   const quorum = `${nodesText(request.responders)} ${agree(request.responders, 'has', 'have')} responded (${quorumText(request, needed)}), so ${node} returns`;
   const best =

@@ -61,6 +61,7 @@ export class RingBeats {
     this.sayIfStillWaiting(event);
     if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
+
     switch (event.kind) {
       case 'NodeAdded': {
         const goal =
@@ -85,6 +86,7 @@ export class RingBeats {
       case 'RingChangeWaits':
         if (!this.isSeedReachable(event)) this.newWait = { ...event, index };
         return;
+
       case 'ClaimantAppointed': {
         const why =
           event.because === 'abandoned' ? 'without the abandoned nodes' : 'because too few nodes can still vote';
@@ -99,6 +101,7 @@ export class RingBeats {
         });
         return;
       }
+
       case 'CopiesLeftBehind':
         this.leftBehind.add(node);
         this.say(
@@ -112,6 +115,7 @@ export class RingBeats {
           'failure',
         );
         return;
+
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
         progress.hasStreams = true;
@@ -127,6 +131,7 @@ export class RingBeats {
       case 'VersionStored':
         if (event.cause === 'streamed') this.copyKey(event);
         return;
+
       case 'RingAdopted':
         this.abandon(event.extras?.abandoned ?? []);
         if (progress !== undefined && event.changes.some((done) => isSameChange(done, progress.change)))

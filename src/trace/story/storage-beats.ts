@@ -8,6 +8,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
   const node = 'subject' in event ? event.subject : event.node;
   const say = (kind: string, text: Draft['text'], more: Partial<Draft> = {}) =>
     void list.add({ kind, topic: 'storage', text, nodes: [node], onlyIn: 'storage', ...more });
+
   switch (event.kind) {
     case 'VersionStored': {
       const { key, cause, siblings } = event;
@@ -19,6 +20,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       say('log-appended', [stores(facts.versionsText(key, siblings)), stores('the write')], { key });
       return;
     }
+
     case 'MemtableRotated':
       say('memtable-full', `${node}’s memtable is full, so ${node} starts a new memtable and a new write-ahead log.`);
       return;
@@ -29,6 +31,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
         `${node} flushes ${countText(event.entries, 'entry', 'entries')} from memory to a sorted file on disk, SSTable ${event.table}.`,
       );
       return;
+
     case 'CompactionStarted': {
       const why = event.because === 'level-0-full' ? 'has too many SSTables' : 'is too large';
       say(
@@ -44,6 +47,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
         { tone: 'success' },
       );
       return;
+
     case 'NodeKilled':
       say('memtable-lost', `The crash erases ${node}’s memtable, which was only in memory. Its files on disk remain.`, {
         tone: 'failure',

@@ -118,6 +118,7 @@ export class TrafficBeats {
         if (this.load !== undefined && period.conditions.load === undefined)
           this.say('load-ended', 'neutral', 'The traffic stops.');
         return;
+
       case 'RequestReceived':
         if (isLoadRequest(event.request)) this.handMade.delete(event.key);
         else setBounded(this.handMade, event.key, true, MAX_HAND_MADE_KEYS);
@@ -125,6 +126,7 @@ export class TrafficBeats {
       case 'RequestAnswered':
         if (isLoadRequest(event.request)) this.giveExample(event, period);
         return;
+
       case 'HintStored':
         if (!this.absorbs(event) || !hasFault(period.conditions) || this.said.has('traffic-hints')) return;
         this.say(
@@ -143,6 +145,7 @@ export class TrafficBeats {
           { nodes: [node] },
         );
         return;
+
       case 'NodeDeclaredDown': {
         if (!this.absorbs(event) || this.said.has('marked-down')) return;
         const what = period.conditions.sides.length > 0 ? 'unreachable nodes' : event.of;

@@ -16,6 +16,7 @@ export function describeEvent(event: LabEvent): string {
   switch (event.kind) {
     case 'CustomFunctionCalled':
       return describeCustomFunctionCall(event);
+
     case 'RequestReceived':
     case 'RequestForwarded':
     case 'CoordinationStarted':
@@ -33,6 +34,7 @@ export function describeEvent(event: LabEvent): string {
     case 'RequestAnswered':
     case 'RequestClosed':
       return describeRequestEvent(event);
+
     case 'VersionMinted':
     case 'VersionStored':
     case 'WriteOverruled':
@@ -47,6 +49,7 @@ export function describeEvent(event: LabEvent): string {
     case 'KeyOverloaded':
     case 'KeyOverloadEnded':
       return describeVersionEvent(event);
+
     case 'HintStored':
     case 'HintSent':
     case 'HintDeleted':
@@ -56,6 +59,7 @@ export function describeEvent(event: LabEvent): string {
     case 'HintRefused':
     case 'HintsRecovered':
       return describeHandoffEvent(event);
+
     case 'AntiEntropyStarted':
     case 'MerkleLevelCompared':
     case 'BucketsExchanged':
@@ -63,6 +67,7 @@ export function describeEvent(event: LabEvent): string {
     case 'TombstoneReaped':
     case 'KeyResurrected':
       return describeRepairEvent(event);
+
     case 'HeartbeatRaised':
     case 'MembershipMerged':
     case 'NodeSuspected':
@@ -75,6 +80,7 @@ export function describeEvent(event: LabEvent): string {
     case 'SelfDoubted':
     case 'SelfDoubtEnded':
       return describeMembershipEvent(event);
+
     case 'RingChangeProposed':
     case 'RingChangeRefused':
     case 'RingChangeBegun':
@@ -88,6 +94,7 @@ export function describeEvent(event: LabEvent): string {
     case 'KeyHandedOff':
     case 'CopiesLeftBehind':
       return describeRingEvent(event);
+
     case 'LogAppended':
     case 'MemtableRotated':
     case 'TableWritten':
@@ -101,6 +108,7 @@ export function describeEvent(event: LabEvent): string {
     case 'EngineRecovered':
     case 'CorruptionFound':
       return describeStorageEvent(event);
+
     default:
       return describeLabEvent(event);
   }

@@ -41,6 +41,7 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
       return `${event.subject} was killed: writes that were not yet durable are lost`;
     case 'NodeCrashed':
       return `${event.subject} crashed (${event.code}): ${event.reason}`;
+
     case 'DiskWiped':
       return `The disk of ${event.subject} was wiped`;
     case 'BitFlipped':
@@ -58,6 +59,7 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
       return `${event.subject} is rebuilt: it has compared all of its ranges with the other replicas since it lost data`;
     case 'DiskImported':
       return `The disk of ${event.subject} was imported: ${countText(event.records, 'record')} in ${countText(event.files, 'file')} (${sizeText(event.bytes)})`;
+
     case 'NodeAdded': {
       const { subject, capacity, rack, dc, seed, replaces } = event;
       const what = `capacity ${capacity}${rack === undefined ? '' : `, rack ${rack}`}${dc === undefined ? '' : `, datacenter ${dc}`}`;
@@ -65,6 +67,7 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
     }
     case 'NodeLeft':
       return `${event.subject} has left the cluster: it finished its handoffs and stopped`;
+
     case 'NodePaused':
       return `${event.subject} is paused: it handles nothing until it is resumed`;
     case 'NodeResumed':
@@ -73,6 +76,7 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
       return `The disk of ${event.subject} now takes ${event.latency.minMs}–${event.latency.maxMs} ms for each access`;
     case 'NodeClockSet':
       return `The clock of ${event.subject} now ${clockSkewText(event)}`;
+
     case 'LinkCut':
       return `The link ${event.from} → ${event.to} is cut`;
     case 'LinkHealed':

@@ -36,6 +36,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
     }
     case 'RingChangeWaits':
       return `${event.change === undefined ? 'A ring change' : ringChangeText(event.change)} is waiting at ${who}: ${event.reason}`;
+
     case 'ClaimantSought':
       return `${who} requests votes to become claimant in term ${event.term}, replacing ${event.instead}`;
     case 'RingAdopted': {
@@ -44,6 +45,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
       const waits = queue.length === 0 ? '' : `, ${countText(queue.length, 'change')} waiting`;
       return `${who} adopted ring ${term}.${epoch} from claimant ${claimant}: ${how}${waits}`;
     }
+
     case 'RangeStreamStarted': {
       const from = event.keys === 0 ? '' : `, resuming after ${countText(event.keys, 'key')}`;
       return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percentText(event.share)} of the ring) begins${from}`;
@@ -56,6 +58,7 @@ export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
     }
     case 'RangesReceived':
       return `${who} received its new ranges from enough previous owners (${event.sources.join(', ')})`;
+
     case 'KeyHandedOff': {
       const what = event.hintFor === undefined ? '' : `the hint for ${event.hintFor} of `;
       return `${who} handed off ${what}${event.key} to ${event.to.join(', ')} and deleted its own copy`;

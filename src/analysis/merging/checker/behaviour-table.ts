@@ -113,6 +113,7 @@ export function behaviourTable(
   const entries = groupsOf(excused, (entry) => entryKey({ ...entry, timing: undefined })).flatMap((group) =>
     new Set(group.map(({ timing }) => timing)).size < TIMINGS.length ? group : { ...group[0], timing: undefined },
   );
+
   // If an edit is lost even when it is the only one, its loss beside other edits is the same finding.
   const alone = entries.filter(({ actions }) => actions.includes(undefined));
   const isNews = (entry: Entry) =>
@@ -123,6 +124,7 @@ export function behaviourTable(
           alone.filter(({ status, excuse }) => status === entry.status && excuse === entry.excuse),
           entry,
         ));
+
   const rows = new Map<string, Entry>();
   for (const [entry] of groupsOf(entries.filter(isNews), entryKey)) {
     const key = entryKey({ ...entry, ...mirrored(entry), outcomes: [entry.outcomes[1], entry.outcomes[0]] });
@@ -135,11 +137,13 @@ export function behaviourTable(
         isMirrored: true,
       });
   }
+
   const rank = ({ status, excuse, outcomes, paths, isErratic }: BehaviourRow) =>
     (isErratic && status === 'lost' ? -2 : STATUSES.indexOf(status)) +
     (paths.some((path) => ownPaths.some((own) => isPathWithin(path, own))) && status === 'lost' ? -0.5 : 0) +
     (excuse !== undefined && isProblem({ status }) ? 1.2 : 0) +
     (outcomes.includes('duplicated') ? -0.1 : outcomes.includes('lost') ? 0 : 0.1);
+
   return groupsOf(rows.values(), (entry) => entryKey({ ...entry, paths: [] }))
     .map((group): BehaviourRow => {
       const { actions, timing, isMirrored, ...row } = group[0];

@@ -277,9 +277,11 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
   const { trial, violations, questions } = decision;
   const [found] = violations;
   if (found?.law !== 'model' || questions.length > 0) return decision;
+
   const { model, siblings } = search.check;
   const observations = yield* observeTrial(search, trial);
   const isGuess = ({ source, spec }: Field) => source !== 'given' && (spec.type === 'counter' || isTimeType(spec));
+
   const open = new Map<string, 'ignore' | 'constant'>();
   for (const { path, candidates } of allFields(trial.root))
     if (candidates.slice(1).some(({ type }) => type === 'constant') && isCoupled(observations, path))
@@ -289,10 +291,12 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
     for (const { field, after } of 'value' in result ? diff(trial.root, value, result.value) : [])
       if (isGuess(field) && after === 0 && field !== trial.root) open.set(field.path, 'ignore');
   }
+
   const recomputed = allFields(trial.root).flatMap(({ path, source }) =>
     source !== 'given' && isRecomputed(observations, path) ? path : [],
   );
   for (const path of recomputed) open.set(path, 'ignore');
+
   const reasonToIgnore = (path: string) =>
     recomputed.includes(path) ? 'recomputes it from other fields' : 'resets it to 0 even if nothing changed';
   if (open.size > 0) {
@@ -308,6 +312,7 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
       return { ...rest, questions: [...asked, ...rest.questions], model: rest.model ?? rest.trial.model };
     if (recomputed.includes(found.path ?? '')) return rest;
   }
+
   const field = allFields(trial.root).find(({ path }) => path === found.path);
   if (field === undefined || !isGuess(field)) return decision;
   const { places } = yield* mergeConflict(search, found);

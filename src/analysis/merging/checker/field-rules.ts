@@ -139,6 +139,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
   const expectAllowed = (allowed: readonly OptionalJson[], reason: string) =>
     expectOneOf(field, at, merged, allowed, reason);
   const winningSides = (order: number) => (order === 0 ? [ours, theirs] : [order > 0 ? ours : theirs]);
+
   const { deletedFlag: flag } = spec;
   if (flag !== undefined && [ours, theirs].some((side) => propertyAt(side, flag))) {
     const isContested = [ours, theirs].some((side) => !propertyAt(side, flag) && !isEquivalent(field, base, side));
@@ -151,6 +152,7 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
     }
     if (isContested && spec.by === undefined && expectAllowed([ours, theirs], '') === undefined) return undefined;
   }
+
   switch (spec.atomic ? 'register' : spec.type) {
     case 'tombstones':
     case 'ignore':
@@ -168,11 +170,13 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
       return expectAllowed([ours, theirs], 'it must name the writer of one of the siblings');
     case 'register':
       return checkRegister(field, at, merge);
+
     case 'text': {
       if (typeof merged !== 'string' || base === ours || base === theirs) return checkRegister(field, at, merge);
       const problem = findTextMergeProblem(String(base ?? ''), String(ours), String(theirs), merged);
       return problem === undefined ? undefined : fieldError(field, at, problem);
     }
+
     case 'version': {
       const [latest] = winningSides(compareFieldValues(spec, ours, theirs));
       if (typeof merged === typeof latest && !lowersVersion(field, latest, merged)) return undefined;
@@ -182,11 +186,13 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
         `is ${valueText(merged)} but should be at least ${valueText(latest)}: a version never decreases`,
       );
     }
+
     case 'max':
     case 'timestamp':
       return expectAllowed(winningSides(compareFieldValues(spec, ours, theirs)), 'the greater value wins');
     case 'min':
       return expectAllowed(winningSides(compareFieldValues(spec, theirs, ours)), 'the smaller value wins');
+
     case 'lww': {
       const times = mapMerge(merge, (value) => propertyAt(value, spec.by ?? ''));
       const later = lastWriteWinners(field, merge, times);
@@ -200,12 +206,14 @@ function checkValues(field: Field, at: string, merge: Merge): FieldError | undef
       const wrong = expectAllowed(later, `the sibling with the later ${spec.by} wins`);
       return wrong && { ...wrong, isExtra };
     }
+
     case 'per-client-counter': {
       const counts = entriesOf(spec, ours);
       for (const [id, count] of entriesOf(spec, theirs))
         counts.set(id, Math.max(Number(count), Number(counts.get(id) ?? 0)));
       return expectAllowed([fromEntries(field, counts)], 'each client keeps its highest count');
     }
+
     case 'record':
     case 'map':
     case 'set':
@@ -308,15 +316,18 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
     const duplicate = merged.map((item) => itemId(spec, item)).find((id, i, ids) => ids.indexOf(id) < i);
     return fieldError(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
   }
+
   const entries = mapMerge(merge, (value) => entriesOf(spec, value));
   const hasRepeats =
     spec.repeats && Object.values(entries).some((side) => [...side.keys()].some((id) => id.endsWith('+')));
   if (hasRepeats) return checkItemCounts(field, at, merge);
+
   const opaque: Field = { ...field, spec: { type: 'register' } };
   for (const id of new Set([entries.ours, entries.theirs, entries.merged].flatMap((side) => [...side.keys()]))) {
     const parts = mapMerge(entries, (side) => side.get(id));
     const child = entryField(field, id) ?? opaque;
     const path = entryPath(field, at, id);
+
     if (spec.type === 'record' && !field.children.has(id) && isObject(merged)) {
       if (field.rules.extraFields) continue;
       if (parts.ours === undefined && parts.theirs === undefined)
@@ -332,6 +343,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
       child.spec.type !== 'ignore'
     )
       return fieldError(child, path, 'is missing, although both siblings have it');
+
     // The content of a `custom` item is not checked, but its addition or removal still is.
     const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
     const found =
@@ -345,6 +357,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
           );
     if (found !== undefined) return found;
   }
+
   if (spec.sorted && textOf(fromEntries(field, entries.merged)) !== textOf(merged))
     return fieldError(field, at, `is ${valueText(merged)}, which is not sorted`);
   if (spec.type === 'ordered-list' && !keepsOrder(entries))

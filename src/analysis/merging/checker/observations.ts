@@ -168,6 +168,7 @@ function* observe(
   const { base } = conflict;
   const ruledOutBy = edits.find((edit) => edit?.ruledOutBy)?.ruledOutBy;
   const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === 'adds a key');
+
   const result = yield* wait(code.merge(conflict));
   const failure = 'error' in result ? result.error : findLibraryProblem(subject, conflict, result);
   if ('error' in result || failure !== undefined) {
@@ -176,6 +177,7 @@ function* observe(
     const status = isUnknownKey ? 'note' : isDeclined ? 'declined' : 'failed';
     return { outcomes: [], status, problem: failure, excusedBy: isDeclined ? undefined : ruledOutBy };
   }
+
   const merged = result.value;
   const fates = edits.map((edit, i): [Fate?, string?] => {
     // A soft deletion concerns the other fields of its record too.
@@ -186,6 +188,7 @@ function* observe(
     const twice = `${duplicate.id} appears twice`;
     return isLoss(fate) && !duplicate.isEdited ? [fate, `${problem} and ${twice}`] : ['duplicated', twice];
   });
+
   const sideEffect = yield* findSideEffect(subject, site, edits, { ...conflict, merged });
   const outcomes = fates.map(([fate]) => fate);
   const losses = [...new Set(fates.flatMap(([, problem]) => problem ?? []))];
@@ -197,6 +200,7 @@ function* observe(
     sideEffect,
     merged,
   });
+
   const isReported = result.reportsConflict && declines;
   const broken =
     ruledOutBy || isReported ? undefined : checkResult(focusOn(root, site.path), conflict, merged, deletes);
@@ -205,9 +209,11 @@ function* observe(
   const isGuess =
     [source, site.field.source].includes('ambiguous') ||
     (source !== 'given' && spec.type === 'counter' && edits[0]?.value === edits[1]?.value);
+
   if (losses.length === 0)
     return broken && !broken.isExtra && !isGuess ? judged('failed', undefined, broken.message) : judged('kept');
   if (broken !== undefined || (!site.owner && findDuplicate(site, merged))) return judged('lost');
+
   // Two changes of a number or of separate lines could be combined, so keeping one of them is a choice of the model.
   const start = valueAt(site, base);
   const isCombinable = typeof start === 'number' || (typeof start === 'string' && start.includes('\n'));
@@ -227,6 +233,7 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
   const { root, code, deletes } = subject;
   const document = [own.base, ...own.siblings].find(isPresent);
   if (document === undefined || code.editNames.length > 0) return [];
+
   const observations: Observation[] = [];
   for (const situation of listSituations(root, document, deletes !== false)) {
     const { site, edits } = situation;
@@ -234,10 +241,12 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
     const sidesFor = (steps: readonly number[]) =>
       [edits[0], edits[1]].map((edit, i) => (edit ? applyEdit(edit, base, i, steps[i]) : base));
     const hasClock = edits.length > 1 && textOf(sidesFor([0, 0])[0]) !== textOf(sidesFor([1, 1])[0]);
+
     const first = observations.length;
     for (const steps of hasClock ? TIMINGS : TIMINGS.slice(-1)) {
       const sides = sidesFor(steps);
       if (sides.some((side) => code.checkInvariant(side, { base, siblings: [side, base] }) !== undefined)) continue;
+
       const pair: Observation[] = [];
       for (const isSwapped of [false, true]) {
         const inOrder = <T>([a, b]: readonly T[]) => (isSwapped ? [b, a] : [a, b]);
@@ -245,6 +254,7 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
         const found = yield* observe(subject, situation, inOrder(edits), conflict);
         if (found === undefined) continue;
         const { merged, ...judgement } = found;
+
         // Where one side's value may win, it does not matter how the sides changed it.
         const mayWin =
           found.status === 'lost' &&
@@ -268,10 +278,12 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
           example: { ...mapConflict(conflict, (one) => valueAt(site, one)), merged: valueAt(site, merged) },
         });
       }
+
       const [a, b] = pair.filter(({ outcomes }) => outcomes.length > 0);
       const divergence = a && b && divergenceText(root, a.conflict.merged, b.conflict.merged);
       observations.push(...pair.map((one) => ({ ...one, divergence })));
     }
+
     // A fixed side wins whichever edit is later, so its results differ in either order of the timestamps.
     const timed = observations.splice(first);
     const isUntied = ({ timing }: Observation) => timing?.endsWith('later') === true;
@@ -281,6 +293,7 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
     );
     if (observations.length >= MAX_OBSERVATIONS) break;
   }
+
   // If the function ties a constant field to others, an edit of that field alone is a state that no client writes.
   const coupled = allFields(root).filter(({ path, spec }) => spec.type === 'constant' && isCoupled(observations, path));
   return observations.filter(({ paths }) => !coupled.some(({ path }) => path === paths[0]));

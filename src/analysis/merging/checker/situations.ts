@@ -222,16 +222,19 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
   // With two items, removing one differs from emptying the collection.
   const entries = [...own, ...spareEntries(given, Math.max(0, 2 - own.length))];
   if (entries.length === 0) return [];
+
   const site = startingAt(given, fromEntries(field, entries));
   const [word, noun] = isList(field.spec) ? ['item', 'an item'] : ['key', 'a key'];
   const edit = (action: string, next: typeof entries) =>
     editOf(site, action, fromEntries(field, next), field.spec.growOnly && next.length < entries.length);
+
   const spare = spareEntries(site, 2);
   const [add, addOther] = spare.map((entry) => edit(`adds ${noun}`, [...entries, entry]));
   const vacant = startingAt(site, fromEntries(field, []));
   const [addFirst, addOtherFirst] = spare.map((entry) =>
     editOf(vacant, 'adds to it when empty', fromEntries(field, [entry])),
   );
+
   const items = hasItems ? childSites(site) : [];
   const [update, updateOther] = items.slice(0, 2).map((item) => simplestEdit(item, 'edits an item'));
   const removed = items[0]?.parent?.id ?? entries[0]?.[0];
@@ -239,10 +242,12 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
   const remove = edit(`removes ${noun}`, without(removed));
   const removeOther = edit(remove.action, without(without(removed).at(-1)?.[0]));
   const empty = edit('empties it', []);
+
   const isMoved =
     isList(field.spec) && field.samples.some((one) => !inSameOrder(new Map(own), entriesOf(field.spec, one)));
   const rotated = fromEntries(field, [...entries.slice(1), ...entries.slice(0, 1)]);
   const move = field.spec.moves || isMoved ? editOf(site, 'moves an item', rotated, !field.spec.moves) : undefined;
+
   /** `actions` renames the edits. A single name applies to both. */
   const pair = (a: Edit | undefined, b: Edit | undefined, ...actions: string[]): Situation[] => {
     if (a === undefined || b === undefined) return [];
@@ -252,6 +257,7 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
     ] as const;
     return [{ site: a.site === vacant ? vacant : site, edits, isClash: a === remove && b === update }];
   };
+
   return [
     ...[add, remove, empty, move].flatMap((one) => (one ? alone(one) : [])),
     ...pair(add, addOther, `adds a different ${word}`),

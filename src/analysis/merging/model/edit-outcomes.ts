@@ -61,12 +61,14 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     const isUnknown = conflict.base === undefined;
     const given = isUnknown ? siblings : [base, ...siblings];
     if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
+
     const present = [base, ...siblings, merged].filter((value) => value !== undefined);
     const holders = siblings.filter((value) => value !== undefined).length;
     // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
     const isAddition = holders < 2 && (at === ROOT || distinct(present).length < 2);
     const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (result && merged === undefined);
     const spec = isWhole ? undefined : inferContainerSpec(present, merged);
+
     if (spec === undefined) {
       const isEdit = (value: OptionalJson) =>
         isUnknown
@@ -84,10 +86,12 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       }));
       return [{ at, base: edits.length === 0 ? siblings[0] : base, edits, merged }];
     }
+
     const entriesOfValue = (value: OptionalJson) => entriesOf(spec, contentOf(value));
     const [old, sides, now] = [entriesOfValue(base), siblings.map(entriesOfValue), entriesOfValue(merged)];
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
     const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+
     const places = [...ids].flatMap((id): EditedPlace[] => {
       const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, itemLabel(id));
       const [before, values] = [old.get(id), sides.map((side) => side.get(id))];
@@ -100,6 +104,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
       });
       return [{ at: place, base: before, edits, merged: copies, kind: 'duplicated' }];
     });
+
     const itemOrder = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
     const moves = [...sides.entries()]
       .filter(([, side]) => isArray(base) && !inSameOrder(old, side))
@@ -111,6 +116,7 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     const order = at === ROOT ? 'order' : `order of ${at}`;
     return [...places, { at: order, base: itemOrder(old), edits: moves, merged: itemOrder(now), kind: 'order' }];
   };
+
   return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
 }
 

@@ -201,12 +201,14 @@ function inferArrayType(name: string, lists: readonly (readonly Json[])[], seen:
       isAmbiguous: true,
     };
   if (hasFixedLength && items.every(isNumber)) return { candidates: [SET, RECORD, REGISTER], isAmbiguous: true };
+
   const keys = findItemKeyFields(lists);
   const [key] = keys;
   const unordered = [
     ...keys.map((one): FieldSpec => ({ type: 'keyed-list', key: one })),
     ...specsIf(key === undefined || !NAMES.id(key), SET),
   ];
+
   const ordered: FieldSpec = { type: 'ordered-list', key };
   const steps = baseSiblingPairs(seen).map(
     ([before, after]) => [entriesOf(ordered, before), entriesOf(ordered, after)] as const,
@@ -215,10 +217,12 @@ function inferArrayType(name: string, lists: readonly (readonly Json[])[], seen:
   const inserts = steps.some(([before, after]) =>
     [...after.keys()].some((id, i, ids) => !before.has(id) && before.has(ids[i + 1] ?? '')),
   );
+
   const sortKey = (item: Json) => (key ? propertyAt(item, key) : item);
   const byKey = (a: Json, b: Json) => compareFieldValues(SET, sortKey(a), sortKey(b));
   const isSorted = lists.every((list) => textOf(list) === textOf(list.toSorted(byKey)));
   const isOrdered = NAMES.ordered(name) || moves || (inserts && !isSorted);
+
   const hasFlags = findDeletedFlag([{ base: undefined, siblings: items }]) !== undefined;
   // Objects without a single key field may have a composite key, which only the user can name.
   const lacksKey = key === undefined && items.some(isObject);

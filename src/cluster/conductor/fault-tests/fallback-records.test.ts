@@ -19,6 +19,7 @@ it('a fallback deletes its per-key actor ID with the key’s last hint, and neve
     disks.set(node, disk);
     return disk;
   };
+
   const options = runOptions({ nodes: 4, r: 1, w: 1, antiEntropy: false });
   const run = new ClusterRun(options, new InProcessExecutor({ boot: prepareBoot, diskOf }));
   const events: LabEvent[] = [];
@@ -26,6 +27,7 @@ it('a fallback deletes its per-key actor ID with the key’s last hint, and neve
     runTo(run, run.now + us);
     events.push(...run.takeEvents());
   };
+
   /** Kills the node, reads the fallback records from its disk and restarts it. */
   const recordsOf = (node: string): string[] => {
     expectSync(run.apply([kill(node)]));
@@ -36,11 +38,13 @@ it('a fallback deletes its per-key actor ID with the key’s last hint, and neve
     runFor(5 * SECOND);
     return found;
   };
+
   expectSync(run.open());
   expectSync(run.apply([put(0, 'cart', 'first')]));
   runFor(SECOND);
   const preference = events.flatMap((event) => (event.kind === 'CoordinationStarted' ? event.preference : []));
   const standIn = ['n1', 'n2', 'n3', 'n4'].find((node) => !preference.some((one) => one === node)) ?? '';
+
   const putWhileAway = (request: number): string[] => {
     const from = events.length;
     expectSync(run.apply(preference.map((node) => kill(node))));
@@ -49,8 +53,10 @@ it('a fallback deletes its per-key actor ID with the key’s last hint, and neve
     runFor(SECOND);
     return events.slice(from).flatMap((event) => (event.kind === 'VersionMinted' ? [event.dot.actor] : []));
   };
+
   expect(putWhileAway(1)).toEqual([`${standIn}+1`]);
   expect(recordsOf(standIn)).toEqual(['a/cart', expect.stringMatching(/^h\/n\d\/cart$/)]);
+
   expectSync(run.apply(preference.map((node) => start(node))));
   runFor(20 * SECOND);
   expect(recordsOf(standIn)).toEqual([]);

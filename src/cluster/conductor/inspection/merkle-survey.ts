@@ -116,6 +116,7 @@ function* compareTrees(
   const trees = { range, pair, hashes: [mine.hashes, theirs.hashes] as const };
   const buckets = diffBucketKeys(mine, theirs);
   if (buckets === undefined) return { ...trees, keys: Math.max(mine.keys, theirs.keys), counts: undefined, listed: [] };
+
   const counts = {
     keys: buckets.map((keys) => keys.length),
     differing: buckets.map((keys) => keys.filter(({ differs }) => differs).length),
@@ -125,6 +126,7 @@ function* compareTrees(
   const holdsKey = (bucket: number) => buckets[bucket]?.some(({ key }) => key === query.key);
   const wanted = query.bucket ?? differing.find(holdsKey);
   const shown = differing.length > 0 ? differing : numbers.filter((bucket) => counts.keys[bucket] !== 0);
+
   const listed: { bucket: number; rows: BucketKey[] }[] = [];
   for (const bucket of [...new Set(wanted === undefined ? shown : [wanted, ...shown])].slice(0, MAX_LISTED_BUCKETS)) {
     const priority = ({ key, differs }: BucketKey): number => (differs ? 2 : 0) + (key === query.key ? 1 : 0);
@@ -133,6 +135,7 @@ function* compareTrees(
       .slice(0, MAX_KEYS_PER_BUCKET);
     listed.push({ bucket, rows });
   }
+
   const keys = listed.flatMap(({ rows }) => rows.map(({ key }) => key));
   const [own, other] = [yield* fetchSummaries(ask, pair[0], keys), yield* fetchSummaries(ask, pair[1], keys)];
   return {

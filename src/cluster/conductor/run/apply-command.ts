@@ -94,6 +94,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
     case 'Request':
       state.router.submit(command, at);
       return;
+
     case 'Kill':
       yield* killNode(state, state.roster.recordOf(command.node), at);
       return;
@@ -102,6 +103,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
       if (record.state === 'down') yield* startNodes(state, [record], at);
       return;
     }
+
     case 'Wipe':
       yield* wipeNode(state, state.roster.recordOf(command.node), at);
       return;
@@ -111,6 +113,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
     case 'ImportDisk':
       yield* importDisk(state, state.roster.recordOf(command.node), yield* readDiskImage(state, command), at);
       return;
+
     case 'PauseNode':
       pauseNode(state, state.roster.recordOf(command.node), at);
       return;
@@ -123,12 +126,14 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
     case 'SetClock':
       setClock(state, command.node, command, at);
       return;
+
     case 'AddNode':
       yield* addNode(state, command, at);
       return;
     case 'RemoveNode':
       yield* removeNode(state, command.node, at);
       return;
+
     case 'Cut':
       for (const link of command.links) setLinkCut(state, link, true, at);
       return;
@@ -144,6 +149,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
         state.recorder.recordLabEvent(at, { kind: 'LinkChanged', from, to, link: command.settings });
       }
       return;
+
     case 'Load':
       beginLoad(state, command.plan, at);
       return;

@@ -58,6 +58,7 @@ export class DataLossTracker {
   observe(event: LabEvent, ring: Ring): readonly NodeId[] {
     const { node } = event;
     if (node === LAB) return NO_NODES;
+
     switch (event.kind) {
       case 'HintStored':
       case 'HintExpired':
@@ -74,6 +75,7 @@ export class DataLossTracker {
       case 'KeyHandedOff':
         this.#resetComparisons();
         return NO_NODES;
+
       case 'EngineRecovered':
         if (event.lostBytes > 0) this.#recordLoss(node);
         return NO_NODES;
@@ -87,6 +89,7 @@ export class DataLossTracker {
       case 'CopiesRebuilt':
         for (const nodes of [this.#amnesiac, this.#lost, this.#rebuilding]) nodes.delete(node);
         return NO_NODES;
+
       case 'AntiEntropyStarted':
         if (this.#lost.size > 0) this.#startedRounds.add(event.round);
         return NO_NODES;
