@@ -70,7 +70,7 @@ test('the import dialog states the file format that it detected, and the user ca
   await openQuiet(page);
   const dialog = page.getByRole('dialog');
   const open = async (name: string): Promise<void> => {
-    await dropFile(page, name, await readFile(fixturePath('cases/b12e556', name), 'utf8'));
+    await dropFile(page, name, await readFile(fixturePath('imports', name), 'utf8'));
     await expect(dialog.getByRole('heading')).toHaveText(name);
   };
 

@@ -8,7 +8,7 @@ import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
-const readCase = (file: string, folder = 'b12e556') => readFileSync(fixturePath('cases', folder, file), 'utf8');
+const readCase = (file: string, folder = 'merging') => readFileSync(fixturePath(folder, file), 'utf8');
 
 const partsOf = (page: Page) => ({
   field: (name: string) => page.getByRole('textbox', { name, exact: true }),
@@ -118,11 +118,11 @@ test('selecting a situation draws it, and its loss can be marked as intended and
 test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({ page }) => {
   const { field, graph } = await openDebugger(page);
   await field('Local').fill('{"items":["mine"]}');
-  await field('Base').fill(readCase('couch-open-revs.json'));
+  await field('Base').fill(readCase('couch-open-revs.json', 'imports'));
   await expect(graph).toContainText(/state "draft".*state "final"/);
-  await field('Local').fill(readCase('riak-siblings.txt'));
+  await field('Local').fill(readCase('riak-siblings.txt', 'imports'));
   await expect(graph).toContainText('result ["jam","oil","tea"]');
-  await field('Base').fill(readCase('page-tombstone-leaf.txt', '00dde93/merging'));
+  await field('Base').fill(readCase('page-tombstone-leaf.txt'));
   await expect(field('Remote')).toHaveValue('deleted');
   await expect(graph).toContainText(/remote\s*the value removed/);
   const dataTransfer = await page.evaluateHandle((text) => {
@@ -167,7 +167,7 @@ test('pasted files run under a visible call, and the first wrong path is in view
     ['unused-import', 'merge(base, [local, remote])', '2 edits, none lost.'],
     ['result-cut-off', 'merge(base, [local, remote])', '1 lost: remote set e'],
   ] as const) {
-    await field('Base').fill(readCase(`${name}.json`, 'pasted-code'));
+    await field('Base').fill(readCase(`${name}.json`, 'merging/pasted-code'));
     await expect(field('Call')).toHaveValue(call);
     await expect(verdict).toContainText(headline);
   }
@@ -197,7 +197,7 @@ test('an edited call, an import and an expected value go from red to green, into
     return page.evaluate(() => navigator.clipboard.readText());
   };
 
-  await field('Base').fill(readCase('console-object.json', 'pasted-code'));
+  await field('Base').fill(readCase('console-object.json', 'merging/pasted-code'));
   await field('Local').fill("{ room: Set(1) { 'B' }, host: 'Ann' }");
   await field('Call').fill('sync(local, remote, { base }).doc');
   await field('Merge function').fill('import pick from "./pick"; const sync = (a, b) => ({ doc: pick(a, b) });');

@@ -6,7 +6,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { runSubcommand } from './subcommands';
 
-const casePath = (file: string) => fixturePath('cases/b12e556', file);
+const casePath = (file: string) => fixturePath('merging', file);
 
 async function run(name: string, file: string, ...options: string[]) {
   const lines: string[] = [];
@@ -42,9 +42,9 @@ test.each([
   expect(await run('check-merge', file, ...options)).toEqual({ exit, output: expect.stringMatching(output) });
 });
 
-const cases: { file: string; output: string }[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8'));
+const cases: { file: string; output: string }[] = JSON.parse(readFileSync(casePath('expected-scripts.json'), 'utf8'));
 
-test.each(cases.filter(({ file }) => file.startsWith('merge-')))(
+test.each(cases)(
   'the lab command runs the merge function in $file and prints the expected output',
   async ({ file, output }) => {
     expect(await run('lab', file)).toEqual({ exit: 0, output: expect.stringMatching(new RegExp(output)) });
@@ -52,7 +52,7 @@ test.each(cases.filter(({ file }) => file.startsWith('merge-')))(
 );
 
 describe('regression cases', { tags: 'long' }, () => {
-  const path = (file: string) => fixturePath('cases/00dde93/merging', file);
+  const path = (file: string) => fixturePath('merging', file);
   const reported: { file: string; command: string; exit: number | number[]; output?: string }[] = JSON.parse(
     readFileSync(path('expected.json'), 'utf8'),
   );
@@ -100,7 +100,7 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
     ['watermelondb-synced', 1, /^Counterexample.*_status/],
     ['winner-wrong-side', 3, /\{"model":\{"winner":"local"\}\}/, /both change it +wins +loses +the winner is local/],
   ])('%s exits with %i', async (name, exit, output, accepted) => {
-    const path = (file: string) => fixturePath('cases/3992a629/merging', name, file);
+    const path = (file: string) => fixturePath('merging/modules', name, file);
     const args = [
       path('conflict.json'),
       '--module',
@@ -148,7 +148,7 @@ describe('a report that starts from the user’s conflict', { tags: 'long' }, ()
       [3, /without a tie/],
     ],
   ])('%s exits with %i', async (name, exit, said, unsaid, accepted) => {
-    const path = (file: string) => fixturePath('cases/ada1fe61/merging', name, file);
+    const path = (file: string) => fixturePath('merging/modules', name, file);
     const args = [path('conflict.json'), '--module', path('merge.mjs')] as const;
     const first = await run('check-merge', ...args);
     expect(first).toEqual({ exit, output: expect.stringMatching(said) });

@@ -22,7 +22,7 @@ const log = vi.spyOn(console, 'error').mockImplementation(() => undefined);
 beforeEach(() => void log.mockClear());
 
 const homework = (name: string) => fixturePath('released/00dde93/homework', name);
-const gradingCase = (name: string) => fixturePath('cases/00dde93/grading', name);
+const gradingCase = (name: string) => fixturePath('grading', name);
 const messages = () => log.mock.calls.join('\n');
 const readTable = (name: string) =>
   Papa.parse<Record<string, string>>(readFileSync(join(folder, name), 'utf8').trimEnd(), { header: true }).data;

@@ -7,7 +7,6 @@ import { fixturePath } from '../base/testing/fixtures';
 import { run } from './lab';
 
 interface Case {
-  readonly fault: string;
   readonly file: string;
   readonly args?: readonly string[];
   readonly exit?: number;
@@ -21,10 +20,8 @@ const folder = mkdtempSync(join(tmpdir(), 'ringside-import-'));
 const OUT = join(folder, 'keys.json');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const casePath = (name: string): string => fixturePath('cases/b12e556', name);
-const CASES = (JSON.parse(readFileSync(casePath('expected.json'), 'utf8')) as Case[]).filter(
-  ({ fault, args }) => ['F3', 'F6', 'F7', 'F8', 'F9', 'F12'].includes(fault) && args !== undefined,
-);
+const casePath = (name: string): string => fixturePath('imports', name);
+const CASES: Case[] = JSON.parse(readFileSync(casePath('expected.json'), 'utf8'));
 
 async function runLab(...args: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
@@ -90,7 +87,7 @@ it('`lab --json` prints a history’s verdict and counterexample as one JSON doc
 });
 
 it('a cas that is written as [key expected new] is checked', async () => {
-  expect(await runLab('../3992a629/flat-cas.edn')).toEqual({
+  expect(await runLab('flat-cas.edn')).toEqual({
     exit: 1,
     output: expect.stringContaining('Not linearizable. Process 0 read "shut" at key door'),
   });
@@ -106,5 +103,5 @@ it.each([
 });
 
 it('a nested multipart response is rejected instead of being stored as text', async () => {
-  await expect(runLab('../3992a629/nested-multipart.txt')).rejects.toThrow('part 1 is itself a multipart response');
+  await expect(runLab('nested-multipart.txt')).rejects.toThrow('part 1 is itself a multipart response');
 });

@@ -168,7 +168,7 @@ describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
 });
 
 it('the merge template generated for cart-template.json passes', { tags: ['long'] }, async () => {
-  const cart = JSON.parse(readFileSync(fixturePath('cases/b12e556/cart-template.json'), 'utf8'));
+  const cart = JSON.parse(readFileSync(fixturePath('merging/cart-template.json'), 'utf8'));
   const mergeFunction = mergeFunctionSourceFor(resolveModel(cart, {}), cart, {});
   const { text, model } = await runMergeCheck({ conflicts: 100, ...cart, mergeFunction });
   expect(text).toMatch(/^Passed.*removal against update/s);

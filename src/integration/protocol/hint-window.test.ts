@@ -82,7 +82,7 @@ describe('a write that is stored only on fallbacks (rule 26)', () => {
     await lab.close();
   });
 
-  const CASE = fixturePath('cases/hint-expired.json');
+  const CASE = fixturePath('protocol/hint-expired.json');
   it('is readable after the partition heals in the recorded script hint-expired.json', async () => {
     const script = validateScript(JSON.parse(readFileSync(CASE, 'utf8')));
     const lab = await create(script.config, { seed: script.seed ?? 1 });

@@ -15,7 +15,7 @@ import { eventsOf, membersOf, violationsOf } from '../testing/queries';
 
 /** Plays a case, or only its steps before index `end`. */
 async function play(name: string, end?: number, config: SettingsInput = {}): Promise<ObservableLab> {
-  const { script } = parseScript(readFileSync(fixturePath('cases/ada1fe61/protocol', `${name}.json`), 'utf8'));
+  const { script } = parseScript(readFileSync(fixturePath('protocol', `${name}.json`), 'utf8'));
   const lab = await create({ ...(script.config as SettingsInput), ...config }, { seed: 1 });
   await runScript(lab, { ...script, steps: script.steps.slice(0, end) });
   return lab;

@@ -33,7 +33,7 @@ describe('a per-request R or W (rule 38)', () => {
   });
 
   it('can be set on a script step', async () => {
-    const { script } = parseScript(readFileSync(fixturePath('cases/b12e556/per-request-quorum.json'), 'utf8'));
+    const { script } = parseScript(readFileSync(fixturePath('protocol/per-request-quorum.json'), 'utf8'));
     const [, put] = await runScript(await create(script.config), script);
     expect(put?.result).toMatchObject({ outcome: 'unknown', reason: expect.stringContaining('W=3: 2 of 3') });
     expect(() => parseScript('{"steps": [\n{"get": "k", "r": 4}]}')).toThrow(/line 2.*from 1 to N = 3/);

@@ -168,13 +168,10 @@ const FURTHER_CASES: Cases = {
   },
 };
 
-const inFolder = (folder: string, cases: Cases) =>
-  Object.entries(cases).map(([name, expected]) => [name, folder, expected] as const);
-
-it.each([...inFolder('cases/ada1fe61/story', CASES), ...inFolder('story', FURTHER_CASES)])(
+it.each(Object.entries({ ...CASES, ...FURTHER_CASES }))(
   'states the main fact of %s',
-  async (name, folder, { says, never }) => {
-    const file = new URL(`../fixtures/${folder}/${name}.json`, import.meta.url);
+  async (name, { says, never }) => {
+    const file = new URL(`../fixtures/story/${name}.json`, import.meta.url);
     const { script } = parseScript(readFileSync(file, 'utf8'));
     const lab = await create(script.config, { seed: 1 });
     await runScript(lab, script);

@@ -129,7 +129,7 @@ it('a ShiViz log is split at the delimiter that it declares', () => {
 });
 
 it('GoVector’s timestamped log is read with and without its header', () => {
-  const text = readFileSync(fixturePath('cases/b12e556/govector-timestamps.log'), 'utf8');
+  const text = readFileSync(fixturePath('imports/govector-timestamps.log'), 'utf8');
   for (const log of [text, text.replace(/.*\n\n/, ''), text.replace('\n\n', '\n'), text.replaceAll('}\n', '} \n')])
     expect(diagramOf(log)).toMatchObject({ hosts: ['east', 'west'], rows: [{ text: 'ask' }, { text: 'hear' }] });
 });

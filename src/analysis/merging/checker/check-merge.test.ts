@@ -6,7 +6,7 @@ import { parseRun } from '../../../lab/runs/run-file';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';
 
-const readCase = (file: string) => JSON.parse(readFileSync(fixturePath('cases/b12e556', file), 'utf8'));
+const readCase = (file: string) => JSON.parse(readFileSync(fixturePath('merging', file), 'utf8'));
 const check = (input: MergeCheckInput) => runMergeCheck({ conflicts: 100, ...input });
 const COUNTER = {
   base: 10,
@@ -21,9 +21,9 @@ describe('regression cases', { tags: 'long' }, () => {
     'thousand-decimals.json': 'counter',
     'thousand-crdt.json': 'per-client-counter',
   };
-  const cases: { file: string; run?: string; lost: boolean }[] = readCase('expected.json');
+  const cases: { file: string; lost: boolean }[] = readCase('expected-verdicts.json');
 
-  it.each(cases.filter(({ run }) => run === 'thousand'))('$file gets its expected verdict', async ({ file, lost }) => {
+  it.each(cases)('$file gets its expected verdict', async ({ file, lost }) => {
     const type = AMBIGUOUS[file];
     if (type !== undefined) expect((await check(readCase(file))).text).toMatch(/^Inconclusive.*\nSpecify the type of/s);
     const { verdict, text } = await check({ ...readCase(file), model: type && { fields: { $: type } } });

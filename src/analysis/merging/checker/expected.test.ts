@@ -6,7 +6,7 @@ import { fixturePath } from '../../../base/testing/fixtures';
 import { readLiteral } from '../values/read-literal';
 import { type MergeCheckOptions, runMergeCheck } from './check-merge';
 
-const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('cases/pasted-code', `${name}.json`), 'utf8'));
+const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/pasted-code', `${name}.json`), 'utf8'));
 const check = (input: object, options?: MergeCheckOptions) => runMergeCheck({ conflicts: 100, ...input }, options);
 
 const STOCK = { base: 10, siblings: [7, 12], mergeFunction: 'const most = (a, b) => Math.max(a, b);' };

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { fixturePath } from '../../../base/testing/fixtures';
 import { importConflict } from './conflict-form';
 
-const readCase = (file: string) => readFileSync(fixturePath('cases/00dde93/merging', file), 'utf8');
+const readCase = (file: string) => readFileSync(fixturePath('merging', file), 'utf8');
 
 /** A CouchDB revision. `ids` are the hashes of its history, newest first. */
 const revision = (ids: string, content: object, hasHistory = true) => ({
