@@ -24,7 +24,7 @@ interface RingAnnotationsProps {
 
 export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsProps) {
   const config = useRequestSettings(useLab().config);
-  const hidesAvailability = useIsQuestionPending();
+  const hidesAvailability = !useShows('availability');
   const hasOtherRequests = useShows('other-requests');
   const hasToolbar = useShows('ring-toolbar');
   const lesson = useSession(shownLessonOf);
@@ -54,13 +54,4 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
       <TokenHandle frame={frame} />
     </>
   );
-}
-
-/** Whether the lesson is asking a question or is about to. A partition side's availability could reveal the answer. */
-function useIsQuestionPending(): boolean {
-  const lesson = useSession(shownLessonOf);
-  if (lesson === undefined) return false;
-  const { step, story, answers } = lesson;
-  const isUnanswered = (index: number) => story.steps[index]?.ask !== undefined && !answers.has(index);
-  return lesson.phase === 'asking' || isUnanswered(step + 1);
 }
