@@ -16,12 +16,12 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
-import { MovableTokenContext } from './controls/movable-token';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
 import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './messages/message-sprites';
 import { RingDrawing } from './ring-drawing';
+import { MovableTokenContext } from './scene/movable-token';
 import { nodeStatus } from './scene/node-status';
 import { type RingFrame, type RingScene, useRingFrame, useRingScene } from './scene/use-ring-scene';
 

@@ -12,7 +12,7 @@ import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
 import { parseStage } from '../../../state/ui-store';
 import { LabelScale } from '../../../views/common/use-theme';
-import { MovableTokenContext } from '../../../views/ring/controls/movable-token';
+import { MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';
 import { DiskShares } from './disk-shares';
 import { MovedKeys } from './moved-keys';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove } from '../../../session/lesson-attempt';
-import type { MovableToken } from '../../../views/ring/controls/movable-token';
+import type { MovableToken } from '../../../views/ring/scene/movable-token';
 
 /** Undefined if the current step has no such control. */
 export function useMovableToken(lesson: ActiveLesson): MovableToken | undefined {

@@ -5,8 +5,8 @@ import { nodeId } from '../../../../base/ids';
 import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
 import { pointAtAngle, TURN } from '../geometry/ring-geometry';
+import { MovableTokenContext } from '../scene/movable-token';
 import type { RingFrame } from '../scene/use-ring-scene';
-import { MovableTokenContext } from './movable-token';
 
 export const HANDLE_PX = 32;
 

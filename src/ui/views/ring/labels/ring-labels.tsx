@@ -10,7 +10,6 @@ import { useLab } from '../../../context/lab-context';
 import { nodeTextColour } from '../../../format/node-colours';
 import { tokensToLabel } from '../band/token-marks';
 import { pointOnCurve, requestArrows } from '../cards/card-routes';
-import { MovableTokenContext } from '../controls/movable-token';
 import { HANDLE_PX } from '../controls/token-handle';
 import { BADGE_RADIUS } from '../geometry/key-marks';
 import { tokenLabel } from '../geometry/key-walk';
@@ -22,6 +21,7 @@ import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/
 import { QUORUM_COLOURS } from '../nodes/node-regions';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
 import { linkLabelBox } from '../scene/link-lines';
+import { MovableTokenContext } from '../scene/movable-token';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 import type { RingFrame, RingScene } from '../scene/use-ring-scene';
 import { useStableValue } from '../scene/use-stable-value';

@@ -18,7 +18,6 @@ import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
-import { MovableTokenContext } from '../controls/movable-token';
 import { type CardArea, layoutStage, nodesWithCards, placeCards } from '../geometry/card-layout';
 import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
 import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
@@ -41,6 +40,7 @@ import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positi
 import { computeHeatSlices, type HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { linksToShow, type ShownLink } from './link-lines';
+import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
 import { partitionSides } from './partition-sides';
