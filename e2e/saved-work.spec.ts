@@ -36,6 +36,8 @@ test('an exercise solution is kept after moving to the next exercise, restarting
 }) => {
   await solve(page);
   await card(page).getByRole('link', { name: 'Next' }).click();
+  await expect(page.getByRole('heading', { name: 'Compare vector clocks' })).toBeVisible();
+  await page.goto('/#exercise=bring-it-home');
   await expect(card(page)).toContainText('0 commands');
   await page.goto('/#exercise=two-truths');
   await expect(card(page)).toContainText('3 commands · target 3');

@@ -4,10 +4,10 @@ import { create } from '../../lab/node-lab';
 import { captureRun, type Run } from '../../lab/runs/run-file';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import { serveWorker } from '../../lab/workers/worker-rpc';
-import { rehearse } from './editing/rehearsal';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
 import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
+import { rehearse } from './rehearsal';
 import type { Move } from './task-schema';
 import { unknownPartWarnings } from './unknown-parts';
 

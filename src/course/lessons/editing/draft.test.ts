@@ -9,9 +9,9 @@ import { parseLesson } from '../lesson';
 import type { Recording } from '../lesson-from-run';
 import { LESSON_VERSION, type LessonFile, type StepFile } from '../lesson-schema';
 import { narrateLesson } from '../narrate-lesson';
+import { rehearse } from '../rehearsal';
 import { draftFromFile, draftFromRun, draftSchema, withNewActions, withSource } from './draft';
 import { findMistakes } from './mistakes';
-import { rehearse } from './rehearsal';
 import {
   deleteStep,
   insertTextStep,

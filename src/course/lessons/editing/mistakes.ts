@@ -5,13 +5,8 @@ import { LabError } from '../../../base/lab-error';
 import { pathText } from '../../../base/text/locator';
 import { validateLesson } from '../lesson';
 import { type LessonFile, lessonSchema, MAX_STEPS } from '../lesson-schema';
+import type { Mistake } from '../rehearsal';
 import { hasConditions, type Question } from './text-edits';
-
-export interface Mistake {
-  /** The field's path, such as `steps.1.say`. Empty for the lesson as a whole. */
-  readonly field: string;
-  readonly message: string;
-}
 
 export function findMistakes(lesson: LessonFile): readonly Mistake[] {
   const issues = lessonSchema.safeParse(lesson).error?.issues ?? [];

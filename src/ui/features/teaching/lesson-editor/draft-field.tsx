@@ -1,7 +1,7 @@
 // A text field of the lesson editor, and the mistakes that are shown beside fields and steps.
 
 import { createContext, useContext, useId } from 'react';
-import type { Mistake } from '../../../../course/lessons/editing/mistakes';
+import type { Mistake } from '../../../../course/lessons/rehearsal';
 import { Input, TextArea } from '../../../components/fields';
 
 export const Mistakes = createContext<readonly Mistake[]>([]);

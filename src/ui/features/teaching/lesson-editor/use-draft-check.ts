@@ -2,11 +2,11 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
-import { findMistakes, type Mistake } from '../../../../course/lessons/editing/mistakes';
-import type { Rehearsal } from '../../../../course/lessons/editing/rehearsal';
+import { findMistakes } from '../../../../course/lessons/editing/mistakes';
 import { hasConditions, usesFormulas } from '../../../../course/lessons/editing/text-edits';
 import type { LessonFile } from '../../../../course/lessons/lesson-schema';
 import { startNarrator } from '../../../../course/lessons/narration-client';
+import type { Mistake, Rehearsal } from '../../../../course/lessons/rehearsal';
 import { mapStepTexts } from '../../../../course/lessons/step-texts';
 
 const TYPING_PAUSE_MS = 250;

@@ -1,11 +1,16 @@
 // Plays a draft to find what its requests return, and the mistakes that only a run shows.
 
-import { LabError, thrownMessage } from '../../../base/lab-error';
-import type { Run } from '../../../lab/runs/run-file';
-import { validateLesson } from '../lesson';
-import type { LessonFile } from '../lesson-schema';
-import { type NarratedStep, narrateLesson } from '../narrate-lesson';
-import type { Mistake } from './mistakes';
+import { LabError, thrownMessage } from '../../base/lab-error';
+import type { Run } from '../../lab/runs/run-file';
+import { validateLesson } from './lesson';
+import type { LessonFile } from './lesson-schema';
+import { type NarratedStep, narrateLesson } from './narrate-lesson';
+
+export interface Mistake {
+  /** The field's path, such as `steps.1.say`. Empty for the lesson as a whole. */
+  readonly field: string;
+  readonly message: string;
+}
 
 export interface Rehearsal {
   /** The run of the last scene. Undefined if the lesson stops. */
