@@ -39,6 +39,7 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
     await lab.put('cart:alice', 'pen');
     await lab.runFor(500);
   });
+
   await page.goto('/#lessons');
   await followLink(page, 'Build an assignment');
   await page.getByLabel('Title').fill('Quorums');
@@ -58,11 +59,13 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
     await summary.click();
   }
   await page.getByRole('listitem', { name: SIBLINGS }).getByLabel('Points').fill('7');
+
   const handoff = page.getByRole('listitem', { name: 'Hinted handoff' });
   await handoff.getByLabel('N', { exact: true }).fill('5');
   await pressAtBottomOfScreen(page, 'Create link and file');
   await expect(page.getByText('“Hinted handoff” cannot be assigned')).toBeInViewport();
   await handoff.getByRole('button', { name: 'Remove' }).click();
+
   await press(page, 'Write your own exercise…');
   await press(page, 'Use the current run');
   await page.getByLabel('Exercise title').fill('Store a hint');
@@ -70,6 +73,7 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
   await page.getByLabel('First command').selectOption({ index: 1 });
   await page.getByLabel('Formula', { exact: true }).fill("HintStored(owner = 'n4')");
   await press(page, 'Add exercise');
+
   await pressAtBottomOfScreen(page, 'Create link and file');
   await expect(page.getByRole('button', { name: 'Save assignment file' })).toBeInViewport();
   const link = await page.getByLabel('Link', { exact: true }).inputValue();

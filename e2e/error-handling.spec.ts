@@ -110,6 +110,7 @@ test('stray messages on a node’s BroadcastChannel are ignored and reported, an
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, {}, { executor: 'workers', seed: 11 });
+
   const posted = await page.evaluate(() => {
     const batch = { session: 1, window: 1, from: 'n2', to: 'n1', envelopes: [] };
     const envelope = { id: 'm1', order: 1, due: 1, message: { kind: 'Gossip' } };
@@ -131,16 +132,19 @@ test('stray messages on a node’s BroadcastChannel are ignored and reported, an
       { ...batch, envelopes: 'x'.repeat(1_000_000) },
       { ...batch, session: 999, envelopes: [envelope] },
     ];
+
     const channel = new BroadcastChannel('ringside/demo/n1');
     for (const shape of shapes) channel.postMessage(shape);
     channel.close();
     return shapes.length;
   });
+
   const hash = await inPage(page, runScenario);
   expect(await inPage(page, (lab) => lab.view('counts').foreignIgnored)).toBe(posted);
   const ignored = await inPage(page, (lab) => lab.events({ kind: 'ForeignMessageIgnored' }));
   expect(ignored.length).toBeGreaterThan(0);
   expect(hash).toBe(await runScenario(await create({}, { seed: 11 })));
+
   await showTab(page, 'Events');
   await page.getByRole('button', { name: 'messages', exact: true }).click();
   await expect(page.getByText(/messages from outside this cluster ignored on the channel of n1/)).toHaveCount(1);
@@ -188,6 +192,7 @@ test('invalid API arguments are rejected with a code and a message, and change n
       'a seed of 1.5': () => lab.create({}, { seed: 1.5 }),
       'a name with a slash': () => lab.create({}, { name: '../other' }),
     };
+
     const answers: Record<string, { code: unknown; message: string } | 'accepted'> = {};
     for (const [what, call] of Object.entries(calls)) {
       try {
@@ -199,6 +204,7 @@ test('invalid API arguments are rejected with a code and a message, and change n
     }
     return answers;
   });
+
   for (const [what, answer] of Object.entries(refused)) {
     expect(answer, what).toEqual({
       code: expect.stringMatching(/^[a-z]+(-[a-z]+)*$/),

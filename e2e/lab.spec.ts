@@ -59,6 +59,7 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
       const ends = ['n1', 'n3'];
       if (!ends.every((end) => list.includes(end)) && !ends.includes(list[2] ?? 'n1')) key = `key ${i}`;
     }
+
     await lab.runFor(5000);
     const heldBefore = lab.view('hints').held.size;
     const deliveredBefore = lab.events({ kind: 'HintDeleted' }).length;
@@ -66,16 +67,19 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
     await lab.kill(third);
     const put = await lab.put(key, 'after', started.context === undefined ? {} : { context: started.context });
     const held = lab.view('hints').held.size - heldBefore;
+
     await lab.start(third);
     await lab.runFor(10_000);
     const delivered = lab.events({ kind: 'HintDeleted' }).length - deliveredBefore;
     const left = lab.view('hints').held.size - heldBefore;
+
     await lab.kill(third);
     const from = lab.now();
     await lab.start(third);
     const recovered = lab.events({ kind: 'VersionStored', node: third, from }).map((event) => JSON.stringify(event));
     return { third, put, held, delivered, left, recovered };
   });
+
   expect(story.put.outcome).toBe('ok');
   expect(
     story.put.replicas.filter(

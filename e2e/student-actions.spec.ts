@@ -103,10 +103,12 @@ async function exerciseActions(student: Student): Promise<Actions> {
   const expectVerdict = (): void => {
     student.verdict = hasChoices && work.choice === CORRECT_CHOICE ? 'Solved.' : 'Not solved yet.';
   };
+
   const choose = (): string => {
     work.choice = student.pick([0, 1, 2, CORRECT_CHOICE].filter((choice) => choice !== work.choice));
     return choiceInput(work.choice);
   };
+
   const restart = async (): Promise<void> => {
     const card = await page.getByRole('complementary', { name: 'Exercise' }).elementHandle();
     await student.button('Restart').dblclick();
@@ -114,6 +116,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
     await expect(page.getByRole('region', { name: 'Opening a run' })).toBeHidden();
     work.puts = 0;
   };
+
   const chooseAndCheck = () => student.clickAtOnce(choose(), CHECK).then(expectVerdict);
   if (!(await page.locator(CHECK).isVisible())) return { 'double click restart': restart }; // the exercise is already solved
   return {

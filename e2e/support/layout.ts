@@ -14,6 +14,7 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
       readonly bottom: number;
     }
     const TOLERANCE_PX = 2;
+
     // Shrinks a line box to about the height of its glyphs, so that adjacent lines do not count as overlapping.
     const glyphBox = (box: DOMRect, fontSize: number, upright: boolean): DOMRect => {
       const spare = Math.max(0, (upright ? box.width : box.height) - 0.8 * fontSize);
@@ -21,6 +22,7 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
         ? new DOMRect(box.x + spare / 2, box.y, box.width - spare, box.height)
         : new DOMRect(box.x, box.y + spare / 2, box.width, box.height - spare);
     };
+
     const clipToPanel = (rect: DOMRect, element: Element): Omit<TextBox, 'text' | 'element'> => {
       let { left, right, top, bottom } = rect;
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
@@ -32,9 +34,11 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
       }
       return { left, right, top, bottom };
     };
+
     const isVisible = (element: Element): boolean =>
       element.closest('.sr-only, title, [aria-hidden=true] [aria-hidden=true], script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+
     const texts: TextBox[] = [];
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
@@ -50,6 +54,7 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
           texts.push({ text, element, ...part });
       }
     }
+
     for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
       const { x, y } = canvas.getBoundingClientRect();
       for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {
@@ -57,6 +62,7 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
         texts.push({ text, element, left: x + left, right: x + right, top: y + top, bottom: y + bottom });
       }
     }
+
     const overlap = (a: TextBox, b: TextBox): boolean =>
       a.element !== b.element &&
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&

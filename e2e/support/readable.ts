@@ -13,6 +13,7 @@ export const clippedTexts = (page: Page, within = 'body'): Promise<readonly stri
     const isVisible = (element: Element): boolean =>
       element.closest('.sr-only, title, script, style') === null &&
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+
     const isCutOff = (box: DOMRect, element: Element): boolean => {
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
         const { overflowX, overflowY, textOverflow } = getComputedStyle(around);
@@ -32,6 +33,7 @@ export const clippedTexts = (page: Page, within = 'body'): Promise<readonly stri
       }
       return false;
     };
+
     const found = new Set<string>();
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
@@ -42,6 +44,7 @@ export const clippedTexts = (page: Page, within = 'body'): Promise<readonly stri
       range.selectNodeContents(node);
       if ([...range.getClientRects()].some((box) => box.width > 0 && isCutOff(box, element))) found.add(text);
     }
+
     for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
       const { x, y } = canvas.getBoundingClientRect();
       for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {

@@ -34,6 +34,7 @@ export async function contextFor(
   const cleaner = await context.newCDPSession(page);
   const viewport = page.viewportSize();
   const scripts = new Set<object>(); // init scripts that have not been disposed
+
   const created: SharedContext = {
     context,
     madeFor,
@@ -46,12 +47,14 @@ export async function contextFor(
       await page.mouse.move(0, 0);
     },
   };
+
   const markDirty = () => {
     created.renew = undefined;
   };
   for (const name of IRREVERSIBLE_METHODS) onCall(context, name, markDirty);
   onCall(page, 'route', markDirty);
   page.once('close', markDirty);
+
   const add = page.addInitScript.bind(page);
   page.addInitScript = async (...args) => {
     const script = await add(...args);
@@ -63,6 +66,7 @@ export async function contextFor(
     };
     return script;
   };
+
   shared = created;
   return context;
 }

@@ -116,6 +116,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
     return run(act);
   };
+
   // Deduplicate pending writes: two identical concurrent puts would create siblings.
   const once = createSingleFlight();
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
@@ -126,6 +127,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     };
     await runWithPauseWarning(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
+
   const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
     const sendAndUpdateForm = async () => {
       const by = client === undefined ? lab : lab.client(client);
@@ -140,12 +142,14 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       notifyIfFailed(lab, op, key, result);
       return result;
     };
+
     return runWithPauseWarning(() =>
       dedupeKey === undefined
         ? sendAndUpdateForm()
         : once(JSON.stringify([client, op, key, dedupeKey]), sendAndUpdateForm),
     );
   };
+
   return {
     put: (client: string, key: string, value: PlainValue, options: ClientPutOptions) =>
       sendRequest({
@@ -281,6 +285,7 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       await act();
       faultHistory.push(lab, label, { kind: 'links', cut });
     });
+
   return {
     /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
     cutLink: (a: NodeId, b: NodeId, oneWay = false) =>
@@ -347,6 +352,7 @@ function branchActions(lab: ObservableLab) {
     const { viewPosition } = useUiStore.getState();
     const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
     const { shown } = useRuns.getState();
+
     try {
       const { branchOf } = await withChunkRetry(() => import('../../lab/runs/branch'));
       const run = await branchOf(lab, at, changes, quorums);
@@ -363,6 +369,7 @@ function branchActions(lab: ObservableLab) {
       return false;
     }
   };
+
   return {
     branchHere: async () => void (await openBranch({})),
     /** Replays the same commands from the start to the displayed time, with changed settings. */

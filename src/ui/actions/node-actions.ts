@@ -25,17 +25,20 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
       await lab.kill(node);
       faultHistory.push(lab, `kill ${node}`, { kind: 'start', nodes: [node] });
     });
+
   const startNode = (node: NodeId) =>
     run(async () => {
       await lab.start(node);
       faultHistory.push(lab, `start ${node}`, { kind: 'kill', nodes: [node] });
     });
+
   /** Snapshots the disk before changing it, so that undo can restore it. */
   const changeDisk = async (node: NodeId, label: string, act: () => Promise<void>) => {
     const zip = await snapshotDisk(lab, node);
     await act();
     faultHistory.push(lab, label, zip && { kind: 'disk', node, zip });
   };
+
   return {
     killNode,
     startNode,

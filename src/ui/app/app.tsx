@@ -50,10 +50,12 @@ export function App() {
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
   useRunRoute();
   useLiveClass();
+
   const route = useRoute();
   const starting = useScreen((screen) => screen.starting);
   const isLesson = useSession(shownLessonOf) !== undefined;
   const isCluster = route.is === 'cluster' && starting === undefined;
+
   return (
     <PageContext value={page}>
       {starting === 'lesson' && <StartingPage what="lesson" />}

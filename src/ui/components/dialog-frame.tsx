@@ -38,6 +38,7 @@ export function DialogFrame({
   const content = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLDivElement>(null);
   useCloseWatcher(onClose);
+
   const focusInitialElement = (event: Event) => {
     event.preventDefault();
     const first =
@@ -45,6 +46,7 @@ export function DialogFrame({
       body.current?.querySelector<HTMLElement>('input, select, textarea, button:not(:disabled)');
     (readOnly ? body.current : (first ?? content.current))?.focus();
   };
+
   return (
     <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
       <Dialog.Portal>

@@ -45,6 +45,7 @@ const showPanel = (phoneTab: PhoneTab): void => useUiStore.getState().choose({ p
 export function EmbedPage({ link }: { readonly link: ReactNode }) {
   useShortcuts();
   usePauseOffScreen();
+
   const [frame, size] = useSize<HTMLDivElement>();
   const run = useRuns(shownRun);
   const inCourse = useShows('course-card');
@@ -54,6 +55,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   const defaultPanel = inCourse ? 'client' : 'inspect';
   const panel = useUiStore(({ phoneTab }) => (isSplit && phoneTab === 'ring' ? defaultPanel : phoneTab));
   const lesson = useScreen(({ guide }) => guide);
+
   return (
     <div ref={frame} className="embed">
       <AccessibleNodeList />

@@ -100,6 +100,7 @@ export function recordViewHistory(): () => void {
       record(isReusable ? 'replace' : 'push', { isClosed: false, wasDialog: opensDialog }, addressOf());
     else record('replace', { isClosed: dialog === undefined && current?.wasDialog === true }, addressOf());
   };
+
   const onTraversal = (): void => {
     const left = current;
     current = storedEntry();
@@ -117,6 +118,7 @@ export function recordViewHistory(): () => void {
     else if (!isUnchanged)
       withoutHistoryEntry(() => choose({ ...wanted, ...(wanted.stage !== stage && { phoneTab: 'ring' }) }));
   };
+
   current = storedEntry();
   record('replace', { isClosed: current?.wasDialog === true && dialogFromUrl() === undefined });
   const subscriptions = [
@@ -131,6 +133,7 @@ export function recordViewHistory(): () => void {
       });
     }),
   ];
+
   return () => {
     clearTimeout(switching);
     for (const unsubscribe of subscriptions) unsubscribe();

@@ -67,6 +67,7 @@ function plainKeyAction(
   const isWidgetKey = key === ' ' ? shouldSpaceActivate(target) : hasArrows && /^(Arrow|Page)/.test(key);
   const lessonAction = isWidgetKey ? undefined : lessonShortcutHandler(key);
   if (lessonAction !== undefined) return lessonAction;
+
   switch (key) {
     case ' ':
       return shouldSpaceActivate(target) ? undefined : () => void actions.togglePlay();
@@ -82,6 +83,7 @@ function plainKeyAction(
       return hasArrows ? undefined : () => void actions.toStart();
     case 'End':
       return hasArrows ? undefined : () => actions.backToNow();
+
     case 'k':
       return selectedNode === undefined
         ? () => void toast('Select a node first: click it or press 1 to 9.')

@@ -41,6 +41,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isCompared = beside.length > 0;
   const hasColumn =
     problem === undefined && captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
+
   // A node must keep its place, so a diagram of nodes leaves room for the captions and controls of its other steps.
   const alike = steps.filter(
     (step, i) =>
@@ -51,6 +52,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasCaptions =
     !lesson.autoplay &&
     alike.some((step) => step.captions?.length || (step.task && !step.show?.hide?.includes('caption')));
+
   const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
@@ -62,11 +64,13 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasDetails = hasPanels && (scene.tab !== undefined || scene.panels.some((panel) => /client|nodes/.test(panel)));
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
+
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
   const cardHeight = isFixed && isNarrow ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
   const cardClass = captionClass ?? (hasColumn ? 'course-column' : `${cardHeight} border-b border-line`);
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
+
   return (
     <div ref={frame} className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'}`}>
       <div
@@ -127,6 +131,7 @@ const needsNodeCards = ({ panels, stage }: Scene): boolean => panels.includes('n
 function LessonPanels({ scene, hasRing }: { readonly scene: Scene; readonly hasRing: boolean }) {
   const { panels, tab } = scene;
   const view = parseStage(tab);
+
   return (
     <>
       {panels.includes('history') && (

@@ -21,12 +21,14 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   const canAct = useCanAct();
   const isDesk = useScreen(({ size }) => size === 'desk');
   const lastFault = useLastFault(lab);
+
   const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
   const trigger = (
     <Button className={compact ? 'max-sm:px-1.5! max-sm:text-xs max-sm:tracking-tight' : ''}>
       Cluster {!compact && <ChevronDown aria-hidden size="0.875rem" />}
     </Button>
   );
+
   return (
     <Menu trigger={trigger}>
       <div className="gap-x-2 sm:columns-2">

@@ -75,6 +75,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { playFromStart, backToNow } = useActions();
   const isPlayingRerun = useIsPlayingRerun();
   const { id, name, fork, isSame, skippedCommands } = run;
+
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
       <GitBranch aria-hidden size="1rem" className="shrink-0 text-ink-2 max-sm:hidden" />

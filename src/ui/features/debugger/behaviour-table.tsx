@@ -65,6 +65,7 @@ function SituationRow({ row, input, selected, onSelect, onChange }: SituationRow
   const { model } = input;
   const { title, status, excuse, outcomes } = row;
   const isSelected = selected === rowKey(row);
+
   const { intended = [] } = model;
   const situations = row.members.filter((one) => one.status === status).map(({ situation }) => situation);
   const unmark = () => {
@@ -72,6 +73,7 @@ function SituationRow({ row, input, selected, onSelect, onChange }: SituationRow
     onChange?.({ ...model, intended: kept.length === 0 ? undefined : kept });
   };
   const remark = rowRemark(row);
+
   return (
     <li className={`rounded-md border px-2.5 py-1 ${isSelected ? 'border-accent' : 'border-line'}`}>
       <button

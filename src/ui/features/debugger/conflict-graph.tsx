@@ -58,6 +58,7 @@ export function ConflictGraph({ title, conflict, result, differences, isStale, c
   const edits = places.flatMap((place) => place.edits);
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
   const names = siblings.map((_, i) => sideName(i));
+
   const renderEdges = (isFork: boolean) => (
     <svg aria-hidden="true" className="block h-4 w-full shrink-0">
       {names.map((name, i) => (
@@ -74,6 +75,7 @@ export function ConflictGraph({ title, conflict, result, differences, isStale, c
       ))}
     </svg>
   );
+
   return (
     <figure aria-label="Version graph" className={`flex min-h-0 flex-col text-xs ${isStale ? 'grayscale' : ''}`}>
       <figcaption className="mb-1 flex min-h-7 shrink-0 flex-wrap items-center justify-between gap-x-3 text-sm font-semibold wrap-anywhere">

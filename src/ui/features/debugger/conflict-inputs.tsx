@@ -90,6 +90,7 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
     setImportError(undefined);
     loadFiles([...files], target).catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
   }, []);
+
   // Intercept all file drops, so that the laboratory's drop handler does not get them.
   useEffect(() => {
     const onDrag = (event: DragEvent) => {
@@ -104,6 +105,7 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
       window.addEventListener(type, onDrag, { capture: true, signal: listening.signal });
     return () => listening.abort();
   }, [load]);
+
   const onInput = (index: number, text: string) => {
     setImportError(undefined);
     try {
@@ -115,10 +117,12 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
       setImportError(`Import failed: ${thrownMessage(thrown)}`);
     }
   };
+
   const fields = [base, ...siblings].map((text, i) => ({
     text,
     label: i === 0 ? 'Base' : sideName(i - 1).replace(/./, (first) => first.toUpperCase()),
   }));
+
   return (
     <div className="space-y-2">
       <p className="text-xs text-ink-2">

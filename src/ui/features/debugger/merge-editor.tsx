@@ -23,6 +23,7 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
   const changeText = (next: string) => onChange(next === template ? undefined : next);
   const warning = signatureWarning(text);
   const signature = declaredSignature(text) ?? SIGNATURES[0];
+
   return (
     <>
       <div className="flex flex-wrap items-center justify-between gap-2">

@@ -24,6 +24,7 @@ const WINNERS = ['local', 'remote'] as const;
 export function ModelEditor({ state }: { readonly state: ModelState }) {
   const { text, setText, model, root, error, conflict } = state;
   const updateModel = (change: ModelSpec) => setText(JSON.stringify({ ...model, ...change }, undefined, 2));
+
   const setType = (field: Field, spec: FieldSpec) => {
     // When a container's type changes, drop the types set on its inner fields, which may no longer apply.
     const keepsInner = field.spec.type === spec.type;
@@ -34,10 +35,12 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
     });
     updateModel({ fields: { ...Object.fromEntries(kept), [field.path]: spec } });
   };
+
   const flags = [
     ['deletes', 'Clients delete the key', conflict.siblings.includes(undefined)],
     ['missingBase', 'Siblings may have no base', conflict.base === undefined && model.edits === undefined],
   ] as const;
+
   return (
     <section aria-label="Data model" className="space-y-2">
       <details className="space-y-2">

@@ -93,6 +93,7 @@ export function drawShape(
   context.lineWidth = Math.max(1.5, radius * 0.4);
   context.lineJoin = 'round';
   context.lineCap = 'round';
+
   switch (shape) {
     case 'square':
       context.beginPath();
@@ -118,6 +119,7 @@ export function drawShape(
       context.stroke();
       if (shape === 'answer') fillDisc(context, x, y, radius * 0.42, colour);
       return;
+
     case 'check':
       strokePolyline(
         context,

@@ -192,6 +192,7 @@ function describeFailureOrSuspicion(state: GossipState, { subject, observer }: F
       : unreached.length > 0
         ? `${subject} still sends heartbeats, but cut links keep them from ${nodeListText(unreached)}.`
         : `${subject} is running and reachable.`;
+
   const own = beliefs.find((belief) => belief.observer === observer);
   const suspicion = own?.status === 'suspected' ? own : undefined;
   const markedDownBy = beliefs.filter(({ status }) => status === 'down').map((belief) => belief.observer);
@@ -208,6 +209,7 @@ function describeFailureOrSuspicion(state: GossipState, { subject, observer }: F
       detail: `${cause} ${outlook}`,
     };
   }
+
   const open = suspicion ?? beliefs.find(({ status }) => status === 'suspected');
   if (open !== undefined) {
     const next = view.nodes.get(open.observer)?.selfDoubt
@@ -218,6 +220,7 @@ function describeFailureOrSuspicion(state: GossipState, { subject, observer }: F
       detail: `${cause} ${open.observer} ${next}.`,
     };
   }
+
   if (actual === 'running' && unreached.length === 0) return undefined;
   return {
     headline: `${subject} is ${actual === 'running' ? `cut off from ${nodeListText(unreached)}` : actual}, but no peer suspects it${beliefs.length > 0 ? ' yet' : ''}`,

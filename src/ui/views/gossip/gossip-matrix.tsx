@@ -50,10 +50,12 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
   const rows = detail === 'column' ? singleSubjectRows(state, focus, width) : matrixRows(nodes);
   const isFocus = ([observer, subject]: Pair) => subject === focus.subject && observer === focus.observer;
   const tabStop = rows.flat().find(isFocus) ?? rows[0]?.[0];
+
   const chooseCell = (event: SyntheticEvent) => {
     const { observer, subject } = cellOf(event)?.dataset ?? {};
     if (observer !== undefined && subject !== undefined) onChoose(nodeId(subject), nodeId(observer));
   };
+
   const onKeyDown = (event: KeyboardEvent<HTMLTableElement>) => {
     const [cell, step] = [cellOf(event), ARROWS[event.key]];
     if (cell === undefined || (step === undefined && event.key !== 'Enter' && event.key !== ' ')) return;
@@ -63,6 +65,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
     const row = (cell.closest('tr')?.sectionRowIndex ?? 0) + step[0];
     event.currentTarget.tBodies[0]?.rows[row]?.cells[cell.cellIndex + step[1]]?.focus();
   };
+
   const renderCell = (pair: Pair) => {
     const [believer, subject] = pair;
     const belief = view.membership.get(believer)?.get(subject);
@@ -86,6 +89,7 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
       />
     );
   };
+
   return (
     <table
       className="h-full w-full table-fixed border-separate border-spacing-0.5 text-center text-xs @2xl:text-base"
@@ -214,6 +218,7 @@ const Cell = memo(function Cell(props: CellProps) {
   const look = props.isFrozen ? 'frozen' : kind;
   const symbol = look === 'suspected' || look === 'down' ? CELL_SHAPES[look] : undefined;
   const bar = <SilenceBar percent={percent} kind={kind} />;
+
   return (
     <td
       data-observer={observer}

@@ -24,12 +24,14 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
   const { scale } = useTheme();
   const [frame, size] = useSize<HTMLDivElement>();
   const { view, nodes, settings } = state;
+
   const followsBeat = useShows('current-beat');
   const beat = useStoryStore(({ current }) => (followsBeat ? current : undefined));
   const narrated = beat?.messages ?? [];
   const rounds = useMemo(() => recentRounds(trace, index), [trace, index]);
   const round = roundToShow(rounds, narrated);
   const layout = size !== undefined && size.width > 0 ? layOutNetwork(nodes, size, scale) : undefined;
+
   const changesAt = (observer: NodeId) => {
     const changes = new Map<NodeId, Counter | undefined>();
     for (const { to, end, changed } of round?.flights ?? [])
@@ -41,6 +43,7 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
       }
     return changes;
   };
+
   const actor =
     round?.flights.some(({ id }) => narrated.includes(id)) || beat === undefined ? round?.sender : undefined;
   return (
@@ -159,6 +162,7 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
   const { radius, table } = layout;
   const place = layout.places.get(node);
   if (place === undefined) return null;
+
   const own = view.nodes.get(node);
   const isDown = own !== undefined && own.state !== 'live';
   const entries = view.membership.get(node);
@@ -168,6 +172,7 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
   const fill = tone === undefined ? 'var(--panel)' : `var(--${tone}-soft)`;
   const isLarge = radius >= 31;
   const nameLength = Math.min(table.width > 150 ? 6 : 3, Math.max(...nodes.map(({ length }) => length)));
+
   return (
     <>
       <g data-node={node} data-part={`node:${node}`} transform={`translate(${place.x} ${place.y})`} textAnchor="middle">

@@ -194,9 +194,11 @@ function GossipPanels({ state, focus, index, isUnreachable, look, onChoose }: Pa
   const [whole, wholeSize] = useSize<HTMLDivElement>();
   const [chart, chartSize] = useSize<HTMLDivElement>();
   const [isListOpen, setListOpen] = useState(false);
+
   const { subject, observer } = focus;
   const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
   const exchange = useMemo(() => latestExchange(trace, index), [trace, index]);
+
   const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
   const hidden = useHiddenParts();
   const [hasMatrix, hasPlot, hasDetector] = (['matrix', 'plot', 'detector'] as const).map(
@@ -206,6 +208,7 @@ function GossipPanels({ state, focus, index, isUnreachable, look, onChoose }: Pa
   const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
   const isDetectorAlone = !hasMatrix && !hasPlot;
   const column = isSplit ? 'flex min-w-0 flex-col gap-3' : 'contents';
+
   return (
     <div
       ref={whole}
@@ -405,6 +408,7 @@ const LOOKS = {
 /** Draws the stages of a suspicion as connected steps. Clicking a completed step moves the playhead to its time. */
 function SuspicionSteps({ steps, look }: SuspicionStepsProps) {
   const isRow = look === 'row';
+
   return (
     <ol aria-label="Steps of the suspicion" className={LOOKS[look]}>
       {steps.map(({ title, caption, state, tone, at }, i) => {

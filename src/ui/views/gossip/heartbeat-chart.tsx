@@ -36,12 +36,14 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const { subject, observer } = focus;
   const [width, height] = [size.width / scale, size.height / scale];
   if (height <= MARGIN.top + MARGIN.bottom) return null; // a lesson has hidden the chart
+
   const { periods } = history;
   const [from, to] = chartTimeRange(state, periods, history.since);
   const series = heartbeatSeriesOf(state, focus, history, from);
   const values = series.flatMap(({ samples }) => samples.flatMap(({ heartbeat }) => heartbeat ?? []));
   const low = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
   const high = values.reduce((a, b) => Math.max(a, b), low + 3);
+
   const [left, right] = [MARGIN.left + String(high).length * CHARACTER_WIDTH, width - MARGIN.right];
   const bottom = height - MARGIN.bottom;
   const x = scaleLinear([from, to], [left, right]).clamp(true);
@@ -51,12 +53,14 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const yOf = (node: NodeId, heartbeat: number) => y(heartbeat) + gap * series.findIndex((one) => one.node === node);
   const colourOf = (node: NodeId) =>
     node === subject ? 'var(--accent)' : node === observer ? 'var(--ink)' : undefined;
+
   const groups = groupByValue(series);
   const labelYs = spreadLabels(
     groups.map(({ heartbeat }) => y(heartbeat)),
     bottom,
   );
   const description = groups.map(({ heartbeat, nodes }) => `${heartbeat} at ${nodeListText(nodes)}`).join('; ');
+
   return (
     <svg
       role="img"

@@ -19,6 +19,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
   const last = lastSuspicion(state, focus);
   const suspicion = last?.ended !== undefined && isUnreachable ? undefined : last;
   const timeout = durationText(settings.suspectAfterMs);
+
   if (suspicion === undefined) {
     const isRunning = focus.observer !== undefined && view.nodes.get(focus.observer)?.state === 'live';
     const entry = isRunning ? view.membership.get(focus.observer)?.get(focus.subject) : undefined;
@@ -40,6 +41,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
       UP_AGAIN,
     ];
   }
+
   const { lastRoseAt, suspectedAt, verdict, ended } = suspicion;
   const skipped = { caption: 'skipped', state: 'skipped', tone: 'warn' } as const;
   const done = { state: 'done', tone: 'warn' } as const;
@@ -55,6 +57,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
           { title: 'Suspected', ...skipped },
           { title: 'Confirmed', ...skipped },
         ];
+
   return [
     ...detection,
     verdict === undefined

@@ -38,6 +38,7 @@ export function BucketKeys({ comparison, round, lines }: BucketKeysProps) {
     free -= LINES_PER_BUCKET + fitting.length * LINES_PER_KEY;
     shown.push({ bucket, keys: [...fitting, ...keys.filter(({ differs }) => !differs)] });
   }
+
   const total = round?.keysDiffering ?? counts?.differing.reduce((sum, count) => sum + count, 0) ?? 0;
   const differingKeys = (buckets: MerkleComparison['listed']): string[] =>
     buckets.flatMap(({ keys }) => keys.filter(({ differs }) => differs).map(({ key }) => key));
@@ -50,6 +51,7 @@ export function BucketKeys({ comparison, round, lines }: BucketKeysProps) {
     ...others.slice(0, MAX_NAMED_KEYS),
     ...(more > Math.min(others.length, MAX_NAMED_KEYS) ? ['…'] : []),
   ].join(', ');
+
   return (
     <div data-part="keys" className="space-y-2">
       {pair !== undefined &&

@@ -23,6 +23,7 @@ export function KeyTransfer({ round, repair: { key, from, to, sent, before } }: 
   const stored = heldBy(view, key, to).map(({ value }) => value);
   const show = (values: OtherValues) => <HeldValues name={key} values={values} others={[...before, ...sent]} />;
   const others = round.keysDiffering - 1;
+
   return (
     <section
       data-part="keys"

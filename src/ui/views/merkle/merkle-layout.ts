@@ -70,6 +70,7 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
   const rowHeight = Math.min(MAX_ROW, isRoomy ? roomyRow : (space.height - boxHeight) / (count - 1));
   const rows = Array.from({ length: count }, (_, level) => boxHeight / 2 + level * rowHeight);
   const plan: Plan = { scene, width: space.width, lastLevel: count - 1, isRoomy, focus, isOpened };
+
   const placed: PlacedNode[] = [];
   let slots: readonly Slot[] = [{ id: 1, x: space.width / 2, parent: undefined }];
   for (const [level, y] of rows.entries()) {
@@ -86,6 +87,7 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
       boxes.map(({ width }) => width),
       space.width,
     );
+
     const offset = isRoomy ? Math.max(space.width / 2 ** (level + 2), 56) : COMPACT_OFFSET;
     slots = slots.flatMap(({ id, parent }, i): Slot[] => {
       const x = xs[i] ?? 0;
@@ -100,6 +102,7 @@ export function layoutTree(scene: TreeScene, space: Size, focus: number | undefi
       return triangles.has(id) ? [{ id: undefined, x, parent: node }] : [];
     });
   }
+
   const firstBucket = ({ id }: PlacedNode): number => bucketsUnder(id, scene.depth)[0];
   const nodes = placed.sort((a, b) => firstBucket(a) - firstBucket(b) || a.id - b.id);
   return { nodes, isRoomy, boxHeight, rowHeight, rows };

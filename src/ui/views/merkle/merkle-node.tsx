@@ -45,6 +45,7 @@ export function TreeNode({ isTabStop, isSelected, onFocus, onOpen, ...shape }: T
   const isBucket = levelOf(id) === scene.depth;
   const box = { x: -width / 2, y: -layout.boxHeight / 2, width, height: layout.boxHeight, rx: 6 };
   const label = describeTreeNode(scene, id);
+
   return (
     <g
       role="treeitem"
@@ -101,6 +102,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
       strokeLinecap="round"
     />
   );
+
   if (layout.isRoomy) {
     return (
       <>
@@ -118,6 +120,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
       </>
     );
   }
+
   if (isEmptyAt(scene, id)) {
     return (
       <text textAnchor="middle" fill={textColourOf(state)}>
@@ -125,6 +128,7 @@ function Hashes({ scene, layout, node }: ShapeProps) {
       </text>
     );
   }
+
   const centre = left + 47;
   return (
     <>

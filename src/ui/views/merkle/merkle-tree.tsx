@@ -37,6 +37,7 @@ export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleT
   const numbersBoxes = useHiddenParts().includes('bucket-numbers');
   const scene = useMemo(() => ({ ...compared, numbersBoxes }), [compared, numbersBoxes]);
   const [ref, size] = useSize<HTMLDivElement>();
+
   const rows = countVisibleLevels(scene, isOpened ? focus : undefined);
   const stripHeight = rows > ALWAYS_ROOMY_ROWS ? STRIP_HEIGHT : 0;
   const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
@@ -46,6 +47,7 @@ export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleT
   const compactHeight = rows * (isNarrow && !isLarge ? MIN_ROW.narrow : MIN_ROW.compact);
   const treeHeight = stripHeight > 0 ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
   const minHeight = treeHeight + stripHeight + 2 * MARGIN;
+
   const drawing = useMemo(() => {
     if (size === undefined || size.width === 0) return undefined;
     const fit = Math.min(size.width / (stripHeight > 0 ? 720 : 480), size.height / Math.max(340, minHeight));
@@ -55,6 +57,7 @@ export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleT
     const space = { width: width - left - 1, height: height - stripHeight - 2 * MARGIN };
     return { width, height, left, space, layout: layoutTree(scene, space, focus, isOpened) };
   }, [size, scene, focus, isOpened, minHeight, stripHeight, rem, isNarrow]);
+
   return (
     <div ref={ref} className="relative grow" style={{ minHeight: `${minHeight / 16}rem` }}>
       {drawing && (
@@ -93,6 +96,7 @@ function TreeNodes({ scene, layout, focus, onOpen }: NodesProps) {
   const { nodes, boxHeight } = layout;
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
+
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
     if (current === undefined) return;
     const place = nodes.indexOf(current);
@@ -108,6 +112,7 @@ function TreeNodes({ scene, layout, focus, onOpen }: NodesProps) {
     event.stopPropagation();
     event.currentTarget.querySelector<SVGElement>(`[data-hash="${targets[event.key]?.id}"]`)?.focus();
   };
+
   return (
     <>
       <g fill="none">

@@ -39,6 +39,7 @@ export function MerkleView() {
   const lab = useLab();
   const actions = useActions();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
+
   // The choice is reset when the user selects another key or cluster.
   const [chosen, setChosen] = useState({ lab, selectedKey, choice: {} as MerkleChoice });
   const choice = chosen.lab === lab && chosen.selectedKey === selectedKey ? chosen.choice : {};
@@ -48,6 +49,7 @@ export function MerkleView() {
   useEffect(() => {
     if (live) setChosen((old) => ((old.choice.round ?? NOW) === NOW ? old : { ...old, choice: {} }));
   }, [live]);
+
   const shown = useMerkle(choice);
   const { round, survey, comparison, transfer, pending, problem } = shown;
   const hidden = useHiddenParts();
@@ -57,6 +59,7 @@ export function MerkleView() {
   const detail = useDetailText(shown);
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
+
   if (scene === undefined) {
     const isEmpty = survey !== undefined;
     const action =
@@ -85,6 +88,7 @@ export function MerkleView() {
       </ViewFrame>
     );
   }
+
   const openBucket = (bucket: number): void =>
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
@@ -99,6 +103,7 @@ export function MerkleView() {
   ) : (
     comparison && <RepairCost scene={scene} comparison={comparison} onChoose={choose} />
   );
+
   return (
     <ViewFrame
       name="merkle"

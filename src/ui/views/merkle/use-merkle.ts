@@ -50,6 +50,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
     nodes.length > MAX_INSPECTED_NODES ? (selectedKey ?? view.versions.keys().next().value) : selectedKey,
   );
   const node = useUiStore((ui) => ui.selectedNode);
+
   // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
   const { range, pair } = repaired
     ? { range: repaired.range, pair: pairByName([repaired.node, repaired.peer]) }
@@ -63,11 +64,13 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
     { kind: 'Merkle', changes, key, bucket: choice.bucket, ...subject },
     round?.startedAt,
   );
+
   // While a new inspection is pending, keep showing the previous result, unless it belongs to another round.
   const [last, setLast] = useState<{ readonly round: string | undefined; readonly survey: MerkleSurvey }>();
   if (result !== undefined && result !== last?.survey) setLast({ round: round?.round, survey: result });
   const survey = result ?? (pending && last?.round === round?.round ? last?.survey : undefined);
   const comparison = round === undefined || survey?.comparison?.range === round.range ? survey?.comparison : undefined;
+
   const moving = round ?? repaired;
   const movedKey = (moving?.differing.find((each) => each.key === selectedKey) ?? moving?.differing[0])?.key;
   const { node: initiator, peer, startedAt } = moving ?? {};
@@ -78,6 +81,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
         : undefined,
     [trace, initiator, peer, startedAt, movedKey],
   );
+
   const scene = useMemo(() => {
     if (round !== undefined) return sceneOfRound(round, comparison?.counts);
     const now = comparison && sceneOfComparison(comparison);
@@ -86,6 +90,7 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
   const hasMoved = round !== undefined || scene?.repaired !== undefined;
   const transfer = hasMoved && moving && repair ? { round: moving, repair } : undefined;
   const shown = { round, survey, comparison, scene, transfer, pending, problem };
+
   // When a round ends, its tree stays until the replicas have been read again.
   const [kept, keep] = useState(shown);
   if (scene !== undefined && scene !== kept.scene) keep(shown);

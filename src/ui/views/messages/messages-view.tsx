@@ -41,11 +41,13 @@ export function MessagesView() {
     [beatMessages, selected],
   );
   const hasControls = useShows('view-controls');
+
   const follows = useRef(true);
   const drawn = useMemo(() => ({ sequence, spacing, showsDisk, size }), [sequence, spacing, showsDisk, size]);
   useLayoutEffect(() => {
     if (follows.current && drawn.size !== undefined) scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [drawn, scroller]);
+
   const isEmpty = sequence.items.length === 0;
   return (
     <div data-view="messages" className="@container flex min-h-0 flex-1 flex-col [--halo:var(--stage)]">

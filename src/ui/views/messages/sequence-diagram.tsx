@@ -70,6 +70,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
   );
   const svg = useMessageMotion(layout);
   const [opened, setOpened] = useState<readonly QuotedValue[]>([]);
+
   const frame = (rows: number) => ({
     width: Math.floor(layout.width * scale),
     height: Math.floor(rows * scale),
@@ -79,6 +80,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
   });
   const heads = sequence.lanes.map((lane) => <LaneHead key={lane.id} lane={lane} layout={layout} />);
   const parts = layout.placed.map((placed, i) => ({ placed, key: `${placed.item.kind} ${i}` }));
+
   return (
     <>
       {/* A copy of the lane names stays in view while the diagram scrolls. */}

@@ -236,6 +236,7 @@ class ItemBuilder {
         this.addClientMessage(view, { ...label, tone: 'request' }, clientLane(view.client), view.via);
         break;
       }
+
       case 'CoordinationStarted':
         this.storing.set(`${node} coordinated`, request);
         if (event.targets.some((target) => target.node === node))
@@ -247,6 +248,7 @@ class ItemBuilder {
       case 'ReplicaAnswered':
         this.onReplicaAnswered(event, view);
         break;
+
       case 'ReplicaTimedOut':
       case 'CoordinatorSilent': {
         const silent = event.kind === 'ReplicaTimedOut' ? event.replica : event.asked;
@@ -267,6 +269,7 @@ class ItemBuilder {
       case 'RequestRefused':
         this.note(node, `reaches ${event.reached.length}, needs ${event.needed}`, 'bad', request);
         break;
+
       case 'ReadRepairSent':
         this.storing.set(`${event.to} read-repair`, request);
         break;

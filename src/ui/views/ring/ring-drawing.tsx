@@ -46,6 +46,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
   const patterns = useId();
   const { scale } = useTheme();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
+
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;
   const marked = hoveredNode ?? selectedNode;
@@ -58,6 +59,7 @@ export function RingDrawing({ frame, scene, view, target, stroke, meaning, handl
     target?.kind !== 'range' &&
     !hoveredNode;
   const threatened = new Set((meaning?.links ?? []).map((link) => link.id));
+
   return (
     <svg
       role="img"
@@ -148,6 +150,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const named = layout.size === 'dot' ? nodesWithRoomForName(frame, view, selectedNode, scale) : undefined;
   const hidden = useScreen((screen) => screen.hidden);
+
   const { active, request } = scene;
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
   const involved = new Set([
@@ -155,6 +158,7 @@ function RingNodes({ patterns, frame, scene, view, hoveredNode }: RingNodesProps
     ...fallbacks,
     ...(request === undefined ? [] : [request.coordinator, ...scene.parts.keys()]),
   ]);
+
   return nodes.map((node) => {
     const at = points.get(node) ?? layout.centre;
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));

@@ -32,9 +32,11 @@ export function SpaceTimeDiagram({ diagram, marked }: SpaceTimeDiagramProps) {
     const first = [...marked].reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
     if (Number.isFinite(first)) frame.current?.scrollTo({ top: Math.max(0, first - 4) * ROW });
   }, [frame, marked]);
+
   const width = columnWidth(hosts.length, size?.width ?? 0);
   const from = Math.max(0, Math.floor(top / ROW) - OVERSCAN_ROWS);
   const to = Math.min(rows.length, from + VISIBLE_ROWS + 2 * OVERSCAN_ROWS);
+
   return (
     <div
       ref={frame}
@@ -94,6 +96,7 @@ function DiagramLines({ diagram: { hosts, rows, arrows, spans }, marked, width, 
     return marked.has(row) ? 'var(--bad)' : 'var(--line-strong)';
   };
   const isVisible = (begin: number, end: number): boolean => begin < to && end >= from;
+
   return (
     <svg
       aria-hidden="true"

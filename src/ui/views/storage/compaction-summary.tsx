@@ -28,11 +28,13 @@ export function CompactionSummary({ node, merge }: { readonly node: NodeId; read
     const find = (table: number) => [...(earlier ?? []), ...written].find((each) => each.table === table) ?? [];
     return [inputs.flatMap(({ table }) => find(table)), outputs.flatMap(find)];
   }, [lab, node, at, inputs, outputs]);
+
   const shadowed = droppedVersions - droppedTombstones;
   const dropped = [
     ...(shadowed > 0 ? [entriesText(shadowed, 'shadowed ')] : []),
     ...(droppedTombstones > 0 ? [countText(droppedTombstones, 'engine tombstone')] : []),
   ];
+
   const { spanOf } = keyAxis([...before, ...after], undefined);
   const renderSide = (title: string, count: number, tables: readonly TableView[], colour: string) => {
     const listed = tables.slice(0, count > MAX_ROWS ? MAX_ROWS - 1 : MAX_ROWS);
@@ -61,6 +63,7 @@ export function CompactionSummary({ node, merge }: { readonly node: NodeId; read
       </>
     );
   };
+
   return (
     <section
       data-part="compaction"

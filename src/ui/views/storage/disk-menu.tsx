@@ -23,6 +23,7 @@ export function DiskMenu({ node }: { readonly node: NodeId }) {
   const canAct = useCanAct();
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
   const hasTables = useViewSelector(({ view }) => (view.storage.get(node)?.tables.length ?? 0) > 0);
+
   return (
     <>
       <Menu

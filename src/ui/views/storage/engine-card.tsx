@@ -53,10 +53,12 @@ export function EngineCard({ card, place, read, passedOver, tag, range, list, is
         .join(' … ')}
     </p>
   );
+
   const index = read?.steps.findIndex((step) => step.place === place) ?? -1;
   const step = read?.steps[index];
   const kind = typeof place === 'number' ? 'table' : place === 'log' ? 'log' : 'memtable';
   const frame = step ? LOOKS[step.outcome].frame : tag ? 'border-accent' : 'border-line-strong';
+
   return (
     <div
       data-place={place}
@@ -149,6 +151,7 @@ function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
   // Enlarge the marks of the tested bits, so that they stay visible in a filter with thousands of bits.
   const mark = Math.max(1.15, columns / 36);
   const tested = [...new Set(probes)];
+
   return (
     <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
       {size !== 'featured' ? (

@@ -133,6 +133,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
   const layout = isMainDiagram
     ? chooseLessonCardLayout(picture, room, trailLines, hidden)
     : chooseCardLayout(picture, room, trailLines);
+
   const hasLog = !hidden.includes('log');
   const hasMemory = !hidden.includes('memtable');
   const topColumns = layout.lesson?.topColumns ?? (layout.isWide ? 3 : 1);
@@ -141,6 +142,7 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
   const trailBefore = merge && (levels.find(({ level }) => level >= merge.outputLevel) ?? levels.at(-1));
   // In one column, put the log last so that it does not come between the steps of a read.
   const isLogLast = !layout.isWide && read !== undefined;
+
   return (
     <div
       ref={ref}
@@ -207,6 +209,7 @@ function Memtables(props: PartProps) {
   const { memtable, immutable, read } = props.picture;
   const { lesson } = props.layout;
   const isWide = props.layout.isWide && lesson === undefined;
+
   return (
     <div
       className={`flex min-w-0 flex-col gap-1 rounded-xl border border-dashed border-accent bg-accent/5 p-2 pt-1 ${isWide ? 'col-span-2' : ''}`}

@@ -46,6 +46,7 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
       </p>
     );
   }
+
   const { entries, total, hasEarlier, hasLater } = listing;
   if (entries.length === 0) return lines === 0 ? null : <p className="px-2 text-ink-2">Empty</p>;
   const isPartial = hasEarlier || hasLater;
@@ -54,6 +55,7 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
   const first = isLog ? entries.length - count : firstVisibleEntryIndex(entries, focus, count);
   const shown = entries.slice(first, first + count);
   const omitted = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
+
   return (
     <div className="px-1">
       <ul>
@@ -110,6 +112,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
   const description = describeRecord(entry);
   const struck = entry.isShadowed ? 'text-ink-2 line-through' : '';
   const tone = isTombstone ? 'italic' : 'text-ink-2';
+
   return (
     <li
       data-entry={entry.key}

@@ -59,6 +59,7 @@ export function buildStoragePicture(
   const traced = lastRead?.isOutdated === false ? tracedReadToSteps(lastRead) : undefined;
   const path = follows !== 'nothing' && isOpen ? (contents ? simulateRead(contents, lastRead) : traced) : undefined;
   const read = follows === 'key' || path?.tookPlace ? path : undefined;
+
   const tables = tablesOf(storage, contents);
   const axis = keyAxis(tables, read);
   const cards = tables.map(
@@ -73,6 +74,7 @@ export function buildStoragePicture(
       span: axis.spanOf(table),
     }),
   );
+
   const memtableBytes = contents?.memtable.bytes ?? storage.memtableBytes;
   const immutable = contents ? contents.immutable : storage.immutable && { ...storage.immutable, listing: undefined };
   const memtable = {
@@ -81,6 +83,7 @@ export function buildStoragePicture(
     listing: contents?.memtable.listing,
     share: Math.min(1, memtableBytes / Math.max(1, memtableLimitBytes)),
   };
+
   return {
     focus: contents?.key,
     keyAt: axis.keyAt,

@@ -36,6 +36,7 @@ export function summarizeStorage(
           detail: 'The write-ahead log is replayed on startup to rebuild the memtable.',
         };
   }
+
   const { merging, lastMerge } = storage;
   if (merging) {
     const because = merging.because === 'level-0-full' ? 'has too many tables' : 'is too large';
@@ -44,6 +45,7 @@ export function summarizeStorage(
       detail: `Level ${merging.level} ${because}. Each write advances the compaction.`,
     };
   }
+
   if (lastMerge && isCompactionLatestChange(storage)) {
     const { inputs, outputLevel, droppedVersions } = lastMerge;
     const dropped = droppedVersions === 0 ? '' : ` and dropped ${entriesText(droppedVersions, 'obsolete ')}`;
@@ -52,6 +54,7 @@ export function summarizeStorage(
       detail: 'Compaction merges sorted SSTables and keeps only the newest entry of each key.',
     };
   }
+
   const total = memtable.listing && 'total' in memtable.listing ? memtable.listing.total : undefined;
   return {
     headline: `${node} has ${tables} and ${total === undefined ? memtable.size : entriesText(total)} in its memtable`,

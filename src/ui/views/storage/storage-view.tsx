@@ -67,16 +67,19 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const followKey = (key: string) => setChoice({ key, selectedKey });
   const readKey = useViewSelector(({ view }) => clientKeyOfRecord(currentClientRead(view, node)?.key ?? ''));
   const key = chosen || (readKey ?? selectedKey ?? '');
+
   const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '' });
   const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
   const { headline, detail } = storageHeading(node, isLive, snapshot, useLab().trace.latest().versions.keys());
   const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
   const listed = useMemo(() => groupBy(engine ? allListedEntries(engine.picture) : [], (entry) => entry.key), [engine]);
+
   const { fillMemtables, loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
   const hasKeys = useViewSelector(({ view }) => view.versions.size > 0);
   const fill = { label: FILL_LABEL, run: () => void fillMemtables() };
   const samples = hasKeys ? undefined : { label: 'Write sample keys', run: () => void loadSamples() };
+
   return (
     <ViewFrame
       name="storage"

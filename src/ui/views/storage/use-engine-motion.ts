@@ -69,6 +69,7 @@ function animateTableChanges(
 ): void {
   const changed = [...now.levels].filter(([table, level]) => before.levels.get(table) !== level);
   if (changed.length === 0) return;
+
   const inputs = [...before.levels.keys()].flatMap((table) =>
     now.levels.has(table) ? [] : (before.boxes.get(`${table}`) ?? []),
   );
@@ -89,6 +90,7 @@ function animateTableChanges(
       TIMING,
     );
   }
+
   inputs.forEach((from, i) => {
     const outline = root.appendChild(document.createElement('div'));
     outline.className = 'pointer-events-none absolute rounded-lg border-2 border-accent bg-accent/15';

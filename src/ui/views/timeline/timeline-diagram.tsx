@@ -30,12 +30,14 @@ export function TimelineDiagram() {
   const { transport } = useStatus();
   const [, forceRender] = useReducer((times: number) => times + 1, 0);
   const isLong = lab.now() > DEFAULT_WINDOW_US;
+
   // Viewing history may have moved the window, so make it follow playback again on return to the live view.
   const wasLive = useRef(live);
   useEffect(() => {
     if (live && !wasLive.current) control.follow();
     wasLive.current = live;
   }, [live, control]);
+
   return (
     <section aria-label="Timeline" className="flex h-full min-h-0 flex-col overflow-hidden bg-bg select-none">
       <header className="@container flex h-8 shrink-0 items-center gap-3 px-4 text-xs text-ink-2">

@@ -78,6 +78,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
     const { canvas, tracks, control, layout, scroll, theme, hovered } = inputs;
     const window = control.current();
     if (canvas.current === null) return;
+
     const known = lab.now();
     const knownUntil = live ? Math.min(time, known) : known;
     const selectionDeps = hasAggregatedItems(drawn.current.scene) ? [selectedRequest, selectedMessage] : [];
@@ -96,6 +97,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
     const isNew = !shallowEqual(deps, drawn.current.deps);
     const scene = isNew ? buildTimelineScene(tracks, moment) : drawn.current.scene;
     drawn.current = { scene, deps, window, time, seen: tracks.seen };
+
     const context = beginDrawing(canvas.current, layout.width, layout.height);
     if (context === undefined) return;
     const options: TimelineDrawOptions = {
@@ -110,6 +112,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
       selectedRequest,
       hovered: hovered?.kind === 'arrow' ? hovered.drawn.arrow : hovered?.kind === 'span' ? hovered.span : undefined,
     };
+
     const drawAllLayers = (on: CanvasRenderingContext2D): void => drawTimeline(on, scene, options);
     // While paused or viewing history the base layers are static, so use the cache.
     const composite: CompositeLayer = (name, layer, alpha) =>
@@ -121,6 +124,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
       drawAllLayers,
       isStatic ? () => drawTimeline(context, scene, options, composite) : drawAllLayers,
     );
+
     clearTimeout(cacheTimer.current);
     if (isNew && isStatic) cacheTimer.current = setTimeout(redraw, CACHE_DELAY_MS);
   };

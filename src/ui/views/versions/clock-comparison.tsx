@@ -20,6 +20,7 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
   const decimals = Math.floor(timeA / 1000) === Math.floor(timeB / 1000) ? 6 : 3;
   const byDots = relation.kind === 'dots';
   const byTime = relation.kind === 'timestamps';
+
   return (
     <section
       aria-label="Clock comparison"

@@ -40,10 +40,12 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
   const [search, setSearch] = useState('');
   const keys = [...view.versions.keys()].filter((key) => key.includes(search));
   const listed = keys.slice(0, MAX_KEYS);
+
   const choose = (key: string) => {
     selectKeyAndFillForm(key);
     onChosen();
   };
+
   return (
     <>
       <Input

@@ -69,10 +69,12 @@ function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, is
   const hidden = useHiddenParts();
   const [column, size] = useSize<HTMLDivElement>();
   const width = (size?.width ?? 0) / unit;
+
   const [pickedIds, setPickedIds] = useState<readonly string[]>([]);
   const picked = pickedIds.flatMap((id) => model.key.versions.get(id) ?? []);
   const togglePicked = ({ id }: VersionNode) =>
     setPickedIds((ids) => (ids.includes(id) ? ids.filter((other) => other !== id) : [...ids.slice(-1), id]));
+
   const pair = pickedOrDefaultPair(picked, model);
   const relation = pair && compareVersions(pair, model);
   const stale =
@@ -80,6 +82,7 @@ function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, is
   const visited = useLastClickedCauseList(model.name);
   const explanation = visited ?? stale ?? (pair && relation && explainPair(pair, relation, model));
   const isCauseFirst = (visited ?? stale) !== undefined;
+
   // In a narrow layout, omit the clock comparison if one version simply descends from the other.
   const isCompared = isWide || picked.length > 0 || relation?.kind !== 'descends';
   const compared = (isCompared && !hidden.includes('details') && pair) || picked;
@@ -91,6 +94,7 @@ function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, is
       onPick={togglePicked}
     />
   );
+
   const lanes = width > 0 && <ReplicaLanes model={model} width={width} isAlone={!hasGraph} />;
   const comparison = isCompared && pair && relation && <ClockComparison pair={pair} relation={relation} />;
   const selected = picked.at(-1);
@@ -112,6 +116,7 @@ function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, is
       <PreferenceList model={model} />
     </div>
   );
+
   return (
     <>
       <div ref={column} className={`flex min-w-0 flex-1 flex-col ${isWide ? 'gap-2' : 'mb-3 gap-3'}`}>
@@ -146,6 +151,7 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
   const [isExpanded, setExpanded] = useState(false);
   const siblings = model.summary.siblings.toSorted((a, b) => (orderByCreation(a, b)[0] === a ? -1 : 1));
   if (siblings.length === 0) return null;
+
   const title = siblings.length > 1 ? 'Siblings' : 'Value';
   return (
     <section aria-label={title} data-optional="">

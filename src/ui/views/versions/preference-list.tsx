@@ -16,6 +16,7 @@ export function PreferenceList({ model: { name, settings, ringChanges, home } }:
     select({ selectedKey: name });
     choose({ explained: 'key', phoneTab: 'ring', stage: 'ring' });
   };
+
   const walk = ring.walk(token).slice(0, home.length + FALLBACKS_SHOWN);
   return (
     <section aria-label="Preference list" data-optional="">

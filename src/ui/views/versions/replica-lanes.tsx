@@ -31,10 +31,12 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
   const kept = model.steps.filter((step, i, all) => isRoomy || !isAlone || step.lanes !== all[i - 1]?.lanes);
   const layout = layoutLanes({ ...model, steps: kept }, width - nameWidth - STATUS_WIDTH);
   const { steps, lanes, cuts, edges } = layout;
+
   const [left, right] = [`${(100 * nameWidth) / width}%`, `${(100 * STATUS_WIDTH) / width}%`];
   const margins = { marginLeft: left, marginRight: right };
   const columnStyle = (i: number) => spanStyle(edges, { from: i, to: i + 1 });
   const began = steps[0]?.at ?? 0;
+
   return (
     <section aria-label="Versions by node" data-part="lanes" className="text-xs">
       <div className="flex items-baseline gap-3 pb-1">
@@ -145,6 +147,7 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
   const isReadable = role !== 'fallback' || !model.home.includes(node);
   const servedStaleRead = ({ from, to }: Span) =>
     steps.slice(from, to).some(({ read }) => read?.missed !== undefined && read.responders.includes(node));
+
   return (
     <li
       data-lane={lane.id}

@@ -71,6 +71,7 @@ export function VersionBox({
   const status = model.statusOf(version);
   const changes = hasItems && hasValue ? itemChangesOf(model.key, version) : undefined;
   const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[isNeutral ? 'superseded' : status];
+
   const description = [
     isPlain
       ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
@@ -82,6 +83,7 @@ export function VersionBox({
     .join(' ');
   const tag = isAncestor ? 'ancestor' : TAGS[status];
   const isSibling = status === 'sibling' || status === 'false-sibling';
+
   return (
     <button
       type="button"

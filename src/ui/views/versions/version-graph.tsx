@@ -108,6 +108,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const isSideways = props.isSideways && !hides.includes('ancestry');
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
+
   const width = props.width - 2 * PAD;
   const box = planVersionBox(props, hides, useLessonStepScene()?.highlight.includes('items') === true);
   const height =
@@ -123,21 +124,25 @@ export function VersionGraph(props: VersionGraphProps) {
   const unit = props.unit * zoom;
   const grid = gridOf(shown, box, width / zoom, isSideways);
   const characters = Math.floor((grid.boxWidth - 16) / CHARACTER);
+
   // Scroll to the end of the graph, where the current versions are.
   useLayoutEffect(() => {
     const along = isSideways ? { left: grid.width * unit } : { top: grid.height * unit };
     scroller.current?.scrollTo(along);
   }, [scroller, isSideways, grid.width, grid.height, unit]);
+
   const boxStyleOf = (id: string) => {
     const { x, y } = grid.corner(shown.cells.get(id));
     return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: box.height * unit };
   };
+
   const merge = findMergeNote(key, summary.siblings);
   const parents = new Set(shown.versions.flatMap((version) => version.parents));
   const related = [...key.versions.values()].filter((one) => parents.has(one.id) || shown.versions.includes(one));
   const values = [...related.map(wholeValueOf), merge?.value];
   const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
+
   return (
     <div className={`flex min-h-0 flex-col ${fills ? 'flex-1' : ''}`}>
       <div
@@ -271,6 +276,7 @@ function Edges({
     const { x, y } = grid.corner(shown.cells.get(id));
     return isSideways ? { along: x, across: y + breadth / 2 } : { along: y, across: x + breadth / 2 };
   };
+
   const edgePath = (parent: string, child: string) => {
     const [from, to] = [entryPoint(parent), entryPoint(child)];
     const start = from.along + length;
@@ -282,6 +288,7 @@ function Edges({
     shown.nodes
       .flatMap(({ id, parents }) => ((id === MERGE) === isMerge ? parents.map((parent) => edgePath(parent, id)) : []))
       .join('');
+
   return (
     <svg aria-hidden="true" viewBox={`0 0 ${grid.width} ${grid.height}`} className="absolute inset-0 size-full">
       <path d={joinedEdgePaths(false)} fill="none" stroke="var(--ink-2)" strokeWidth="1.5" />

@@ -39,12 +39,14 @@ function KeyVersions({ name }: { readonly name: string }) {
   const action = useConflictAction(name);
   const { model, caveat } = followed;
   const visited = useLastClickedCauseList(name);
+
   const { siblings } = model.summary;
   const isEmpty = model.key.versions.size === 0;
   const absence = `No version of ${KEY} ${caveat === undefined ? 'has been written yet' : 'is known'}`;
   const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : keyHeadline(model);
   const note = [detail, caveat].join(' ').trim();
   const [before, after] = headline.split(KEY);
+
   return (
     <ViewFrame
       name="versions"

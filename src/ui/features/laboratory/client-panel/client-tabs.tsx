@@ -18,6 +18,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
   const [hasForm, hasOthers, hasOptions] = [useShows('requests'), useShows('context'), useShows('extras')];
   const showsOptions = useUiStore((ui) => ui.showsOptions) && hasOptions;
   const Chevron = showsOptions ? ChevronUp : ChevronDown;
+
   const [naming, setNaming] = useState<'new' | 'old'>();
   const list = useRef<HTMLDivElement>(null);
   const isNamedByKey = useRef(false);
@@ -26,6 +27,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
     isNamedByKey.current = false;
     list.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
   }, [naming]);
+
   const finishRename = (byKey: boolean) => {
     isNamedByKey.current ||= byKey; // stay true when the unmounting input's blur calls this again
     setNaming(undefined);
@@ -34,6 +36,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
     addClient();
     setNaming('new');
   };
+
   if (!hasForm) return null;
   return (
     <Tabs.Root value={client} onValueChange={activateClient} className="shrink-0">

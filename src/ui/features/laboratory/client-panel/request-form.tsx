@@ -39,10 +39,12 @@ export function RequestForm() {
   const [hasDelete, hasContext] = [useShows('delete'), useShows('context')];
   const { form, read } = client;
   const noKey = form.key === '';
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (canAct && !noKey && read.ok) void client.put();
   };
+
   return (
     <form onSubmit={submit} aria-label="Client" className="space-y-1.5 px-3.5 pt-1.5 pb-2">
       <Input

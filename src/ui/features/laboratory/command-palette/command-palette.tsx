@@ -26,6 +26,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   useCloseWatcher(onClose);
   const lessons = useLessons();
   useTypeAhead(lessons === undefined, onClose, isEnterWithoutMatch);
+
   const groups = paletteGroups({
     lab,
     view,
@@ -35,6 +36,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
     search,
     lessons: lessons ?? [],
   });
+
   return (
     <Command.Dialog
       open

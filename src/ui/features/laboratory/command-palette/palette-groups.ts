@@ -80,6 +80,7 @@ const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteIt
 
 function clusterItems({ lab, view, actions, canAct }: PaletteContext): readonly PaletteItem[] {
   const disabled = !canAct;
+
   return [
     { label: 'Load sample data', disabled, run: () => void actions.loadSamples() },
     { label: 'Import data…', words: ['csv', 'json', 'leveldb', 'file'], run: () => openDialog('data') },

@@ -20,16 +20,19 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
   });
   const [target, setTarget] = useState<readonly NodeId[]>([]);
   const [[from], [to]] = [source, target];
+
   // A node may leave the cluster while the dialog is open.
   const isKnownNode = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node);
   const chosen = isKnownNode(from) && isKnownNode(to) && from !== to ? { from, to } : undefined;
   const isForwardCut = chosen !== undefined && view.links.cut.has(`${chosen.from}>${chosen.to}`);
   const isReverseCut = chosen !== undefined && view.links.cut.has(`${chosen.to}>${chosen.from}`);
+
   const applyToLink = (action: (from: NodeId, to: NodeId) => Promise<void>) => {
     if (chosen === undefined) return;
     void action(chosen.from, chosen.to);
     onClose();
   };
+
   const state =
     isForwardCut && isReverseCut ? 'is cut' : isForwardCut || isReverseCut ? 'is cut in one direction' : 'is connected';
   return (

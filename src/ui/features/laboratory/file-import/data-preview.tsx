@@ -47,6 +47,7 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
   const { done, rejected, put, cancel } = useBulkPut(client, onClose);
   const isRead = typeof parsed === 'object';
   const count = isRead ? parsed.entries.length : 0;
+
   return (
     <DialogFrame
       title={name}

@@ -35,6 +35,7 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
   const [onlyMarked, setOnlyMarked] = useState(false);
   const [initial, setInitial] = useState<string>();
   const check = useHistoryCheck(initial);
+
   // Highlight the counterexample's rows only after minimisation ends, because each change scrolls the diagram.
   const rows = check.minimisation?.state === 'running' ? undefined : check.minimisation?.rows;
   const whole = executions[shown]?.diagram as SpaceTime;
@@ -43,6 +44,7 @@ export function HistoryDialog({ name, file: { format, executions, notes }, isChe
     () => (isFiltered ? filterRows(whole, new Set(rows)) : { diagram: whole, marks: new Set(rows) }),
     [whole, rows, isFiltered],
   );
+
   return (
     <DialogFrame
       title={name}

@@ -45,9 +45,11 @@ export function GuaranteeIndicator() {
     const view = currentView();
     return lostWrites(view, new Set([...view.requests.recent.values()].map(({ key }) => key)));
   }, [snapshot]);
+
   const hasTraffic = useViewSelector(({ view }) => sendingLoads(view.loads).length > 0);
   const { state, text } = guaranteeHeadline(guarantees, losses, hasTraffic);
   const { icon: Icon, look } = STYLES[state];
+
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">
       <Popover

@@ -39,6 +39,7 @@ const MARKS: readonly string[] = [
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const isCached = useCacheStatus(({ cachedBuild }) => cachedBuild !== undefined);
+
   return (
     <DialogFrame
       title="Ringside"

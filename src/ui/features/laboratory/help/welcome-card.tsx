@@ -34,6 +34,7 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       open: () => navigate(DEBUG_CONFLICT_ROUTE),
     },
   ];
+
   return (
     <aside
       aria-label="Welcome"

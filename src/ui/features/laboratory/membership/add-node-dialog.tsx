@@ -37,12 +37,14 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
     dc: replaced?.dc ?? datacenters[0],
     seed: '',
   });
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const options = toAddNodeOptions(fields);
     onClose();
     void (replaces === undefined ? addNode(options) : replaceNode(replaces, options));
   };
+
   return (
     <DialogFrame
       title={replaces === undefined ? 'Add a node' : `Replace ${replaces}`}

@@ -14,6 +14,7 @@ export function RemoveNodeDialog({ node, onClose }: { readonly node: NodeId; rea
   const { view } = useView();
   const { removeNode } = useActions();
   const canAct = useCanAct();
+
   const isLive = view.nodes.get(node)?.state === 'live';
   const isLeaving = view.ring.leaving.includes(node);
   const again = isLeaving && !isLive ? ' again' : '';
@@ -24,6 +25,7 @@ export function RemoveNodeDialog({ node, onClose }: { readonly node: NodeId; rea
     if (view.ring.joining.includes(node)) return `${node} has not finished joining.`;
     return describeKeyMovement(config, view.ring.changes, { kind: 'remove', node });
   };
+
   return (
     <DialogFrame
       title={`Remove ${node} from the ring${again}?`}

@@ -15,6 +15,7 @@ export function PlacementCard({ facts, comparison }: PlacementCardProps) {
   const { everyNode } = comparison.cluster;
   const title = placementTitle(facts, comparison);
   const maxKeys = Math.max(1, ...facts.loads.map(({ keys }) => keys));
+
   return (
     <section
       aria-labelledby={id}

@@ -23,6 +23,7 @@ interface PlacementControlsProps {
 
 export function PlacementControls({ cluster, canUndo, onStep, onUndo }: PlacementControlsProps) {
   const { members, everyNode, tokensPerNode, partitions } = cluster;
+
   return (
     <div role="toolbar" aria-label="Change the compared cluster" className="flex flex-wrap items-center gap-2">
       <Button look="primary" disabled={members.length >= MAX_HYPOTHETICAL_NODES} onClick={() => onStep({ do: 'add' })}>

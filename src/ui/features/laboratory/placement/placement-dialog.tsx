@@ -26,6 +26,7 @@ export function PlacementDialog({ onClose }: { readonly onClose: () => void }) {
     ownKeys: [...view.versions.keys()].slice(0, MAX_PLACED_KEYS),
   }));
   const [keySource, setKeySource] = useState<'made-up' | 'own'>('made-up');
+
   const start = useMemo<PlacementStart>(
     () => ({
       nodes,
@@ -37,6 +38,7 @@ export function PlacementDialog({ onClose }: { readonly onClose: () => void }) {
   );
   const count = keySource === 'own' ? ownKeys.length : SYNTHETIC_KEYS;
   const omittedNodes = nodes.length - MAX_HYPOTHETICAL_NODES;
+
   return (
     <DialogFrame
       wide="full"

@@ -31,6 +31,7 @@ interface PlacementRingProps {
 export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
   const { ring, keys } = facts;
   const colourIndexOfNode = (node: NodeId) => everyNode.indexOf(node);
+
   return (
     <svg role="img" aria-label={label} viewBox={`0 0 ${SIDE} ${SIDE}`} className="block w-full">
       {ring.slotOf === undefined ? (

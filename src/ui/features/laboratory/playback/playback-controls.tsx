@@ -21,6 +21,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
   const inHistory = position !== 'live';
   const playing = inHistory ? position.playing === true : labPlays;
   const off = !useCanAdvance();
+
   return (
     <fieldset aria-label="Playback controls" className="flex items-center gap-1">
       <Button

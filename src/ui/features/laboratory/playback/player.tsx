@@ -23,6 +23,7 @@ export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
   const isPhone = useScreen(({ size }) => size === 'phone');
   const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
   const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
+
   const timeRow = (
     <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 gap-1' : 'col-span-full gap-3'}`}>
       <div className="h-6 min-w-0 flex-1 pointer-coarse:h-11">
@@ -38,6 +39,7 @@ export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
       </Button>
     </div>
   );
+
   return isPhone ? (
     <section
       aria-label="Player"

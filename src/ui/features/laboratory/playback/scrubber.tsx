@@ -13,6 +13,7 @@ export function Scrubber() {
   const beats = useStoryStore((story) => story.beats);
   const current = useStoryStore((story) => story.current);
   const isLive = useUiStore((ui) => ui.viewPosition === 'live');
+
   const end = Math.max(1, beats.length); // the position after the last beat is the live view
   const position = isLive
     ? end
@@ -20,6 +21,7 @@ export function Scrubber() {
         0,
         beats.findIndex(({ id }) => id === current?.id),
       );
+
   const seek = (to: number) => {
     const beat = beats[to];
     if (beat === undefined) return backToNow();
@@ -27,6 +29,7 @@ export function Scrubber() {
     if (lab.status().transport === 'playing') void pauseAsUser(lab).catch(() => undefined); // the status shows a failure
     useStoryStore.getState().navigator?.goTo(beat);
   };
+
   return (
     <div className="relative flex h-full items-center">
       <div aria-hidden className="relative mx-2 h-1 flex-1 rounded-full bg-line">

@@ -87,6 +87,7 @@ function SpeedFields() {
   const speed = useViewSelector((_, status) => status.speed);
   const { setSpeed } = useActions();
   const chosen = typeof speed === 'number' ? speed : undefined;
+
   return (
     <>
       <Slider.Root

@@ -22,6 +22,7 @@ function Stepper({ option, meaning }: { readonly option: 'r' | 'w'; readonly mea
   const counts = Array.from({ length: config.n }, (_, i) => i + 1).filter((each) => errorOf(each) === undefined);
   // A level that was chosen in another run may lie outside the allowed range.
   const from = typeof level === 'number' ? level : count;
+
   const renderStep = (icon: typeof Plus, verb: string, to: number | undefined) => (
     <IconButton
       tiny
@@ -32,6 +33,7 @@ function Stepper({ option, meaning }: { readonly option: 'r' | 'w'; readonly mea
       onClick={() => to !== undefined && setRequestQuorum({ [option]: to === config[option] ? undefined : to })}
     />
   );
+
   return (
     <fieldset
       aria-label={`${name} of the next requests`}

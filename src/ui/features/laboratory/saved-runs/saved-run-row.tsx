@@ -26,6 +26,7 @@ export function SavedRunRow({ saved, actions, onOpen }: SavedRunRowProps) {
   const [renaming, setRenaming] = useState(false);
   const { about } = saved;
   const name = savedRunName(saved);
+
   return (
     <li className="flex items-center gap-1 rounded-lg pr-1 hover:bg-raised">
       {renaming ? (
@@ -110,6 +111,7 @@ function RunThumbnail({ sketch }: { readonly sketch: ThumbnailData }) {
     x: xForTime(start),
     width: Math.max(1, xForTime(end) - xForTime(start)),
   });
+
   return (
     <svg
       aria-hidden

@@ -9,10 +9,12 @@ import { useSavedRuns } from './use-saved-runs';
 export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
   const { runs, problem, deleted, actions } = useSavedRuns();
   const { openFile, openSavedRun } = useOpenRun();
+
   const chooseFile = ([file]: readonly [File, ...File[]]) => {
     onClose();
     void openFile(file);
   };
+
   return (
     <DialogFrame
       title="Open a run"

@@ -19,6 +19,7 @@ export function SettingField({ setting, value, refused, onChange }: SettingField
       {helpText(setting, value)}
     </p>
   );
+
   if (setting.kind === 'switch')
     return (
       <div className="pt-1">
@@ -28,6 +29,7 @@ export function SettingField({ setting, value, refused, onChange }: SettingField
         {help}
       </div>
     );
+
   return (
     <div>
       <label htmlFor={id} className="mb-1 block">

@@ -37,6 +37,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
       toast.error('The browser does not let this page write to the clipboard.');
     }
   };
+
   const run = {
     title: 'Run',
     lines: [
@@ -49,6 +50,7 @@ function AllSettingsDialog({ onClose }: { readonly onClose: () => void }) {
       },
     ],
   };
+
   return (
     <DialogFrame
       wide

@@ -14,6 +14,7 @@ export function SwitchExecutorDialog({ onClose }: { readonly onClose: () => void
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const toSimulation = lab.executor === 'workers';
+
   const switchExecutor = async () => {
     setBusy(true);
     try {
@@ -26,6 +27,7 @@ export function SwitchExecutorDialog({ onClose }: { readonly onClose: () => void
       setBusy(false);
     }
   };
+
   return (
     <DialogFrame
       title={toSimulation ? 'Switch to Simulation?' : 'Switch to Web Workers?'}

@@ -82,6 +82,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
   const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
   const [saved, setSaved] = useState<string>();
   const [isSaving, setSaving] = useState(false);
+
   const name = typed.trim();
   const named = { ...run, name: name === '' ? defaultName : name };
   const saveInBrowser = async () => {
@@ -89,6 +90,7 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
     await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
   };
+
   return (
     <DialogFrame
       title="Share this run"

@@ -32,6 +32,7 @@ export function NodeCard() {
   const select = useUiStore((ui) => ui.select);
   const state = node === undefined ? undefined : view.nodes.get(node);
   if (node === undefined || state === undefined) return null;
+
   const cuts = [...view.links.cut.values()].filter(({ from, to }) => from === node || to === node);
   return (
     <DetailCard

@@ -46,6 +46,7 @@ export function RequestLine({ request, beats, currentId, isLater, isLatest, hasN
   const isOpen = isSelected || (currentId !== undefined && !isClosed);
   const anomaly = useAnomaly(request);
   const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys(), 28).text);
+
   const toggle = () => {
     const { select } = useUiStore.getState();
     // A first click on the current line selects it, which adds its details. The next closes it.
@@ -54,6 +55,7 @@ export function RequestLine({ request, beats, currentId, isLater, isLatest, hasN
       isSelected ? { selectedRequest: undefined } : { selectedRequest: request.request, selectedKey: request.key },
     );
   };
+
   const flag = (isSet: boolean | undefined) => (isSet ? '' : undefined);
   return (
     <li

@@ -27,18 +27,22 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
   const hasRequests = useShows('other-requests');
+
   const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
   const found = beats.findIndex(({ id }) => id === current?.id);
   // The live list ends at the caption, so that it does not give away the beats that wait to be read.
   const told = live && found !== -1 ? beats.slice(0, found + 1) : beats;
   const lines = storyLines(told, live || !hasRequests || beats.length === 0 ? shown : trace.latest().requests.recent);
+
   const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
   const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
   const selectedIndex = lines.findIndex(({ id }) => id === selected);
   const last = live ? lines.length - 1 : Math.max(currentIndex, latestIndex);
   const start = Math.max(0, Math.min(last - earlier, selectedIndex === -1 ? last : selectedIndex));
+
   const list = useScrollToCurrent(`${current?.id} ${lines[latestIndex]?.id} ${lines[latestIndex]?.request?.outcome}`);
   useEffect(() => reveal(list.current, selected && '[data-selected]'), [selected, list]);
+
   return (
     <section
       ref={list}

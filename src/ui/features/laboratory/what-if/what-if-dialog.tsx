@@ -52,6 +52,7 @@ function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
   });
   const [quorum, setQuorum] = useState<QuorumSettings>(config);
   const [faults, setFaults] = useState(present);
+
   const { n, r, w, consistency } = quorum;
   const check = useMemo(
     () => checkSettings({ ...config, n, r, w, consistency }, 'in-process'),
@@ -64,6 +65,7 @@ function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
         : undefined,
     [check, changes, nodes, faults, keys],
   );
+
   const down = nodes.filter((node) => faults.down.has(node));
   const sideIds = [
     ...new Set(nodes.filter((node) => !faults.down.has(node)).map((node) => faults.sides.get(node) ?? 0)),
@@ -82,6 +84,7 @@ function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
       onKill={() => setFaults(markDown(faults, node))}
     />
   );
+
   return (
     <DialogFrame
       wide

@@ -24,6 +24,7 @@ export function HeatSummary({ frame, view, heat, marked, scale }: HeatSummaryPro
     down === 0 ? 'all live' : `${down} down`,
     ...(cuts === 0 ? [] : [`${cuts.toLocaleString('en')} link directions cut`]),
   ];
+
   return (
     <g>
       {nodes.map((node) => {

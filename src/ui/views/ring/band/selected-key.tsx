@@ -18,6 +18,7 @@ interface SelectedKeyProps {
 
 export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf, isLive, scale }: SelectedKeyProps) {
   const { dot, foot } = marks;
+
   return (
     <g data-selected-key="" data-part="key">
       <path

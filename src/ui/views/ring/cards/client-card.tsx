@@ -29,10 +29,12 @@ export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain
   const width = slot.width / area.scale - 22;
   const headingWidth = 1.08 * cardTextWidth(name, 700) + cardTextWidth(request) + 8;
   const room = isRow ? width - Math.min(headingWidth, width / 2) : width;
+
   const slots = quorum && slotTexts(quorum, tone, room);
   const slotsWidth = slots?.reduce((sum, text) => sum + slotWidth(text), 36) ?? 0;
   const outcome = cardTextWidth(response, 600) > room ? (client.briefResponse ?? response) : response;
   const isSharing = slotsWidth + cardTextWidth(outcome, 600) <= room;
+
   // With one line for both, the slots matter while the request runs and the outcome afterwards.
   const hasBoth = isSharing || area.lines > 1;
   const slotsPart = quorum && slots && (hasBoth || tone === 'running') && (
@@ -42,11 +44,13 @@ export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain
     <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>{outcome}</span>
   );
   const usedLines = slotsPart && outcomePart && !isSharing ? 2 : 1;
+
   const value = written && <MarkedText short={written} />;
   const hasValueLine = value && area.lines > usedLines;
   const spare = width - headingWidth - (isRow ? slotsWidth + cardTextWidth(outcome, 600) + 8 : 0);
   const hasValueInHeading = !hasValueLine && written && cardTextWidth(` = ${written.text}`, 600) <= spare;
   const via = !isPlain && !hasValueInHeading && cardTextWidth(` via ${node}`) <= spare ? ` via ${node}` : '';
+
   return (
     <CardFrame
       area={area}

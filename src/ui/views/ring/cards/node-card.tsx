@@ -51,14 +51,17 @@ export const NodeCard = memo(function NodeCard({ content, area, controls }: Node
   const isSelected = useUiStore((ui) => ui.selectedNode === node);
   const isRow = area.kind === 'rows';
   const { heading, below } = arrangeNotes(content, area, BUTTONS_WIDTH[controls]);
+
   // Like a click on the node itself. Clicks in the card's menu and popover bubble here too.
   const select = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
     if (controls === 'all' && target instanceof Element && currentTarget.contains(target) && !target.closest('button'))
       useUiStore.getState().select({ selectedNode: isSelected ? undefined : node });
   };
+
   const PowerIcon = isLive ? Power : Play;
   const power = `${isLive ? 'Kill' : 'Start'} ${node}`;
   const border = isSelected ? 'border-accent forced-colors:outline-2' : isLive ? 'border-line' : 'border-bad';
+
   return (
     <CardFrame
       area={area}

@@ -11,6 +11,7 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
   const openNodeDialog = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
   const isLive = view.nodes.get(node)?.state === 'live';
   const hasCuts = [...view.links.cut.values()].some(({ from, to }) => from === node || to === node);
+
   return (
     <>
       <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>

@@ -51,6 +51,7 @@ export function RingCards({ frame, area, scene, view, annotations, hidden }: Rin
       };
     }),
   );
+
   const { clients } = annotations;
   const slots = clientSlots(frame, area, clients);
   return (

@@ -34,6 +34,7 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const [mayCut, mayChangeRing] = [useAllows('cut'), useAllows('ring')];
   const lastFault = useLastFault(lab);
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
+
   const isOnSmallRing = useShows('small-ring-toolbar');
   const hasTrafficButton = useShows('traffic-button') && cards !== undefined;
   const isFull = (cards !== undefined || isOnSmallRing) && scene.controls === 'all';
@@ -42,6 +43,7 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const datacenters = datacenterNames(lab.config);
   const withoutCard = isOnSmallRing ? [] : hosts.filter((node) => !scene.slots.has(node));
   const lastChange = view.ring.changes.at(-1);
+
   return (
     <>
       <div

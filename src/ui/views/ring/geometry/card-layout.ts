@@ -120,6 +120,7 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   const cardWidth = Math.round(clamp(spare, CARD.minWidth * scale, CARD.maxWidth * scale));
   const room = width - 2 * (cardWidth + margin + GAP);
   if (room < Math.min(MIN_RING.beside, height)) return undefined;
+
   const top = TOOLBAR.height * nodeScale;
   const corners = [toolbarWidth, toolbarWidth && INDICATOR_WIDTH].map((wide, i) => ({
     x: i * (width - wide * nodeScale),
@@ -129,6 +130,7 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
   }));
   const centre = { x: width / 2, y: height / 2 };
   const side = Math.min(room, height, ...corners.map((box) => 2 * distanceToBox(box, centre) + margin));
+
   const column = height - top - 2 * GAP;
   const pitchFor = (lines: number) => (CARD.heading + lines * CARD.line + 4) * scale + GAP;
   const slotsFor = (lines: number) => Math.min(MAX_SLOTS_PER_COLUMN, Math.floor(column / pitchFor(lines)));
@@ -141,6 +143,7 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
     2;
   const [pitch, slotsPerColumn] = [pitchFor(lines), slotsFor(lines)];
   if (slotsPerColumn < 2) return undefined;
+
   const x = Math.max(margin, Math.round((width - side) / 2 - cardWidth - 4 * margin));
   const first = { x, y: top + GAP, width: cardWidth, height: pitch - GAP };
   const right = { ...first, x: width - x - cardWidth };

@@ -131,6 +131,7 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
   const radius = layout.nodeRadius + (layout.size === 'dot' ? 26 : 4);
   const discs = [...points.values()].map((centre) => ({ centre, radius }));
   const obstacles = { boxes, discs, band: frame.hasBand ? layout : undefined };
+
   const place = ({ near, within, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
     if (zone !== 'point')
       return angle === undefined
@@ -143,6 +144,7 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
       );
     return near && firstFreeBox(boxesNear(near, size, layout.inner).filter(isAllowed), obstacles, layout);
   };
+
   const draw = (label: Label) => {
     for (const zone of ZONES)
       for (const lines of label.forms) {
@@ -169,6 +171,7 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
       }
     return null;
   };
+
   const drawn = labels.map(draw);
   return (
     <svg

@@ -45,6 +45,7 @@ export function drawFlows(
     const cross = lostAt === undefined ? undefined : pointOnPath(paths, from, to, lostAt);
     return cross === undefined ? [] : boxAround(cross, 14 * scale, 14 * scale);
   });
+
   context.globalAlpha = 1;
   context.font = `600 ${FONT_PX * scale}px ${theme.sans}`;
   for (const flow of flows) {
@@ -53,6 +54,7 @@ export function drawFlows(
     const at = interpolatePoint(a, b, flow.along);
     const angle = Math.atan2(b.y - a.y, b.x - a.x);
     drawArrow(context, flow, [a, at, b], angle, theme);
+
     const side = (a.y - centre.y) * Math.cos(angle) >= (a.x - centre.x) * Math.sin(angle) ? 1 : -1;
     const obstacles = [...placed.map(({ box }) => box), ...fixed, ...names, ...crosses];
     const freeBox = (lines: readonly string[]): Box | undefined => {
@@ -67,6 +69,7 @@ export function drawFlows(
       }
       return undefined;
     };
+
     if (flow.lines.length === 0) continue;
     const whole = freeBox(flow.lines);
     const lines = whole === undefined ? flow.lines.slice(0, 1) : flow.lines;
@@ -74,12 +77,14 @@ export function drawFlows(
     if (box === undefined) continue;
     placed.push({ flow: { ...flow, lines }, box });
     if (distanceToBox(box, at) === 0) continue;
+
     // A line joins a displaced label to its place on the link.
     context.lineWidth = scale;
     context.beginPath();
     for (const { x, y } of [at, centreOf(box)]) context.lineTo(x, y);
     context.stroke();
   }
+
   for (const { flow, box } of placed)
     drawLabel(context, flow, box, theme, marked !== undefined && flow.message?.id === marked);
 }

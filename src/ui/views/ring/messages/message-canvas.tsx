@@ -86,6 +86,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
         ? stillSprites(view.messages, beat.messages)
         : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
     ).filter(isShown);
+
     // A label that would last only one frame cannot be read. A hint's label stays after it arrives.
     const isReadable = ({ flight }: MessageSprite) =>
       steps || flight.type === 'DeliverHint' || flight.due - flight.sentAt >= MIN_ANIMATED_FLIGHT_US * pace;
@@ -98,11 +99,13 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ...labelled,
       ...copies,
     ];
+
     const isBlank = sprites.length + flows.length === 0;
     if (isBlank && blank.current) return;
     const context = beginDrawing(canvas.current, area.width, area.height);
     blank.current = isBlank;
     if (context === undefined) return;
+
     const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);

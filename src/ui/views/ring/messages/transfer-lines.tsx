@@ -27,6 +27,7 @@ export function TransferLines({ view: { transfers }, frame, scale }: TransferLin
       labels.push(box);
       return true;
     });
+
   const shown = [...transfers.values()].filter(({ keys }) => keys > 0);
   const total = shown.reduce((sum, { keys }) => sum + keys, 0);
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
@@ -49,6 +50,7 @@ export function TransferLines({ view: { transfers }, frame, scale }: TransferLin
       labelAt: placeLabel(text, a, b),
     };
   });
+
   return (
     <g pointerEvents="none" textAnchor="middle" dominantBaseline="central" fontSize={TEXT_SIZE * scale}>
       {arrows.map(({ id, source, colour, transform, outline }) => (

@@ -74,6 +74,7 @@ function LinkButtons({ node, others }: { readonly node: NodeId; readonly others:
   const { view } = useView();
   const { cutLink, healLink } = useActions();
   const canAct = useCanAct();
+
   return (
     <ul className="mt-1 space-y-1 pl-3">
       {others.map((other) => {

@@ -38,6 +38,7 @@ export const RingNode = memo(function RingNode(props: RingNodeProps) {
   const live = state === 'live';
   const pattern = nodePattern(index ?? 0);
   const rim = pattern === 'solid' ? 2.4 : PATTERNED_RIM;
+
   return (
     <g
       transform={`translate(${x} ${y})`}

@@ -99,9 +99,11 @@ export function annotationsOf(
   const requests = isNarrated ? [...latest.filter(({ client }) => client !== narrated.client), narrated] : latest;
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
+
   let partitionedAt = 0;
   for (const { from, to, since } of view.links.cut.values())
     if (since > partitionedAt && inDifferentGroups(sides, from, to)) partitionedAt = since;
+
   return {
     summaries:
       key === undefined || hidden.includes('sides')

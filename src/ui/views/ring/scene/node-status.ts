@@ -56,6 +56,7 @@ export function nodeStatus(
   const isLive = shown?.state === 'live';
   const removal = isRemoved(view, node) ? 'removed' : view.ring.leaving.includes(node) ? 'leaving' : role;
   const membership = isLive ? role : removal;
+
   const conditions = [
     !isLive && stoppedCondition(view, node),
     isLive && shown.paused && (['paused', 'paused: unresponsive', 'paused: running but unresponsive'] as const),
@@ -67,6 +68,7 @@ export function nodeStatus(
   const settings = shown === undefined ? [] : clockAndDiskLabels(shown);
   const pending = isLive ? 0 : hintsWaitingFor(view.hints, node).reduce((sum, { count }) => sum + count, 0);
   const utilisation = utilisationOf(view, node);
+
   const texts = [
     ...conditions.map(([label, text = label]) => text),
     isLive && conditions.length === 0 && keyCountText(shown),
@@ -82,6 +84,7 @@ export function nodeStatus(
     shown?.hintsHeld && `holds ${countText(shown.hintsHeld, 'hint')}`,
     describePendingHints(view.hints, node),
   ];
+
   return {
     ...peers.marks,
     state: shown?.state ?? 'dead',

@@ -38,12 +38,14 @@ it.each(['ap', 'cp', 'ca'] as const)(
         },
         { seed },
       );
+
       const nodes = lab.config.nodes.map(({ id }) => id);
       const [a = '', b = '', c = '', ...rest] = random.sample(nodes, nodes.length);
       const second = rest.splice(0, random.integer(1, rest.length));
       await lab.partition(rest.length > 0 && random.chance(0.4) ? [second, rest] : [second]);
       if (random.chance(0.25)) await lab.kill(a);
       if (random.chance(0.25)) await lab.cut(b, c, { oneWay: true });
+
       for (const waitMs of [1, 10_000]) {
         await lab.runFor(waitMs);
         for (const via of random.sample([b, c, ...second, ...rest], 4)) {
@@ -60,6 +62,7 @@ it.each(['ap', 'cp', 'ca'] as const)(
       }
       await lab.close();
     }
+
     expect(wrong).toEqual([]);
     expect(Math.min(claims.yes, claims.no)).toBeGreaterThan(0);
     expect(claims.maybe).toBeLessThan((claims.yes + claims.no) / 4);

@@ -195,6 +195,7 @@ export function useRingFrame(
   );
   const withRemoved = useNodes({ withRemoved: true });
   const hosts = step === undefined ? withRemoved : nodes;
+
   const facts = useRingFacts(config, view, departed);
   const datacenters = useStableValue(nodes.length > MAX_SINGLE_NODES ? [] : datacenterGroups(config, view));
   const sides = useStableValue(
@@ -202,6 +203,7 @@ export function useRingFrame(
       ? []
       : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
+
   const isPartHidden = (part: DiagramPart) => step?.hide?.includes(part) === true;
   const hidesBand = isPartHidden('ranges') || (isPartHidden('slots') && facts.ring.slotOf !== undefined);
   const hasBand = !hidesBand || nodes.length > MAX_SINGLE_NODES;
@@ -212,6 +214,7 @@ export function useRingFrame(
   const keepsToolbar = useShows('small-ring-toolbar');
   const toolbarWidth =
     hasControls(step) && (!compact || keepsToolbar) ? TOOLBAR_WIDTH[hasMenu ? 'withMenu' : 'plain'] : 0;
+
   return useMemo(() => {
     if (size === undefined) return undefined;
     const isAtTokens = !isPair && nodes.length <= MAX_SINGLE_NODES && hasOneTokenPerNode(facts.ring);
@@ -228,6 +231,7 @@ export function useRingFrame(
       clientCards,
       toolbarWidth,
     });
+
     const datacenterOf = (node: NodeId) => datacenters.findIndex((group) => group.nodes.includes(node));
     const angles = isAtTokens
       ? nodeAnglesAtTokens(layout, nodes, facts.ring, facts.next ?? facts.previous)
@@ -237,6 +241,7 @@ export function useRingFrame(
             sides,
           ),
         );
+
     const groups = sides.length > 0 ? sides : datacenters;
     const points = nodePoints(layout, nodes, angles);
     const paths = createMessagePaths(points, layout.nodeRadius);
@@ -302,6 +307,7 @@ export function useRingScene(
   const beat = useStoryStore(({ current }) => (isShown && !isPlain ? current : undefined));
   const ringBeat = useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined;
   if (frame === undefined) return undefined;
+
   const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
   const subject = lesson?.phase === 'finished' ? currentScene(lesson).request : undefined;
   const inFocus = requestInFocus(view, subject ?? beat?.request ?? selectedRequest, followedKey);
@@ -313,6 +319,7 @@ export function useRingScene(
   // Without a selection, the cards keep the last request's key through beats that name none, such as a crash.
   const needsKey = frame.sides.length > 0 || (beat !== undefined && beat.topic !== 'ring');
   const shownKey = namedKey ?? (needsKey && lesson === undefined ? lastRequestSince(view, 0)?.key : undefined);
+
   const step = lesson && currentScene(lesson);
   const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
   const parts = participantsOf(request);
@@ -322,6 +329,7 @@ export function useRingScene(
     shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
+
   return {
     highlights,
     links: linksToShow(frame.layout, frame.points, view, focus, frame.sides),
