@@ -4,7 +4,7 @@ import type { Figure, Problem } from '../../../../course/problems/problem';
 import { StaticFigure } from './problem-figure';
 
 const FIGURE_CLASSES: Readonly<Record<Figure['kind'], string>> = {
-  ring: 'w-64 *:text-[25px]!',
+  ring: 'w-64 *:text-[23px]!',
   tables: 'max-w-[19rem] **:text-[0.6875rem]! *:gap-2! [&_:is(td,th)]:px-1! [&_:is(td,th)]:py-0.5!',
   tree: 'w-[32rem] [zoom:0.75] **:text-xs! **:leading-tight! *:*:h-64! [&_button]:h-13',
   replicas: 'hidden',
