@@ -130,7 +130,7 @@ test('Enter in the palette takes effect only after the list of lessons has loade
 test('a lesson that failed to load while the server was down opens when Retry is pressed', async ({ page, host }) => {
   await open(page, host);
   await page.goto(`${host.address}/#lessons`);
-  const lesson = page.locator('a[href^="#lesson="]').first();
+  const lesson = page.getByRole('link', { name: 'Start with chapter 1' });
   await expect(lesson).toBeVisible();
   const restore = host.fail();
   await lesson.click();

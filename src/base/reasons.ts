@@ -54,7 +54,7 @@ const diskError = (clause: string): Wording => ({
   text: `The ${clause}. Start the node again.`,
 });
 
-function waiting(brief: string, detail: string, advice = ''): Wording {
+function detailed(brief: string, detail: string, advice = ''): Wording {
   const clause = `${brief}, ${detail}`;
   return { brief, clause, text: clause + advice };
 }
@@ -194,27 +194,29 @@ const TEXTS = {
       '',
     ),
   'awaiting-majority': (ring: string, late: Names) =>
-    waiting(`a majority must adopt ring ${ring} first`, `and ${late.join(', ')} did not confirm it`, WITHOUT_MAJORITY),
+    detailed(`a majority must adopt ring ${ring} first`, `and ${late.join(', ')} did not confirm it`, WITHOUT_MAJORITY),
   'awaiting-transfer': (nodes: Names) => `${nodes.join(', ')} must first receive the transferred ranges`,
   'awaiting-rebuild': (node: string, sources: Names) =>
-    waiting(
+    detailed(
       `${node} needs its new ranges from more previous owners`,
       `and ${sources.join(', ')} must rebuild lost data first`,
     ),
   'awaiting-dead-sources': (node: string, sources: Names) =>
-    waiting(
+    detailed(
       `${node} needs its new ranges from ${sources.join(', ')}`,
       `which ${sources.length === 1 ? 'is' : 'are'} down`,
       `: start ${sources.length === 1 ? 'that' : 'each'} node, or remove it again to accept the loss of its data`,
     ),
   'awaiting-contact': (node: string, contact: string) =>
-    waiting(`${node} has no response from its seed node, ${contact}`, 'and will try the other members'),
+    detailed(`${node} has no response from its seed node, ${contact}`, 'and will try the other members'),
   'claimant-disk-full': (node: string) => `the disk of the claimant, ${node}, is full`,
 
   // Why a node crashed or cannot use its disk.
   error: (text: string) => ({ text, clause: text.endsWith('.') ? text.slice(0, -1) : text }),
-  'removal-expired': () => 'it was removed too long ago, and its data could resurrect deleted or overwritten values',
-  'node-abandoned': () => 'it was given up as lost in a cp cluster, so its data could overwrite later writes',
+  'removal-expired': () =>
+    detailed('it was removed too long ago', 'and its data could resurrect deleted or overwritten values'),
+  'node-abandoned': () =>
+    detailed('it was given up as lost in a cp cluster', 'so its data could overwrite later writes'),
   'event-queue-full': (limit: number) =>
     advise(
       `${limit} events are queued at this node, which is the limit`,

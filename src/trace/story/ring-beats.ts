@@ -1,7 +1,6 @@
 // Beats for ring changes: the request, the keys on their way, and one total at the end.
 
 import { type NodeId, usFromMs } from '../../base/ids';
-import { reasonWording } from '../../base/reasons';
 import type { RingChange } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
@@ -12,7 +11,7 @@ import { countText, percentText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { agree, nodesText, shortReason } from './wording';
+import { agree, briefReason, nodesText, shortReason } from './wording';
 
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
 const MAX_COUNTED_KEYS = 200_000;
@@ -108,7 +107,7 @@ export class RingBeats {
           'data-left-behind',
           [
             `${node} does not hand off its data: ${shortReason(event)}.`,
-            `${node} does not hand off its data: ${event.reason.split(',')[0]}.`,
+            `${node} does not hand off its data: ${briefReason(event)}.`,
             `${node} leaves without handing off all its data.`,
           ],
           [node],
@@ -185,9 +184,7 @@ export class RingBeats {
     if (this.waits.has(reason)) return;
     this.waits.add(reason);
 
-    const why = shortReason(wait);
-    const brief = wait.reasonData && reasonWording(wait.reasonData).brief;
-    const reasons = [why, brief ?? why].map((each) => `The ring change waits: ${each}.`);
+    const reasons = [shortReason(wait), briefReason(wait)].map((each) => `The ring change waits: ${each}.`);
     const text = [...reasons, `The ring change waits at ${wait.node}.`];
     this.list.add({ kind: 'ring-change-waits', topic: 'ring', text, tone: 'waiting', nodes: [wait.node] }, [
       wait.index,

@@ -53,3 +53,7 @@ interface Failure {
 /** An event's reason as a clause, without advice or notes: `n1 is down`. */
 export const shortReason = ({ reason = 'no reason is given', reasonData }: Failure): string =>
   reasonData === undefined ? reason : reasonWording(reasonData).clause;
+
+/** Like `shortReason`, but without any subordinate clause. */
+export const briefReason = (failure: Failure): string =>
+  (failure.reasonData && reasonWording(failure.reasonData).brief) ?? shortReason(failure);

@@ -8,13 +8,7 @@ import { Button } from '../../../components/button';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
-import {
-  type ActiveLesson,
-  hasOpenTask,
-  isBuiltInLesson,
-  isLessonFinished,
-  mustAnswer,
-} from '../../../session/active-lesson';
+import { type ActiveLesson, hasOpenTask, isBuiltInLesson, isLessonFinished } from '../../../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,
@@ -27,9 +21,8 @@ import {
   toggleSlowPlayback,
 } from '../../../session/commands';
 import { currentAttempt } from '../../../session/lesson-attempt';
-import { isPresentation } from '../../../session/session';
 import { useSession } from '../../../session/store';
-import { useShows } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog } from '../../../state/ui-store';
 import { AutoplaySwitch } from './autoplay-switch';
@@ -48,10 +41,11 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const hasObjective = useShows('lesson-objective');
   const { story, step } = lesson;
   const narration = story.steps[step];
-  const isPresenting = useSession(isPresentation);
+  const canLeave = useShows('lesson-links');
   const isProblem = narration?.problem !== undefined;
   const chapter = chapterOf(lesson);
   const back = parseBackRoute(lesson.hash);
+  const leaveLabel = back === undefined ? 'Leave' : `Back to the ${back.to}`;
   const isEditable = hasLinks && !isBuiltInLesson(lesson) && back === undefined;
   const [hints, setHints] = useState({ of: '', count: 0 });
   const place = `${story.name}/${step}`;
@@ -69,10 +63,10 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
-        {isEditable && !isPresenting && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
+        {isEditable && canLeave && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
         {hasLinks && (
-          <TextButton onClick={isPresenting ? leavePresentation : leaveToOrigin}>
-            {isPresenting ? 'End' : back === undefined ? 'Leave' : `Back to the ${back.to}`}
+          <TextButton onClick={canLeave ? leaveToOrigin : leavePresentation}>
+            {canLeave ? leaveLabel : 'End'}
           </TextButton>
         )}
       </header>
@@ -144,14 +138,14 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
 }
 
 function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps, 'hintCount'>) {
-  const isPresenting = useSession(isPresentation);
+  const awaitsAnswer = useScreen((screen) => screen.awaitsAnswer);
   const { phase, isLoading } = lesson;
   const isOpen = phase !== 'playing' && hasOpenTask(lesson);
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';
   return (
     <Button
       look={task !== undefined && phase === 'playing' ? 'plain' : 'primary'}
-      disabled={mustAnswer(lesson, isPresenting) || isOpen}
+      disabled={awaitsAnswer || isOpen}
       aria-busy={isLoading}
       onClick={continueLesson}
       title="→"
@@ -213,11 +207,11 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
   const canPresent = useShows('present-button');
   const { step, phase } = lesson;
   const { task, problem } = narration;
-  const isPresenting = useSession(isPresentation);
+  const showsLinks = useShows('lesson-links');
   const slow = useSession((session) => session.isSlow);
   const { branchHere } = useActions();
   const isDemo = lesson.hash === DEMO_ROUTE;
-  const hasLinks = !isDemo && !isPresenting && problem === undefined;
+  const hasLinks = !isDemo && showsLinks && problem === undefined;
   const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
   return (
     <LessonFooter>
