@@ -130,7 +130,7 @@ function parseField(setting: Setting, typed: string | boolean): unknown {
 }
 
 /** Returns the merge function's source, or undefined if it is blank or `conflicts` is not `merge`. */
-export const mergeFunctionFromForm = ({ conflicts, mergeFunction }: FormValues): string | undefined =>
+const mergeFunctionFromForm = ({ conflicts, mergeFunction }: FormValues): string | undefined =>
   conflicts === 'merge' && typeof mergeFunction === 'string' && mergeFunction.trim() !== '' ? mergeFunction : undefined;
 
 /** Parses a numeric field. An empty field becomes NaN so that validation rejects it. */
