@@ -6,8 +6,9 @@ import { ringConfig, upTo } from './clusters';
 import { getProblemKind, getProblemVersion, PROBLEM_KINDS } from './kinds/index';
 import { MOVED_KEYS } from './kinds/moved-keys/kind';
 import { isJoin, nodesAfter } from './kinds/moved-keys/numbers';
+import { parseAddressFields } from './kinds/parse-address';
 import { answerKey, markAnswers } from './marking';
-import { addressFields, parseAddressFields, problemFrom } from './problem-address';
+import { addressFields, problemFrom } from './problem-address';
 
 const RING = { range: '0 to 63', nodes: 'A 22 51, B 5, C 45 58, D 13', keys: 'lamp 41', n: '3' };
 

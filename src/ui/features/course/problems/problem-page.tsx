@@ -4,14 +4,10 @@ import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
+import { parseAddressFields } from '../../../../course/problems/kinds/parse-address';
 import { answerKey } from '../../../../course/problems/marking';
 import { check, type Problem, type ProblemKind } from '../../../../course/problems/problem';
-import {
-  addressFields,
-  type ProblemSource,
-  parseAddressFields,
-  problemFrom,
-} from '../../../../course/problems/problem-address';
+import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
 import { navigate } from '../../../browser/address';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
