@@ -44,7 +44,7 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
     },
   },
   overload: {
-    sentence: /^“12 nodes” had fewer failed requests than “3 nodes”/,
+    sentence: /^“12 nodes” had fewer failed requests than “3 nodes”.*; “12 nodes, hot key” had \d\d/,
     check(three, six, twelve, hot) {
       expect(three.failed).toBeGreaterThan(six.failed);
       expect(six.failed).toBeGreaterThanOrEqual(twelve.failed);

@@ -37,7 +37,7 @@ const latency = (label: string) => ({
   less: `a lower ${label}`,
   more: `a higher ${label}`,
   format: msText,
-  basis: ({ succeeded }: Figures) => `of ${totalText(succeeded)} ok`,
+  basis: ({ succeeded }: Figures) => `${totalText(succeeded)} ok`,
 });
 
 const METRICS: readonly Metric[] = [
@@ -48,7 +48,7 @@ const METRICS: readonly Metric[] = [
     more: 'a longer time until replicas agreed',
     format: msText,
     basis: ({ agreementMs, differingKeys }) =>
-      agreementMs === null ? `${numberText(differingKeys ?? 0)} keys differ` : 'after the fault',
+      agreementMs === null ? `${numberText(differingKeys ?? 0)} keys differ` : 'after recovery',
     definition: 'From the end of the last fault until the replicas of every key were equal.',
     weight: 9,
   },
@@ -109,7 +109,7 @@ const METRICS: readonly Metric[] = [
   {
     name: 'messagesPerRequest',
     ...counted('messages per request'),
-    basis: ({ requests }) => `over ${totalText(requests)}`,
+    basis: ({ requests }) => `${totalText(requests)} ${requests === 1 ? 'request' : 'requests'}`,
     definition: 'Messages between nodes that served requests, without gossip and repair.',
     weight: 2,
   },
@@ -126,7 +126,7 @@ export function metricsFor({ plot, scenario }: Comparison, all: readonly Figures
 }
 
 export const NOT_MEASURED = 'not measured';
-const NOT_REACHED = 'not reached';
+const NOT_REACHED = 'no agreement';
 
 /** Undefined if the figure was not measured. */
 export function figureText({ name, format }: Metric, figures: Figures): string | undefined {

@@ -1,6 +1,8 @@
 // States a comparison's trade-off from its figures alone. It never names a cause or a winner.
+
 import { joinWithAnd } from '../../base/text/format-list';
 import type { Figures } from '../../trace/traffic/figures';
+import { MAX_DESIGNS } from './comparison';
 import { figureText, type Metric } from './metrics';
 import { isBeyondNoise, MIN_SEEDS_FOR_NOISE, rankOf, type Samples } from './statistics';
 
@@ -41,8 +43,21 @@ export function tradeOffSentence(designs: readonly Contender[], metrics: readonl
   const { one, other, gain, cost } = best;
   const both = ({ metric }: Advantage) =>
     `(${figureText(metric, one.figures)} against ${figureText(metric, other.figures)})`;
+  const named = cost === undefined ? [gain.metric] : [gain.metric, cost.metric];
+  const rest = designs.filter((design) => design !== one && design !== other);
   const price = cost === undefined ? '' : `, but ${cost.metric.more} ${both(cost)}`;
-  return `“${one.name}” had ${gain.metric.less} than “${other.name}” ${both(gain)}${price}.`;
+  return `“${one.name}” had ${gain.metric.less} than “${other.name}” ${both(gain)}${price}${restText(rest, named)}.`;
+}
+
+/** Gives the same figures for the other designs, one of which may have the gain without the cost. */
+function restText(designs: readonly Contender[], metrics: readonly Metric[]): string {
+  if (designs.length > MAX_DESIGNS - 2) return '';
+
+  const clauses = designs.map(({ name, figures }) => {
+    const values = metrics.map((metric) => figureText(metric, figures));
+    return values.includes(undefined) ? '' : `; “${name}” had ${values.join(' and ')}`;
+  });
+  return clauses.join('');
 }
 
 /** Returns the figure in which `one` is most clearly lower than `other`. */

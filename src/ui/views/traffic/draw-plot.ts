@@ -42,7 +42,7 @@ export function drawPlot(context: Context, scene: PlotScene, theme: ResolvedThem
 
 function drawPanels(
   context: Context,
-  { left, right, x, bands, latency, repairs }: PlotScene,
+  { left, right, x, bands, latency, repairs, namesFaults }: PlotScene,
   theme: ResolvedTheme,
 ): void {
   for (const { top, bottom } of [latency, repairs]) {
@@ -53,6 +53,8 @@ function drawPanels(
     context.fillRect(left, top, right - left, height);
 
     for (const { kind, from, to } of bands) {
+      if (kind === 'healthy' && namesFaults) continue;
+
       const start = Math.round(x(from));
       context.fillStyle = kind === 'fault' ? theme.badSoft : theme.accentSoft;
       if (kind !== 'healthy') context.fillRect(start, top, Math.max(MIN_BAND_PX, x(to) - start), height);

@@ -19,7 +19,7 @@ export const MarkLegend = memo(function MarkLegend({ hidden }: { readonly hidden
 
   return (
     <p aria-hidden className="flex flex-wrap items-center gap-x-2.5 text-xs text-ink-2">
-      <span className="@max-xl:hidden">One mark per request:</span>
+      <span className="@max-xl:hidden">Each request’s latency:</span>
       {MARK_KINDS.filter((kind) => !hidden?.includes(kind)).map((kind) => (
         <span key={kind} className="flex items-center gap-0.5">
           <canvas ref={(canvas) => drawSample(canvas, kind)} style={{ width: SAMPLE_PX, height: SAMPLE_PX }} />

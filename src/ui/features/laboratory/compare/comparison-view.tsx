@@ -72,7 +72,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
             {about !== undefined && <p className="text-ink-2">{about}</p>}
           </div>
           <div role="status" className="mt-0.5 mb-2 min-h-6 wrap-anywhere">
-            {isFinished && <p className="sm:text-base">{summary.tradeOff}</p>}
+            {isFinished && <p className="sm:text-[0.9375rem]">{summary.tradeOff}</p>}
             {isFinished && <SeedsNote seeds={seedsOf(comparison)} noise={summary.noise} />}
           </div>
           {isTable ? <OutcomeTable {...picture} /> : <DesignRows {...picture} plot={plot} />}
@@ -82,7 +82,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
         {designs.length < MAX_DESIGNS && <Button onClick={() => setEdited(designs.length)}>Add a design</Button>}
         <RunControl comparison={comparison} results={results} onChange={onChange} />
         <span className="ml-auto text-xs text-ink-2 max-lg:hidden">
-          {!isTable && 'Select a mark or a figure to see its request in the lab.'}
+          {!isTable && plot === 'requests' && 'Select a mark or a figure to see its request in the lab.'}
         </span>
         {!isTable && (
           <SegmentedControl
