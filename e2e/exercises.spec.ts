@@ -133,7 +133,10 @@ test('in Failure detection, the small ring is whole, and a click in Gossip cuts 
   await expect(page.locator('[data-ring]')).toBeInViewport({ ratio: 0.99 });
 
   for (const cuts of [1, 0]) {
-    await page.locator('[data-toggle-link="n1-n2"]').click();
+    // A horizontal path has no height, so `click` would wait for it to become visible.
+    const link = page.locator('[data-toggle-link="n1-n2"]');
+    const { x, y, width, height } = await link.evaluate((path) => path.getBoundingClientRect().toJSON());
+    await page.mouse.click(x + width / 2, y + height / 2);
     await expect(page.locator('[data-view=gossip] [data-cut="n1-n2"]')).toHaveCount(cuts);
   }
 });

@@ -115,7 +115,7 @@ test.describe('on a laptop screen', () => {
     while (!(await card.getByText('Takeaway:').isVisible())) await page.clock.fastForward(2000);
     await expect(operations(page)).toContainText([/put .*1 hint/, /put .*1 hint/, /2 siblings/, /put .*ok/]);
     expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
-    await expect(page.getByRole('button', { name: 'Kill n3' })).toBeInViewport();
+    await expect(page.getByTitle('Kill n3')).toBeInViewport();
     expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
   });
 
