@@ -76,6 +76,7 @@ test('exercise attempts, solutions and progress survive a SIGKILL of the browser
     context = await launch();
     page = await context.newPage();
     await page.goto('/#lessons');
+    await page.locator('[data-chapter="8"] summary').click();
     const row = page.getByRole('listitem').locator('a[href="#exercise=two-truths"]');
     await expect(row.getByRole('img', { name: 'done' })).toBeVisible();
     await row.click();

@@ -8,7 +8,7 @@ import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-less
 import { branchFromLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
 import { useProgress } from '../../../state/course-progress';
-import { ChapterExtras } from '../overview/chapter-extras';
+import { ChapterExtras } from './chapter-extras';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { ExperimentLink } from './experiment-link';

@@ -10,12 +10,12 @@ import { useProgress } from '../../../state/course-progress';
 import { chapterRoute } from '../../../state/routes';
 import { paletteMatchScore } from '../../laboratory/command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
+import { ChapterExtras } from '../lessons/chapter-extras';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
+import { type CourseItem, exerciseItem, lessonItem, lessonsNamed, problemItem } from '../lessons/course-items';
+import { CourseList, HandoutLink } from '../lessons/course-list';
 import { EXERCISE_LINKS } from '../lessons/exercise-links';
-import { ChapterExtras } from './chapter-extras';
 import { ChapterPicture } from './chapter-picture';
-import { type CourseItem, exerciseItem, lessonItem, lessonsNamed, problemItem } from './course-items';
-import { CourseList, HandoutLink } from './course-list';
 
 /** `children` are shown beside the search field. */
 export function CoursePath({ next, children }: { readonly next: Chapter | undefined; readonly children: ReactNode }) {
