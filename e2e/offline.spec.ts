@@ -1,8 +1,10 @@
 // The service worker: use without a server, and updates.
+
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { COMPARE_CLOCKS } from '../src/course/content/coding/versions';
+import { CHAPTERS } from '../src/course/content/lessons/chapters';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type DeployedSite, deploySite } from './support/deployed-site';
@@ -68,9 +70,10 @@ test('after one visit, a reload, lessons and the editor work with the server sto
 
   await page.goto(`${site.address}index.html?from=a-link#lessons`);
   const links = page.locator('a[href^="#lesson="]');
+  await page.locator('[data-chapter="4"] summary').click();
   await expect(links.first()).toBeVisible();
   const hashes = new Set(await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? '')));
-  expect(hashes.size).toBeGreaterThan(25);
+  expect(hashes.size).toBe(CHAPTERS.flatMap(({ topics }) => topics).length + 1); // and the demo
   await expect(page.locator('[data-chapter]')).toHaveCount(13);
   // Each lesson starts its own workers, so only a sample opens unless ALL_LESSONS is set.
   for (const hash of [...hashes].filter((_, index) => index % 15 === 0 || process.env.ALL_LESSONS !== undefined)) {

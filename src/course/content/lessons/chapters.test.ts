@@ -315,3 +315,9 @@ it('lists every exercise, and every other lesson that is not unlisted, under exa
   );
   expect(CHAPTERS.flatMap(({ exercises }) => exercises).sort()).toEqual(names([...EXERCISES, ...CODING_EXERCISES]));
 });
+
+it.each(NODES)('chapter 10 detects the crash of %s without gossiping to every peer', { tags: 'long' }, async (node) => {
+  const [crash, detection] = await narrateAttempt(lessonNamed('failure-detection'), 1, new Map([[1, tap(node)]]));
+  expect(crash?.run.settings.fanout).toBeLessThan(NODES.length - 1);
+  expect([crash?.wrong, detection?.say]).toEqual([[], expect.stringContaining(`marks ${node} down`)]);
+});
