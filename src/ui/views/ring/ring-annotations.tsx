@@ -35,7 +35,7 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
     since: lesson?.story.steps[lesson.step]?.from,
-    keepsEarlier: frame.cards?.kind === 'pair' || scene.highlights.includes('earlier'),
+    keepsEarlier: frame.cards?.kind === 'pair',
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,

@@ -57,6 +57,17 @@ it('a card shows a hint’s value, and what differs between siblings on one line
   await lab.close();
 });
 
+it('marks both sides of a conflict, although last-write-wins has a winner', async () => {
+  const lab = await create({ conflicts: 'last-write-wins', w: 1, hintedHandoff: false }, { seed: 1 });
+  await lab.partition([['n1'], ['n3']]);
+  await lab.put(KEY, 'ink', { via: 'n1' });
+  expect(shown(lab, { marksConflicts: true })[0]).toBe('n1 ink (current)');
+
+  await lab.put(KEY, 'cup', { via: 'n3' });
+  expect(shown(lab, { marksConflicts: true }).slice(0, 2)).toEqual(['n1 ink (conflict)', 'n3 cup (conflict)']);
+  await lab.close();
+});
+
 it('a long sibling is not shortened if a short one leaves room for it', async () => {
   const lab = await create({});
   for (const value of ['pen', 'book, pen, cup']) await lab.client(value).put(KEY, value);

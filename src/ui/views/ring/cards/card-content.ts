@@ -101,7 +101,7 @@ export function cardValues(
   };
   const replica = isHome && stored.length === 0 ? [asCount('no value')] : entries(stored);
   const usualStatus = naming === 'value only' ? 'stored' : status;
-  const shownStatus = marksConflicts && status === 'sibling' ? 'conflict' : usualStatus;
+  const shownStatus = marksConflicts && isInConflict(view, key, status) ? 'conflict' : usualStatus;
   const stamped = hasStamps && replica.length === stored.length ? stored : [];
 
   return [
@@ -117,6 +117,13 @@ export function cardValues(
       }),
     ),
   ];
+}
+
+/** Under last-write-wins, the version that will win is in conflict for as long as a replica holds the one that loses. */
+function isInConflict(view: ClusterView, key: string, status: CardValue['status']): boolean {
+  if (status !== 'current') return status === 'sibling' || status === 'losing';
+  const summary = summarizeKey(view, key);
+  return summary.nodes.some((node) => replicaStatus(summary, node).status === 'losing');
 }
 
 export function loadNote({ keys, limit }: KeyLoad): CardNote {

@@ -33,7 +33,7 @@ export function ContextCard({ client, view, area, slot }: ContextCardProps) {
   const lostItems = itemsMissingFrom(request.siblings ?? [], missed);
 
   const values = hasRead && request.merged === undefined ? (request.siblings ?? []) : [];
-  const returned = values.flatMap(({ value }) => value?.preview ?? []).join(' | ');
+  const returned = values.length > 1 ? `${values.length} siblings` : (values[0]?.value?.preview ?? '');
   const response = returned === '' ? client.response : `returns ${returned}`;
   const fits = cardTextWidth(response, 600) <= slot.width / area.scale - PADDING;
   const outcome = (

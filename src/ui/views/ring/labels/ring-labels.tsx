@@ -258,7 +258,7 @@ function tokenLabels(frame: RingFrame, scale: number): Label[] {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
-    const forms = ring.tokenRange === undefined ? named : [[`${name} ${number}`], [name, number], [number]];
+    const forms = ring.tokenRange === undefined ? named : [[`${name} at ${number}`], [name, `at ${number}`], [number]];
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };
   });

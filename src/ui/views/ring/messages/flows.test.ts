@@ -63,6 +63,10 @@ describe('the ring during a request', () => {
     await lab.partition([['n1']]);
     await lab.runFor(10_000);
     await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+    const inLesson = annotationsOf(lab.trace.latest(), lab.config, { ring: ringOf(lab.config), sides: [] }, KEY, {
+      isStill: true,
+    });
+    expect(inLesson.clients[0]?.response).toBe('unavailable: reaches 1, needs 2');
     expect(shownAt(lab, lab.now()).client).toMatchObject({ tone: 'bad', quorum: undefined });
   });
 

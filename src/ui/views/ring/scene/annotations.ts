@@ -118,7 +118,8 @@ export function annotationsOf(
       .flatMap((request) => {
         const isCurrent =
           (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
-        return clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden) ?? [];
+        const client = clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden);
+        return (isStill && client ? withShortfall(client, request) : client) ?? [];
       })
       .slice(-clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
@@ -194,6 +195,12 @@ function clientAnnotationOf(
     briefResponse,
     tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone,
   };
+}
+
+/** A lesson has no result line to explain a rejected request, so its card gives the numbers. */
+function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: RequestView): ClientAnnotation {
+  if (outcome !== 'failed' || refusal === undefined || refusal.reached.length >= needed) return client;
+  return { ...client, response: `${client.response}: reaches ${refusal.reached.length}, needs ${needed}` };
 }
 
 function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
