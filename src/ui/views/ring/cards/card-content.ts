@@ -46,6 +46,8 @@ export interface ValueOptions {
   readonly characters: number;
   /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
   readonly naming: 'version' | 'value' | 'value only';
+  /** Puts the key before a short value, as 'value only' always does. */
+  readonly namesKey?: boolean;
   readonly hasStamps?: boolean;
   /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
   readonly marksConflicts?: boolean;
@@ -73,7 +75,7 @@ export function cardValues(
   key: string,
   node: NodeId,
   isHome: boolean,
-  { lines, characters, naming, hasStamps = false, marksConflicts = false }: ValueOptions,
+  { lines, characters, naming, namesKey = false, hasStamps = false, marksConflicts = false }: ValueOptions,
   former: readonly FormerValue[] = [],
 ): readonly CardValue[] {
   const { status, stored, hinted } = versionsHeld(view, key, node);
@@ -86,7 +88,7 @@ export function cardValues(
 
     const pair = `${key} = ${short.text}`;
     const isPair =
-      naming === 'value only' &&
+      (namesKey || naming === 'value only') &&
       value !== undefined &&
       pair.length <= Math.min(room - NOTE_CHARACTERS, MAX_PAIR_CHARACTERS);
     return isPair ? { text: pair, parts: [...plain(`${key} = `).parts, ...short.parts] } : short;

@@ -102,7 +102,12 @@ function fittingValues(
     ...(area.kind === 'pair' ? lostValues(view, name, node) : []),
     ...(before === undefined ? [] : valuesGoneSince(before, view, name, node)),
   ];
-  const style = { hasStamps: area.kind === 'pair', marksConflicts: scene.highlights.includes('divergence') };
+  const style = {
+    // A lesson's client may request another key than the cards show.
+    namesKey: scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none',
+    hasStamps: area.kind === 'pair',
+    marksConflicts: scene.highlights.includes('divergence'),
+  };
 
   for (let characters = Math.floor(room / 7); characters >= 8; characters -= 3) {
     const options = { lines: Math.max(1, area.lines), characters, naming, ...style } as const;
