@@ -60,6 +60,9 @@ export function CoursePage() {
         <a href={COURSE_ROUTE} aria-current="page" className="font-medium text-ink-2">
           lessons
         </a>
+        <span className="text-ink-2 max-sm:hidden">
+          {navLink(CLUSTER_ROUTE, 'Write your own', () => openDialog('make-lesson'))}
+        </span>
         <ProgressFileControls done={doneCount} of={CHAPTERS.length} />
       </header>
       <main className="mx-auto max-w-6xl px-5 pt-8 pb-12">
