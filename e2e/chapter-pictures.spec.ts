@@ -75,6 +75,9 @@ test('clients show their contexts, and nodes their clocks and the values that th
   await button(page, 'Restart n3').click();
   await button(page, 'Show the result').click();
   await expect(page.locator('[data-former]')).toHaveText(['pen replaced', 'pen, cup delivered']);
+
+  await page.goto('/#chapter=12/3');
+  await expect(page.locator('[data-place=memtable] s')).toHaveText(/^[^,]+, [^,]+, [^,]+$/);
 });
 
 test('no request’s arrow crosses the name of a quorum', async ({ page }) => {

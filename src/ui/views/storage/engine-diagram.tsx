@@ -10,6 +10,7 @@ import { CompactionSummary, compactionLines } from './compaction-summary';
 import { EngineCard, ROOMY_LINES } from './engine-card';
 import type { EntryListProps } from './entry-list';
 import { type Entry, isClientTombstone } from './read-steps';
+import { clientKeyOfRecord } from './record-text';
 import { allListedEntries, type Card, type Level, type StoragePicture, type TableCard } from './storage-picture';
 import { isCompactionLatestChange } from './storage-text';
 import { useEngineAnimation } from './use-engine-motion';
@@ -205,6 +206,13 @@ function LogCard(props: PartProps) {
   );
 }
 
+/** The keys that were in memory at a crash, which are those of the log. */
+function ErasedKeys({ log: { listing } }: { readonly log: Card }) {
+  const entries = listing !== undefined && 'entries' in listing ? listing.entries : [];
+  const keys = new Set(entries.flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
+  return <s className="truncate text-center font-mono text-bad">{[...keys].sort().join(', ')}</s>;
+}
+
 function Memtables(props: PartProps) {
   const { memtable, immutable, read } = props.picture;
   const { lesson } = props.layout;
@@ -224,6 +232,7 @@ function Memtables(props: PartProps) {
             className="relative flex min-h-[5em] flex-col rounded-lg border border-dashed border-bad px-2 py-1"
           >
             <h3 className="text-[1.08em] font-semibold">Memtable</h3>
+            {lesson !== undefined && <ErasedKeys log={props.picture.log} />}
             <p className="m-auto font-medium text-bad">Empty: erased by the crash</p>
           </div>
         ) : (
