@@ -12,10 +12,11 @@ export const WORDS = [
   ['walnut', 'meadow', 'orange', 'Sunday', 'ladder', 'fennel'],
 ];
 
+const ALL_WORDS = WORDS.flat();
+
 /** Returns a different word for each `n`. When the words run out, it joins several. */
 function nthWord(n: number): string {
-  const words = WORDS.flat();
-  return words[n] ?? `${nthWord(Math.floor(n / words.length) - 1)}-${words[n % words.length]}`;
+  return ALL_WORDS[n] ?? `${nthWord(Math.floor(n / ALL_WORDS.length) - 1)}-${ALL_WORDS[n % ALL_WORDS.length]}`;
 }
 
 // biome-ignore lint/style/noRestrictedGlobals: formats a given time and does not read the clock
