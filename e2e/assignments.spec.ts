@@ -237,7 +237,8 @@ test('editing the URL does not reveal hints that the assignment hides', async ({
   await page.goto(`/${RELEASED_LINK}`);
   await enrol(page, 'Ann', 'a1');
   const addressOf = async (name: string) => (await page.getByRole('link', { name }).getAttribute('href')) ?? '';
-  const [exercise, coding] = [await addressOf(SIBLINGS), await addressOf('Coding:')];
+  const exercise = await addressOf(SIBLINGS);
+  const coding = await addressOf('Coding:');
   const withoutPolicy = (address: string) => `/${address.replace('&hide=last-hint', '')}`;
   await page.goto(withoutPolicy(coding));
   await expect(page.getByRole('button', { name: 'Hint 1 of 2' })).toBeVisible();

@@ -46,7 +46,8 @@ test('the merge editor tests a function as it is typed, reports an infinite loop
 }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
-    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
     await phone.put('cart:alice', ['pen', 'ink']);
     await laptop.get('cart:alice');
     await phone.put('cart:alice', ['ink']);
@@ -165,7 +166,9 @@ test('in a laptop’s window, Versions shows the graph, five lanes and Resolve f
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   await inPage(page, async (lab) => {
-    const [phone, laptop, cart] = [lab.client('phone'), lab.client('laptop'), ['pen', 'ink', 'cup']];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
+    const cart = ['pen', 'ink', 'cup'];
     await phone.put('cart:alice', cart, { via: 'n1' });
     await laptop.get('cart:alice');
     await lab.partition([['n1', 'n2']]);

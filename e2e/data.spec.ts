@@ -56,7 +56,8 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
 test('an imported Jepsen history is checked, and contradictory operations are highlighted', async ({ page }) => {
   await openQuiet(page);
   const op = (type: string, f: string, value: string) => `{:type :${type}, :process 0, :f :${f}, :value ${value}}\n`;
-  const [one, two] = [JSON.stringify(MARKUP), '"2"'];
+  const one = JSON.stringify(MARKUP);
+  const two = '"2"';
   const writes = [one, two, two].map((value) => op('invoke', 'write', value) + op('ok', 'write', value)).join('');
   await dropFile(page, 'history.edn', `${writes}${op('invoke', 'read', 'nil')}${op('ok', 'read', one)}`);
   const view = page.getByRole('dialog', { name: 'history.edn' });

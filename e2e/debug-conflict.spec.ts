@@ -139,7 +139,8 @@ test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dr
 test('siblings on the cluster open in the debugger with one click', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
-    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
     await phone.put('cart:alice', ['pen', 'ink']);
     await laptop.get('cart:alice');
     await phone.put('cart:alice', ['ink']);

@@ -42,13 +42,11 @@ test('five embeds work on one cross-origin page while browser storage is blocked
   ];
   const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
   await page.goto(site.publish(`<input autofocus>${frames.join('<p style="height: 200px"></p>')}`));
-  const [first, second, clocks, ring, run] = [
-    embedAt(page, 0),
-    embedAt(page, 1),
-    embedAt(page, 2),
-    embedAt(page, 3),
-    embedAt(page, 4),
-  ];
+  const first = embedAt(page, 0);
+  const second = embedAt(page, 1);
+  const clocks = embedAt(page, 2);
+  const ring = embedAt(page, 3);
+  const run = embedAt(page, 4);
   const scrollToEmbed = (embed: FrameLocator) => embed.owner().evaluate((frame) => frame.scrollIntoView());
   const historyLength = await page.evaluate(() => history.length);
 
@@ -153,7 +151,8 @@ test('the embed code from the Share dialog runs in a reveal.js slide and pauses 
   // Compute the click position here, because Playwright's clicks in a cross-origin frame ignore reveal.js's slide
   // scaling.
   const node = embed.locator('[data-ring] [data-node=n2]');
-  const [frame, box] = [await boxOf(embed.owner()), await boxOf(node)];
+  const frame = await boxOf(embed.owner());
+  const box = await boxOf(node);
   const scale = frame.width / 800;
   await page.mouse.dblclick(frame.x + scale * (box.x + box.width / 2), frame.y + scale * (box.y + box.height / 2));
   await expect(node).toHaveAttribute('data-state', 'dead');
@@ -180,7 +179,9 @@ test('embeds on the same site leave the visitor’s storage unchanged', async ({
   await page.goto(
     site.publish(`<body style="display: grid; grid: auto / 1fr 1fr">${code}${others.join('')}`, 'localhost'),
   );
-  const [run, lesson, exercise] = [embedAt(page, 0), embedAt(page, 1), embedAt(page, 2)];
+  const run = embedAt(page, 0);
+  const lesson = embedAt(page, 1);
+  const exercise = embedAt(page, 2);
   await expect(run.getByRole('heading', { name: '"><b>Week 5' })).toBeVisible();
   await run.getByRole('button', { name: 'Choose a view' }).click();
   await run.getByRole('menuitemcheckbox', { name: 'Gossip' }).click();

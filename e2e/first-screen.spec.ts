@@ -130,7 +130,8 @@ test('with a write on each side of a partition, a laptop shows a large ring and 
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   await inPage(page, async (lab) => {
-    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
     await phone.put('cart:alice', ['pen', 'ink', 'cup']);
     await laptop.get('cart:alice');
     await lab.partition([['n1', 'n2']]);

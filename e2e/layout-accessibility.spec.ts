@@ -274,7 +274,8 @@ test('selected options remain visible in forced-colours mode', async ({ page }) 
   await expect(nodeRow(page, 'n3')).toHaveCSS('outline-style', 'none');
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.keyboard.press('ArrowDown');
-  const [first, second] = [page.getByRole('menuitem').nth(0), page.getByRole('menuitem').nth(1)];
+  const first = page.getByRole('menuitem').nth(0);
+  const second = page.getByRole('menuitem').nth(1);
   await expect.poll(async () => (await backgroundColour(first)) === (await backgroundColour(second))).toBe(false);
 });
 

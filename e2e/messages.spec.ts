@@ -16,7 +16,8 @@ test('dropping an in-flight message leaves its replica without the write', async
     if (flight === undefined) throw new Error('it has arrived already');
     return { from: flight.from, to: flight.to, along: (lab.now() - flight.sentAt) / (flight.due - flight.sentAt) };
   });
-  const [a, b] = [await middleOf(ringNode(page, from)), await middleOf(ringNode(page, to))];
+  const a = await middleOf(ringNode(page, from));
+  const b = await middleOf(ringNode(page, to));
   const card = page.getByRole('complementary', { name: 'message' });
   const rim = ((await ringNode(page, from).boundingBox())?.width ?? 0) / 2 / Math.hypot(b.x - a.x, b.y - a.y);
   const part = rim + along * (1 - 2 * rim); // messages travel between node edges, not centres

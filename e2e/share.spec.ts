@@ -131,7 +131,8 @@ test('a run file gives the same trace in the page and in Node, even after a text
   const file = info.outputPath('lecture.json');
   await download.saveAs(file);
   await page.keyboard.press('Escape');
-  const [seen, trace] = [await snapshotView(page), await hash(page)];
+  const seen = await snapshotView(page);
+  const trace = await hash(page);
 
   for (const handedOn of [file, link]) {
     const { stdout } = await execa('npm', ['run', '--silent', 'lab', '--', handedOn]);

@@ -22,7 +22,8 @@ test('the unpacked site zip serves an embed, and opens a lesson and an exercise 
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, bytes);
   }
-  const [server, coursePage] = [await serve(info.outputPath('host'), 0), await startHostSite()];
+  const server = await serve(info.outputPath('host'), 0);
+  const coursePage = await startHostSite();
   const address = `http://localhost:${server.port}/teacher/ringside/`;
   ownOrigins.add(new URL(address).origin);
   const openCourse = async (lesson: string, exercise: string) => {

@@ -31,7 +31,8 @@ async function actAtRandom(lab: Lab, seed: number): Promise<void> {
   };
   const nodes = [...lab.view('nodes').values()];
   const live = nodes.filter((node) => node.state === 'live').map(({ node }) => node as string);
-  const [one, other] = [pick(live), pick(live)];
+  const one = pick(live);
+  const other = pick(live);
   const split = () => lab.partition([[...new Set([one, other])]]);
   const dead = nodes.find((node) => node.state !== 'live')?.node;
   await pick([
@@ -67,7 +68,7 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
       await inPage(page, actAtRandom, 1 + i * SIZES.length + j);
       await expect.poll(() => shownBeat(page)).toBeGreaterThan(before + 1);
       // Go back beat by beat, to the last one of the previous size.
-      for (let [beat, later] = [await shownBeat(page), -1]; beat >= before && beat !== later; checked++) {
+      for (let beat = await shownBeat(page), later = -1; beat >= before && beat !== later; checked++) {
         const problems = await Promise.all([
           overlappingTexts(page, STAGE),
           clippedTexts(page, STAGE),

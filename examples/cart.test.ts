@@ -23,7 +23,8 @@ test(
   withCluster(
     { nodes: 5 },
     async (lab) => {
-      const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+      const phone = lab.client('phone');
+      const laptop = lab.client('laptop');
       await add(phone, 'pen', 'n1');
       await lab.partition([['n1', 'n2']]);
       await add(phone, 'ink', 'n1');

@@ -131,7 +131,8 @@ export const nodesUnder = (page: Page, name: string): Promise<readonly string[]>
     return [...document.querySelectorAll('[data-ring] [data-node]')].flatMap((node) => {
       const disc =
         node.querySelector('circle:not([fill=none])')?.getBoundingClientRect() ?? node.getBoundingClientRect();
-      const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2];
+      const x = disc.x + disc.width / 2;
+      const y = disc.y + disc.height / 2;
       const nearX = Math.min(Math.max(x, menu.left), menu.right);
       const nearY = Math.min(Math.max(y, menu.top), menu.bottom);
       return Math.hypot(x - nearX, y - nearY) > disc.width / 2 ? [] : [node.getAttribute('data-node') ?? '?'];

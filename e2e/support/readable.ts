@@ -96,7 +96,8 @@ export const watchCanvases = (page: Page): Promise<unknown> =>
       if (text === '?' || text === '!') return fillText.call(this, text, ...where); // the symbols of two message types
       const ink = this.measureText(text);
       const at = this.getTransform().transformPoint({ x: where[0], y: where[1] });
-      const [x, y] = [at.x / devicePixelRatio, at.y / devicePixelRatio];
+      const x = at.x / devicePixelRatio;
+      const y = at.y / devicePixelRatio;
       (this.canvas as { textBoxes?: object[] }).textBoxes?.push({
         text,
         left: x - ink.actualBoundingBoxLeft,
@@ -127,7 +128,8 @@ export const smallTargets = (page: Page): Promise<readonly string[]> =>
       const { left, top, width, height } = (label ?? element).getBoundingClientRect();
       if (width === 0 || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return [];
       if (element.closest('.sr-only, [data-ring], :disabled') !== null) return [];
-      const [x, y] = [left + width / 2, top + height / 2];
+      const x = left + width / 2;
+      const y = top + height / 2;
       if (!inPanel(element, x, y)) return [];
       const hitsControl = (dx: number, dy: number): boolean => {
         const hit = document.elementFromPoint(Math.min(innerWidth - 1, Math.max(0, x + dx)), y + dy);
@@ -149,7 +151,8 @@ export const interceptedTaps = (page: Page): Promise<readonly string[]> =>
     const PRESSED = 'button, a[href], input, select, textarea, summary, [role=tab], [role=button]';
     return [...document.querySelectorAll(PRESSED)].flatMap((element) => {
       const { left, top, width, height } = element.getBoundingClientRect();
-      const [x, y] = [left + width / 2, top + height / 2];
+      const x = left + width / 2;
+      const y = top + height / 2;
       const hit = document.elementFromPoint(x, y);
       if (hit === null || width === 0 || !hit.matches(PRESSED) || element.contains(hit) || element.closest('.sr-only'))
         return [];

@@ -42,7 +42,8 @@ function measureGrading(label: string, checkout: string, args: readonly string[]
   const rows = Papa.parse<Record<string, string>>(stdout, { header: true }).data;
   const solved = rows.reduce((sum, { points, verdict }) => sum + Number(points ?? verdict === 'solved'), 0);
   if (solved !== results) throw new Error(`${label}: only ${solved} of ${results} results were graded as solved`);
-  const [wallMs, cpuMs] = [durationMs / results, Number(stderr.split('\n').at(-1)) / 1000 / results];
+  const wallMs = durationMs / results;
+  const cpuMs = Number(stderr.split('\n').at(-1)) / 1000 / results;
   console.log(
     `${label}: ${results} results in ${(durationMs / 1000).toFixed(1)} s; each ${wallMs.toFixed(0)} ms, ${cpuMs.toFixed(0)} ms of CPU`,
   );

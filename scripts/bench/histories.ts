@@ -17,7 +17,9 @@ function generateHistory(staleAt: number | undefined): string {
   const completions = new Map<number, string>();
   let value = 0;
   for (let i = 0; i < OPERATIONS; i++) {
-    const [client, kind, next] = [random(CLIENTS), random(3), random(10)];
+    const client = random(CLIENTS);
+    const kind = random(3);
+    const next = random(10);
     const isRead = kind === 0 || i === staleAt;
     const write = kind === 1 ? `:write ${next}` : `:cas [${value} ${next}]`;
     lines.push(completions.get(client) ?? '', `${client} :invoke ${isRead ? ':read nil' : write}`);

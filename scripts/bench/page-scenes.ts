@@ -80,7 +80,8 @@ async function simulateClass(): Promise<void> {
   let next = 0;
   const runStudent = async () => {
     for (let i = next++; i < 300; i = next++) {
-      const [student, via] = [lab.client(`student${i}`), i % 2 ? 'n1' : 'n4'];
+      const student = lab.client(`student${i}`);
+      const via = i % 2 ? 'n1' : 'n4';
       const { siblings = [] } = await student.get('cart:alice', { via });
       await student.put('cart:alice', [...new Set(siblings.flat()), `item ${i}`] as string[], { via });
     }

@@ -15,7 +15,8 @@ export interface Cluster {
 }
 
 async function setUpQuietCluster(lab: Lab): Promise<void> {
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   for (let i = 0; i < 12; i++) await phone.put(`user:${1200 + i}`, { name: `user ${i}`, visits: i * 7 });
   await phone.put('cart:alice', ['pen']);
   await laptop.get('cart:alice');
@@ -26,7 +27,8 @@ async function setUpQuietCluster(lab: Lab): Promise<void> {
 /** An active partition with writes on both sides, a dead node with pending hints, and a read that returns siblings. */
 async function setUpPartition(lab: Lab): Promise<void> {
   const nodes = lab.config.nodes.map(({ id }) => id as string);
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   for (let i = 0; i < 6; i++) await phone.put(`user:${1200 + i}`, { name: `user ${i}` });
   await phone.put('cart:alice', ['pen']);
   await laptop.get('cart:alice');
@@ -76,7 +78,8 @@ async function setUpJoiningNode(lab: Lab): Promise<void> {
 
 /** Two concurrent writes under last-write-wins, after membership changes. */
 async function setUpLastWriteWins(lab: Lab): Promise<void> {
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   await lab.addNode();
   await lab.whenIdle();
   await lab.removeNode('n2');

@@ -13,7 +13,8 @@ import { root } from '../install.mjs';
 
 /** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
 async function createSiblings(lab: Lab): Promise<void> {
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   for (let i = 1; i < 120; i++) await lab.put(`user:${i}`, `visits ${i}`);
   await phone.put('cart:alice', ['pen'], { via: 'n1' });
   await laptop.get('cart:alice', { via: 'n4' });

@@ -43,7 +43,8 @@ function fitLine(measured: readonly number[]): { readonly rise: number; readonly
   if (points.length < MIN_SAMPLES) return undefined;
   const middle = (points.length - 1) / 2;
   const mean = points.reduce((sum, point) => sum + point, 0) / points.length;
-  let [covariance, variance] = [0, 0];
+  let covariance = 0;
+  let variance = 0;
   for (const [i, point] of points.entries()) {
     covariance += (i - middle) * (point - mean);
     variance += (i - middle) ** 2;

@@ -72,8 +72,11 @@ const isLoadedNext = (graph: Graph, id: string): boolean =>
 function workerChunks(graph: Graph, workers: readonly string[]): Readonly<Record<string, (id: string) => boolean>> {
   const needs = (...roots: readonly string[]) => reachableFrom(graph, roots, 'static');
   const nextRoots = [...reachableFrom(graph, STARTUP, 'all')].filter((id) => isLoadedNext(graph, id));
-  const [page, next] = [needs(...STARTUP), needs(...nextRoots)];
-  const [launcher, conductor, node] = [needs(CONDUCTOR_WORKER), needs(CONDUCTOR), needs(NODE_WORKER)];
+  const page = needs(...STARTUP);
+  const next = needs(...nextRoots);
+  const launcher = needs(CONDUCTOR_WORKER);
+  const conductor = needs(CONDUCTOR);
+  const node = needs(NODE_WORKER);
   const cluster = reachableFrom(graph, CLUSTER_WORKERS, 'all');
   const guarantees = needs(GUARANTEES_WORKER);
   const anyWorker = reachableFrom(graph, workers, 'all');

@@ -77,7 +77,8 @@ describe('disk losses and linearizability', () => {
   };
 
   it('exempt a read after the loss of a quorum, but not once the key has been written again', () => {
-    const [lost, rewritten] = [storedOnThree(), storedOnThree()];
+    const lost = storedOnThree();
+    const rewritten = storedOnThree();
     for (const { trace } of [lost, rewritten]) wipe(trace, 'n1 n2 n3');
     expect(kindAfterEmptyRead(lost)).toBe('report');
     expect(kindAfterEmptyRead(rewritten.request(3, 'put', { text: 'b' }))).toBe('must');
@@ -91,7 +92,8 @@ describe('disk losses and linearizability', () => {
   });
 
   it('exempt the loss of half of N only in a run with ring changes', () => {
-    const [steady, changing] = [storedOnThree({ r: 3, w: 3 }), storedOnThree({ r: 3, w: 3 })];
+    const steady = storedOnThree({ r: 3, w: 3 });
+    const changing = storedOnThree({ r: 3, w: 3 });
     const ring = { term: 0, epoch: 1, claimant: node('n1'), changes: [], queue: [] };
     changing.trace.by('n1', { kind: 'RingAdopted', ...ring, change: { kind: 'remove', node: node('n5') } });
     for (const { trace } of [steady, changing]) wipe(trace.by('n3', DROPS), 'n1 n2');

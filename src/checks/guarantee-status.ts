@@ -119,7 +119,8 @@ function evaluateGuarantee(
   run: Run,
 ): GuaranteeState | undefined {
   const guaranteedVerdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
-  const [now, eventual] = [guaranteedVerdicts(always), guaranteedVerdicts(settled)];
+  const now = guaranteedVerdicts(always);
+  const eventual = guaranteedVerdicts(settled);
   const [main] = [...now, ...eventual];
   if (main === undefined) return undefined;
 

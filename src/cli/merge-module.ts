@@ -122,7 +122,8 @@ export async function checkMergeModule(job: ModuleJob): Promise<MergeReport> {
   try {
     return await new Promise((succeed, reject) => {
       const fail = (message: string) => reject(new LabError('bad-arguments', message));
-      let [seen, waitedMs] = [0, 0];
+      let seen = 0;
+      let waitedMs = 0;
       timer = setInterval(() => {
         const now = Atomics.load(calls, 0);
         [seen, waitedMs] = [now, now === seen && now % 2 === 0 ? waitedMs + POLL_MS : 0];

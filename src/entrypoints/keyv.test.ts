@@ -33,7 +33,8 @@ describe.each([5, 6])('Keyv %i', (version) => {
   });
 
   it('isolates namespaces, including for clear and iteration', async () => {
-    const [alice, bob] = [keyv({ namespace: 'alice' }), keyv({ namespace: 'bob' })];
+    const alice = keyv({ namespace: 'alice' });
+    const bob = keyv({ namespace: 'bob' });
     await alice.set('cart', 'pen');
     await bob.set('cart', 'ink');
     await alice.clear();
@@ -62,7 +63,8 @@ describe.each([5, 6])('Keyv %i', (version) => {
 
   it('returns the latest of sequential writes by different clients', async () => {
     await lab.start('n3');
-    const [a, b] = [keyv({}, 'a'), keyv({}, 'b')];
+    const a = keyv({}, 'a');
+    const b = keyv({}, 'b');
     for (const key of ['x', 'y', 'z']) {
       await a.set(key, 'old');
       await b.set(key, 'new');
@@ -103,7 +105,8 @@ describe.each([5, 6])('Keyv %i', (version) => {
 });
 
 it('setMany stays below a node’s limit of 1,000 concurrent requests', async () => {
-  let [open, most] = [0, 0];
+  let open = 0;
+  let most = 0;
   const put = async () => {
     most = Math.max(most, ++open);
     await Promise.resolve();

@@ -20,7 +20,8 @@ export async function create(config: unknown = {}, options: CreateOptions = {}):
   warnOnSetupOptions('create', options);
   rejectMisplacedOptions(config);
   const { name = 'lab' } = options;
-  const [seed, executor] = [parseSeed(options.seed ?? 1), parseExecutor(options.executor ?? 'in-process')];
+  const seed = parseSeed(options.seed ?? 1);
+  const executor = parseExecutor(options.executor ?? 'in-process');
   if (executor === 'workers')
     throw new LabError('no-workers', "The executor 'workers' needs a browser: use 'in-process' here.");
   return openInProcessLab({ name, cluster: { settings: settingsFrom(config, executor), seed, executor } });

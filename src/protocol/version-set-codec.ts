@@ -116,7 +116,8 @@ function writeLineage(out: ByteWriter, lineage: Lineage | undefined): void {
 function readLineage(reader: RecordReader): { readonly lineage?: Lineage } {
   if (reader.number() === 0) return {};
   const past = readClock(reader);
-  const [timeMs, previous] = [reader.number(), reader.number()];
+  const timeMs = reader.number();
+  const previous = reader.number();
   const request = textOf(reader.bytes(reader.number()));
   return { lineage: { past, timeMs, previous, request: request === '' ? undefined : requestId(request) } };
 }

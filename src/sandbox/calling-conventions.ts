@@ -137,13 +137,13 @@ const FRAMEWORKS = {
   },
   watermelondb(inputs: Inputs, [table = 'records']: readonly unknown[]): PreparedCall | Resolution {
     if (inputs.local === undefined || inputs.remote === undefined) return { value: undefined };
-    const [base, own, theirs] = [fieldsOf(inputs.base), fieldsOf(inputs.local), fieldsOf(inputs.remote)];
+    const base = fieldsOf(inputs.base);
+    const own = fieldsOf(inputs.local);
+    const theirs = fieldsOf(inputs.remote);
     const changed = Object.keys(own).filter((name) => name !== 'id' && !isSameJson(own[name], base[name]));
     const status = { _status: changed.length > 0 ? 'updated' : 'synced', _changed: changed.join() };
-    const [local, remote] = [
-      { id: 'record', ...own, ...status },
-      { id: 'record', ...theirs },
-    ];
+    const local = { id: 'record', ...own, ...status };
+    const remote = { id: 'record', ...theirs };
     const resolved = {
       ...local,
       ...remote,

@@ -147,7 +147,9 @@ export async function consoleOutput(
   siblings: readonly OptionalJson[],
 ): Promise<readonly string[]> {
   if (!text.includes('console')) return [];
-  const [run, code, signature] = [await sandbox(), await toJavaScript(text), signatureOf(text)];
+  const run = await sandbox();
+  const code = await toJavaScript(text);
+  const signature = signatureOf(text);
   const call = Object.hasOwn(SIGNATURE_ADAPTERS, signature) ? undefined : prepareCall(signature, base, siblings);
   if (call !== undefined && !('args' in call)) return [];
   const result =

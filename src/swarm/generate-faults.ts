@@ -195,7 +195,8 @@ function crashTwice(scene: GeneratorContext, wanted: number): PlanStep[] {
   const [victim, ...others] = random.sample(settings.nodes, settings.nodes.length).map(({ id }) => id);
   if (victim === undefined) return [];
   const size = random.integer(1, others.length - 1);
-  const [farSide, nearSide] = [others.slice(0, size), [...others.slice(size), victim]];
+  const farSide = others.slice(0, size);
+  const nearSide = [...others.slice(size), victim];
   // Each gap is long enough to detect a failure or spread a heartbeat. The episode ends before faults are healed.
   const randomPauseUs = (): number => 1000 * settings.suspectAfterMs * random.integer(2, 3);
   const from = Math.max(0, Math.min(wanted, endUs - 12_000 * settings.suspectAfterMs));

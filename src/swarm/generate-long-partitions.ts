@@ -31,7 +31,8 @@ function generatePartition(context: GeneratorContext): PlanStep[] {
   const ids = random.sample(nodes, nodes.length).map(({ id }) => id);
   // One side keeps at least W nodes where possible, so that it can still write.
   const size = random.integer(Math.min(w, ids.length - 1), ids.length - 1);
-  const [here, there] = [ids.slice(0, size), ids.slice(size)];
+  const here = ids.slice(0, size);
+  const there = ids.slice(size);
   const windowUs = usFromMs(Math.min(hintWindowMs, tombstoneGraceMs));
   const to = from + usFromMs(suspectAfterMs) + windowUs * random.integer(1, 4);
   const cut = cutBetween([here, there], from, to, true);

@@ -93,7 +93,8 @@ export const rivalClaimants: Scenario = {
     let time = start + random.integer(0, suspectUs);
     for (const round of [0, 1]) {
       const [first, second, ...others] = random.sample(hosts, hosts.length) as [NodeId, NodeId, ...NodeId[]];
-      const [minority, majority] = [[first, second], others];
+      const minority = [first, second];
+      const majority = others;
       for (const [i, side] of [minority, majority].entries()) {
         const id = nodeId(`j${round}${i}`);
         steps.push(...joinSteps(time, id, side, side[0]));

@@ -65,7 +65,8 @@ export async function measureVotes(command: readonly string[], size: number) {
       p99s.echo.push(quantile(echoes, 0.99) ?? 0);
       peakMb = Math.max(peakMb, Number((await execa('ps', ['-o', 'rss=', '-p', `${server.pid}`])).stdout) / 1000);
     }
-    const [vote = 0, bare = 0] = [quantile(p99s.vote, 0.5), quantile(p99s.echo, 0.5)];
+    const vote = quantile(p99s.vote, 0.5) ?? 0;
+    const bare = quantile(p99s.echo, 0.5) ?? 0;
     const worst = Math.max(...p99s.vote).toFixed(1);
     return `p99 ${vote.toFixed(1)} ms (worst round ${worst}), echo ${bare.toFixed(1)} ms, ratio ${(vote / bare).toFixed(2)}`;
   };

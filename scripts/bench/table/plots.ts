@@ -2,7 +2,10 @@
 import { line, scaleLinear, scaleLog } from 'd3';
 import { headlinePoint, isGoalReached, numberText, type Point, ratioToBaseline, type Series } from './series';
 
-const [WIDTH, HEIGHT, LEFT, BOTTOM] = [360, 200, 56, 24];
+const WIDTH = 360;
+const HEIGHT = 200;
+const LEFT = 56;
+const BOTTOM = 24;
 
 const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');

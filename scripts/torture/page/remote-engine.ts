@@ -45,7 +45,8 @@ export class RemoteEngine {
     for (let i = 0; i < writes; i++) {
       this.#events = [];
       const n = this.#next++;
-      const [key, value] = [`key ${n % KEYS}`, `${n} ${randomText(valueBytes)}`];
+      const key = `key ${n % KEYS}`;
+      const value = `${n} ${randomText(valueBytes)}`;
       const code = await errorCodeOf(async () => {
         await this.#openedEngine.append([{ key: utf8(key), value: utf8(value) }]);
         await this.#openedEngine.commit();

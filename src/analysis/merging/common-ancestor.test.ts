@@ -6,7 +6,8 @@ import { findSiblingAncestry } from './common-ancestor';
 /** Two clients read `before` and write concurrently; a third then reads the siblings. */
 async function afterConcurrentWrites(before: PlainValue, left: PlainValue | undefined, right: PlainValue) {
   const lab = await create({ nodes: 5 }, { seed: 7 });
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   await phone.put('cart', before);
   await laptop.get('cart');
   await lab.partition([['n1', 'n2']]);
@@ -22,7 +23,9 @@ async function afterConcurrentWrites(before: PlainValue, left: PlainValue | unde
 }
 
 it('a three-way merge keeps a deletion, both increments and both changed fields', async () => {
-  const [pen, ink, cup] = ['pen', 'ink', 'cup'];
+  const pen = 'pen';
+  const ink = 'ink';
+  const cup = 'cup';
   expect(await afterConcurrentWrites([pen, ink], [ink], [pen, ink, cup])).toMatchObject({
     base: [pen, ink],
     together: [ink, cup],

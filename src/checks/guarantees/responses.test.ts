@@ -228,7 +228,8 @@ describe('the session guarantee checks (rule 17)', () => {
   });
 
   it('in cp mode, checkMonotonicReads compares the versions that reads return, not their contexts (rule 18)', () => {
-    const [older, newer] = [sibling('n1:1', 'a'), sibling('n2:2', 'b')];
+    const older = sibling('n1:1', 'a');
+    const newer = sibling('n2:2', 'b');
     const cp = (): TraceBuilder => opened({ consistency: 'cp' });
     const rising = get(get(cp(), 2, 'n1', 'n1:1', [older]), 3, 'n1', 'n2:2', [newer]);
     expect(violationMessages(rising, checkMonotonicReads)).toEqual([]);

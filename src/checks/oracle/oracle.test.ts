@@ -9,7 +9,9 @@ import { violationsIn } from '../testing/run-check';
 import { runFromTrace } from '../trace-model/run';
 import { checkClientDurability } from './client-durability';
 
-const [A, B, TOMBSTONE] = [sibling('n1:1', 'a'), sibling('n2:1', 'b'), sibling('n1:2')];
+const A = sibling('n1:1', 'a');
+const B = sibling('n2:1', 'b');
+const TOMBSTONE = sibling('n1:2');
 const GRACE_ONLY = { tombstoneReap: 'grace-only', tombstoneGraceMs: 100 } as const;
 
 const withA = (settings: Partial<Settings> = {}) =>

@@ -6,7 +6,9 @@ import { runFromTrace } from './run';
 import { VersionCoverage } from './version-coverage';
 
 it('under last-write-wins, a replica is assumed to supersede a version until timestamps show otherwise', () => {
-  const [held, later, lost] = [dot('n1:1'), dot('n2:1'), dot('n3:1')];
+  const held = dot('n1:1');
+  const later = dot('n2:1');
+  const lost = dot('n3:1');
   const accounted = new VersionCoverage(runFromTrace(opened({ conflicts: 'last-write-wins' }).events));
   const copy = { clock: [], siblings: [sibling('n1:1', 'v')] };
   const overruled = (winner: typeof held, writtenMs: number) =>

@@ -187,7 +187,8 @@ describe.each([
   it('counts each student’s latest vote, and no vote after the results are revealed', { tags: 'long' }, async () => {
     const { teach, join } = await start();
     const teacher = await teach();
-    const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
+    const ann = await join(teacher, 'Ann');
+    const bo = await join(teacher, 'Bo');
     await teacher.publish({ activity: lessonWith(POLL) });
     await eventually(() => ann.view?.state.activity).toEqual(lessonWith(POLL));
     await Promise.all([ann.vote(POLL.id, 0), ann.vote(POLL.id, 1), bo.vote(POLL.id, 1)]);
@@ -229,7 +230,8 @@ describe.each([
     const { key, teach, join, connect } = await start();
     const credentials = { secret: randomSecret(), key };
     const teacher = await teach(credentials);
-    const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
+    const ann = await join(teacher, 'Ann');
+    const bo = await join(teacher, 'Bo');
     await teacher.publish({ activity: lessonWith(POLL) });
     await ann.vote(POLL.id, 2);
     await teacher.publish({ activity: OPEN_CART });
@@ -248,7 +250,8 @@ describe.each([
 
   it('does not let a student act as the teacher or see another room', { tags: 'long' }, async () => {
     const { teach, join, rawSocket } = await start();
-    const [teacher, other] = [await teach(), await teach()];
+    const teacher = await teach();
+    const other = await teach();
     const token = (await join(teacher, 'Ann')).view?.token ?? '';
     const { socket } = await rawSocket({ role: 'student', token });
     const received: unknown[] = [];
@@ -260,7 +263,8 @@ describe.each([
       expect(await socket.emitWithAck(event, input), event).toEqual({ rejected: 'forbidden' });
     expect(await socket.emitWithAck('sync', { room: other.room?.invitation })).toEqual({ rejected: 'malformed' });
 
-    const [room, personal] = [token.slice(0, 32), token.slice(32)];
+    const room = token.slice(0, 32);
+    const personal = token.slice(32);
     for (const [auth, expected] of [
       [{ role: 'teacher', secret: room }, 'ended'],
       [{ role: 'teacher', secret: personal, key: room }, 'bad-key'],
@@ -330,7 +334,8 @@ describe.each([
   }, async () => {
     const { teach, join, connect } = await start();
     const teacher = await teach();
-    const [ann, bo] = [await join(teacher, 'Ann'), await join(teacher, 'Bo')];
+    const ann = await join(teacher, 'Ann');
+    const bo = await join(teacher, 'Bo');
     await teacher.publish({ activity: lessonWith(POLL), isLocked: true });
     await Promise.all([ann.vote(POLL.id, 0), bo.vote(POLL.id, 1)]);
     await teacher.removeStudent(1);

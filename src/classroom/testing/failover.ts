@@ -70,7 +70,10 @@ export async function runFailover(command: readonly string[], roomCount: number,
     for (let i = 0; i < roomCount; i++) rooms.push(await openRoom(network.url, victim.key, roomSize, i % 4 < 2));
 
     const planned = rooms.reduce((sum, { isPoll }) => sum + roomSize * (isPoll ? 1 : REQUESTS_PER_STUDENT), 0);
-    let [sent, acknowledged, answered, inFlightAtKill] = [0, 0, 0, 0];
+    let sent = 0;
+    let acknowledged = 0;
+    let answered = 0;
+    let inFlightAtKill = 0;
     const send = async (call: Promise<void>): Promise<void> => {
       sent += 1;
       await call;

@@ -9,7 +9,8 @@ import { expectSync } from '../testing/scripts';
 const file = (name: string, byte: number): ExportedFile => [name, new Uint8Array(40).fill(byte)];
 
 it('quarantining a corrupt disk replaces the previously quarantined files', () => {
-  const [disk, aside] = [memoryDisk(), memoryDisk()];
+  const disk = memoryDisk();
+  const aside = memoryDisk();
   expectSync(runSteps(replaceFiles(disk, [file('CURRENT', 1), file('000007.log', 2)])));
   expectSync(runSteps(quarantineDisk(disk, aside)));
   expect(expectSync(exportFiles(disk))).toEqual([]);

@@ -125,7 +125,8 @@ function* merkleTreesOf(inspected: InspectedNode, changes: readonly RingChange[]
 function* buildMerkleIndex({ settings, engine }: InspectedNode): Steps<MerkleIndex> {
   const index = new MerkleIndex(settings);
   const all = prefixBounds(utf8(dataKey('')));
-  let [keys, bytes] = [0, 0];
+  let keys = 0;
+  let bytes = 0;
   for (let gt: Uint8Array | undefined; ; ) {
     const entries = yield* wait(engine.peek({ ...all, gt }, SCAN_BATCH));
     for (const [name, value] of entries) {

@@ -180,7 +180,8 @@ function randomCommand(random: RandomStream, settings: Settings, number: number)
 /** Describes the first difference between two traces. Empty if they are equal. */
 export function firstDifference(a: readonly LabEvent[], b: readonly LabEvent[]): string {
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
-    const [left, right] = [JSON.stringify(a[i]), JSON.stringify(b[i])];
+    const left = JSON.stringify(a[i]);
+    const right = JSON.stringify(b[i]);
     if (left !== right) return `event ${i}:\n${left}\n${right}`;
   }
   return '';

@@ -38,9 +38,10 @@ export function createKeyChooser({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>
 export function sampleExponential(random: RandomStream): number {
   for (let whole = 0; ; whole++) {
     const first = uniformFraction(random);
-    let falling = 1;
+    const falling = 1;
     for (
-      let [last, next] = [first, uniformFraction(random)];
+      let last = first;
+let next = uniformFraction(random);
       next < last;
       [last, next] = [next, uniformFraction(random)]
     )

@@ -36,8 +36,11 @@ export const encodeWatermark = (mark: Omit<Watermark, 'flips'>): Uint8Array =>
 export function decodeWatermark(bytes: Uint8Array): Watermark | undefined {
   const reader = new ByteReader(bytes, 'MARK');
   if (reader.varint() !== FORMAT) return undefined;
-  const [session, start] = [reader.varint(), reader.varint()];
-  const [from, until] = [labTime(reader.varint()), labTime(reader.varint())];
-  const [events, commands] = [reader.varint(), reader.varint()];
+  const session = reader.varint();
+  const start = reader.varint();
+  const from = labTime(reader.varint());
+  const until = labTime(reader.varint());
+  const events = reader.varint();
+  const commands = reader.varint();
   return { session, start, from, until, events, commands, flips: reader.remaining };
 }

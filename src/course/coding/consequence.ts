@@ -70,10 +70,8 @@ function finalReplicasAndHints(trace: Trace) {
 const detectLostWrite: Detector = (actual, reference) => {
   const requests = eventsOfKind(actual, 'RequestReceived');
   const responses = eventsOfKind(actual, 'RequestAnswered');
-  const [kept, expected] = [
-    [...finalReplicasAndHints(actual).values()],
-    [...finalReplicasAndHints(reference).values()],
-  ];
+  const kept = [...finalReplicasAndHints(actual).values()];
+  const expected = [...finalReplicasAndHints(reference).values()];
   for (const { request, key, value, client } of requests) {
     const hasValue = (record: { key: string; siblings: readonly SiblingSummary[] | undefined }) =>
       record.key === key && record.siblings?.some((sibling) => sibling.value?.digest === value?.digest);
@@ -127,7 +125,8 @@ const detectWrongResponse: Detector = (actual, reference) => {
 const detectStaleReplica: Detector = (actual, reference) => {
   const records = finalReplicasAndHints(actual);
   for (const [id, { kind, node, key, siblings }] of finalReplicasAndHints(reference)) {
-    const [got, wanted] = [valuesText(records.get(id)?.siblings), valuesText(siblings)];
+    const got = valuesText(records.get(id)?.siblings);
+    const wanted = valuesText(siblings);
     if (kind !== 'VersionStored' || got === wanted) continue;
     const text = `At the end of the run ${node} has ${got} for ${key}. With a correct function it has ${wanted}.`;
     return { kind: records.has(id) ? 'Stale replica' : 'Missing replica', text, key };

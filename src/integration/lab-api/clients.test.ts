@@ -56,7 +56,8 @@ describe('concurrent client programs', () => {
   it('resume after W acknowledgements, so with R = W = 1 another client can read a stale value', () =>
     inLab(
       async (lab) => {
-        const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+        const phone = lab.client('phone');
+        const laptop = lab.client('laptop');
         await phone.put('cart', 'old');
         await lab.whenIdle();
         const { replicas } = await phone.put('cart', 'new', { via: 'n1' });
@@ -76,7 +77,8 @@ describe('a client’s remembered causal context', () => {
 
   it('makes its next put supersede what it read, leaving unseen values as siblings', () =>
     inLab(async (lab) => {
-      const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+      const phone = lab.client('phone');
+      const laptop = lab.client('laptop');
       await phone.put('cart', 'pen');
       await laptop.get('cart');
       await lab.client('phone').put('cart', 'pen, ink');

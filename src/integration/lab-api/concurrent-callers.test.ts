@@ -20,7 +20,8 @@ function labAt(msPerRead: number): Promise<RingLab> {
   );
 }
 
-const [FAST, SLOW] = [0, 1000];
+const FAST = 0;
+const SLOW = 1000;
 
 const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
   'that read and write': manyCallers,

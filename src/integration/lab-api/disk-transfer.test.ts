@@ -103,7 +103,8 @@ describe('importing a disk', () => {
       config: CONFIG,
       steps: [{ kill: 'n2' }, { importDisk: ['n2', zip] }, { start: 'n2' }, { get: 'key 3' }],
     });
-    const [one, two] = [await createLab(script.config), await createLab(script.config)];
+    const one = await createLab(script.config);
+    const two = await createLab(script.config);
     for (const lab of [one, two]) await runScript(lab, script);
     expect(await one.traceHash()).toBe(await two.traceHash());
     expect(one.events({ kind: 'DiskImported' })).toHaveLength(1);

@@ -43,7 +43,9 @@ describe('the guarantees', () => {
       await lab.close();
       return names;
     };
-    const [kept, contexts, agree] = ['nothing acknowledged is lost', 'contexts honoured', 'replicas agree'];
+    const kept = 'nothing acknowledged is lost';
+    const contexts = 'contexts honoured';
+    const agree = 'replicas agree';
     expect(await named({})).toEqual([kept, contexts, agree, 'available']);
     expect(await named({ consistency: 'cp' })).toEqual([kept, contexts, agree, 'linearizable', 'available']);
     expect(await named({ conflicts: 'last-write-wins' })).toEqual(['highest timestamp survives', agree, 'available']);

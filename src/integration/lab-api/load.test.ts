@@ -62,7 +62,8 @@ describe('generated load', () => {
   });
 
   it('gives the same metrics in metrics-only mode, where the guarantees cannot be checked', async () => {
-    const [traced, metricsOnly] = [await create({}, { seed: 6 }), await create({}, { seed: 6 })];
+    const traced = await create({}, { seed: 6 });
+    const metricsOnly = await create({}, { seed: 6 });
     const { staleReads, lostWrites: _checked, ...figures } = await underFault(traced, LOAD);
     const result = await underFault(metricsOnly, { ...LOAD, trace: 'counts' });
     expect(staleReads).toBeTypeOf('number');

@@ -13,7 +13,8 @@ async function conflict(mergeFunction: NonNullable<SettingsInput['mergeFunction'
   const lab = await create({ conflicts: 'merge', mergeFunction }, { seed: 4 });
   const warnings: string[] = [];
   lab.on('warning', (message) => warnings.push(message));
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   await phone.put('cart', ['pen']);
   await laptop.get('cart');
   await phone.put('cart', ['pen', 'ink', 'cup']);

@@ -62,7 +62,8 @@ it('membership converges in a large cluster after a partition heals (rule 24)', 
   const names = lab.config.nodes.map(({ id }) => id);
   await lab.partition([names.filter((_, i) => i < NODES / 2)]);
   await lab.runFor(40_000);
-  const [first = '', last = ''] = [names[0], names.at(-1)];
+  const first = names[0] ?? '';
+  const last = names.at(-1) ?? '';
   const membershipRows = () =>
     lab
       .view('membership')

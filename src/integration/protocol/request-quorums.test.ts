@@ -16,7 +16,8 @@ const durabilityOf = (events: readonly LabEvent[]) =>
 describe('a per-request R or W (rule 38)', () => {
   it('lets one client read different values at R = 2 and R = 3', async () => {
     const lab = await create(NO_REPAIR);
-    const [writer, reader] = [lab.client('writer'), lab.client('reader')];
+    const writer = lab.client('writer');
+    const reader = lab.client('reader');
     await writer.put('k', 'old', { w: 'all' });
     await lab.partition([['n3']]);
     expect(await writer.put('k', 'new', { via: 'n3', w: 'one' })).toMatchObject({ outcome: 'ok' });

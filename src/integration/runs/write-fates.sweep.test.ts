@@ -128,7 +128,8 @@ const CAPTIONS = { stale: 'is stale', losing: 'has a losing version', sibling: '
 function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<string>): string[] {
   const trace = new TraceLog();
   trace.append(events);
-  const [story, selectModel] = [new StoryEvents(trace, [key]), createModelSelector({ trace } as ObservableLab, key)];
+  const story = new StoryEvents(trace, [key]);
+  const selectModel = createModelSelector({ trace } as ObservableLab, key);
   const keepsSiblings = settings.consistency !== 'cp' && settings.conflicts !== 'last-write-wins';
   const minted = events.filter((event) => event.kind === 'VersionMinted').filter((event) => event.key === key);
   const repairs = beatsOf(events, { key }).filter((beat) => beat.kind === 'read-repair-sent' && beat.key === key);

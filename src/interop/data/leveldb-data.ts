@@ -49,7 +49,8 @@ function decodePlainRecords(records: readonly KeyValue[]): readonly Entry[] {
   const all = texts.map((text) => (text === undefined ? undefined : tryParseExactJson(text.replace(/^\ufeff/, ''))));
   const isAllJson = all.every((json) => json !== undefined);
   return records.map(([key, bytes], i) => {
-    const [text, json] = [texts[i], all[i]];
+    const text = texts[i];
+    const json = all[i];
     const isJson = json !== undefined && (isAllJson || /^\s*[[{]/.test(text ?? ''));
     return {
       location: `key ${i + 1}`,

@@ -39,7 +39,8 @@ export function guessNumberFormat(columns: readonly (readonly string[])[]): Gues
   for (const cells of columns) {
     if (!cells.every((cell) => cell === '' || PATTERNS.point.test(cell) || PATTERNS.comma.test(cell))) continue;
     for (const cell of cells) {
-      const [point, comma] = [normaliseNumber(cell, 'point'), normaliseNumber(cell, 'comma')];
+      const point = normaliseNumber(cell, 'point');
+      const comma = normaliseNumber(cell, 'comma');
       if (point === comma) continue;
       if (point !== undefined && comma !== undefined) ambiguous ??= cell;
       else only[comma === undefined ? 'point' : 'comma'] ??= cell;

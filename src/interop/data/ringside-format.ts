@@ -89,7 +89,8 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
   for (const [i, cells] of rows.entries()) {
     if (i <= header || cells.every((cell) => cell.trim() === '')) continue;
     const [key = '', , text = ''] = cells;
-    const [location, type] = [`row ${i + 1}`, typeCellOf(cells)];
+    const location = `row ${i + 1}`;
+    const type = typeCellOf(cells);
     const value = decodeCell(type, unescapeFormula(text));
     if (value === undefined) {
       skipped.push({ location, reason: `“${text.slice(0, 40)}” is not a value of type “${type}”` });

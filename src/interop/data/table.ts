@@ -123,7 +123,8 @@ const isNumeric = (cell: string): boolean => /^[-−+(]?[$€£]?\s?\d[\d.,'’\
  */
 function findAnnotationRows(body: readonly NumberedRow[], names: readonly string[]): ReadonlyMap<NumberedRow, string> {
   const found = new Map<NumberedRow, string>();
-  const [first, last] = [body[0], body.at(-1)];
+  const first = body[0];
+  const last = body.at(-1);
   if (first === undefined || last === undefined) return found;
   if (names.length > 0 && isUnitsRow(first, body.slice(1))) found.set(first, 'it lists units of measurement, not data');
   // In a column named "key", a last cell that says "total" is an ordinary key.
@@ -227,7 +228,8 @@ function looksLikeHeader(first: NumberedRow, below: readonly NumberedRow[]): boo
 /** Returns 1 if the cell looks like the name of its column, −1 if it looks like one of its values, or else 0. */
 function voteForHeader(cell: string, column: readonly string[]): number {
   if (NULL.test(cell)) return 0;
-  const [type, types] = [cellTypeOf(cell), column.map(cellTypeOf)];
+  const type = cellTypeOf(cell);
+  const types = column.map(cellTypeOf);
   if (type !== undefined) return column.length === 0 || mostCommon(types) === type ? -1 : 1;
   if (column.some((other) => cellPattern(other) === cellPattern(cell))) return -1;
   return mostCommon(types) !== undefined || isKeyName(cell) ? 1 : 0;

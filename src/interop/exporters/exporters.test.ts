@@ -18,7 +18,8 @@ let events: readonly LabEvent[];
 
 beforeAll(async () => {
   lab = await create({ nodes: 5 }, { seed: 7 });
-  const [phone, laptop] = [lab.client('phone'), lab.client('=cmd|calc')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('=cmd|calc');
   await phone.put(KEY, '=1+1');
   await lab.partition([['n1', 'n2']]);
   await lab.kill('n5');
@@ -124,7 +125,9 @@ it('the Knossos export has one file per key, and the Elle export gives each writ
   const files = unzipSync((await exportTrace('knossos', other.events(), NOW)) as Uint8Array);
   const elle = await exportText('elle', other.events(), NOW);
   await other.close();
-  const [clear, miss, write] = [':write :value :absent', ':read :value :absent', ':write :value "same"'];
+  const clear = ':write :value :absent';
+  const miss = ':read :value :absent';
+  const write = ':write :value "same"';
   expect(Object.entries(files).map(([name, bytes]) => [name, completions(textOf(bytes))])).toEqual([
     ['1--b.edn', [clear, miss]],
     ['2-a.edn', [clear, write, write, ':read :value "same"', clear, miss]],

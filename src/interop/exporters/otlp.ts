@@ -17,7 +17,8 @@ interface Span {
 }
 
 const REPLICA_REQUESTS: readonly string[] = ['ReplicatePut', 'ReadReplica', 'CoordinateWrite'];
-const [SERVER, CLIENT] = [2, 3];
+const SERVER = 2;
+const CLIENT = 3;
 const ERROR = 2;
 
 export function exportOtlp(events: readonly LabEvent[], endsAtEpochMs: number): string {

@@ -97,7 +97,8 @@ it('the importer recognises Ringside’s CSV export despite added rows or column
 
 it('importing a key again replaces its value, and the import reports writes that the cluster rejects', async () => {
   const lab = await create({ nodes: 3, n: 3, w: 3 }, { seed: 1 });
-  const [one, two] = [await entriesIn(utf8('id,v\na,1\nb,2\n')), await entriesIn(utf8('id,v\na,3\nb,4\n'))];
+  const one = await entriesIn(utf8('id,v\na,1\nb,2\n'));
+  const two = await entriesIn(utf8('id,v\na,3\nb,4\n'));
   await putEntries(lab, 'phone', one);
   await putEntries(lab, 'laptop', two);
   expect((await storedIn(lab)).map(({ values }) => values)).toEqual([[3], [4]]);

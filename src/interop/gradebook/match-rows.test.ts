@@ -39,7 +39,9 @@ function generateClass(random: Random) {
   const hasGroups = download.endsWith('groups');
   // Draw account, group, attachment and student ids from one small range, to provoke collisions between them.
   const numbers = () => random.sample([...Array(16).keys()], CLASS_SIZE).map((number) => number + 1);
-  const [accounts, groups, ids] = [numbers(), numbers(), numbers()];
+  const accounts = numbers();
+  const groups = numbers();
+  const ids = numbers();
   const students = accounts.map((account, i) => ({
     account,
     first: pick(['Ann', 'Bo', 'Zoë', 'Li']),

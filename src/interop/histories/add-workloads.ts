@@ -121,7 +121,8 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       .sort((a, b) => a.time - b.time || 0);
     return (sign: number, times: readonly number[]) => {
       const sums = new Map<number, number>();
-      let [sum, next] = [0, 0];
+      let sum = 0;
+      let next = 0;
       for (const time of times.toSorted((a, b) => a - b)) {
         for (let add = timed[next]; add !== undefined && add.time < time; add = timed[++next])
           sum += Math.sign(add.delta) === sign ? add.delta : 0;
@@ -131,7 +132,8 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
     };
   };
 
-  const [acknowledged, attempted] = [createAddSummer(endTimeOf), createAddSummer(({ from }) => from)];
+  const acknowledged = createAddSummer(endTimeOf);
+  const attempted = createAddSummer(({ from }) => from);
   const boundPerRead = (sign: number) => {
     const possible = attempted(-sign, reads.map(endTimeOf));
     return acknowledged(
@@ -139,7 +141,8 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
       reads.map(({ from }) => from),
     ).map((certain, i) => certain + (possible[i] ?? 0));
   };
-  const [lower, upper] = [boundPerRead(1), boundPerRead(-1)];
+  const lower = boundPerRead(1);
+  const upper = boundPerRead(-1);
 
   const wrong = reads
     .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))

@@ -21,7 +21,8 @@ export function pairCalls(events: readonly JepsenEvent[], spans: readonly Span[]
     const { process, f, key, value, isFinal = false } = events[span.from] as JepsenEvent;
     if (process === 'nemesis') return [];
     const end = span.to === undefined ? undefined : events[span.to];
-    const [result, outcome] = [end?.value ?? null, end?.type ?? 'info'] as const;
+    const result = end?.value ?? null;
+    const outcome = end?.type ?? 'info';
     return { ...span, process, f, isFinal, key: key ?? end?.key, argument: value, result, outcome };
   });
 }

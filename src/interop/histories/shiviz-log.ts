@@ -33,7 +33,8 @@ export function parseShiviz(text: string) {
       .map((line) => (line.trim() === '' ? '' : line)),
   );
   const executions: Execution[] = [];
-  let [total, unmatched] = [0, 0];
+  let total = 0;
+  let unmatched = 0;
   for (const { name, body } of splitExecutions(log, delimiter)) {
     const { events, rest } =
       pattern === undefined

@@ -139,7 +139,8 @@ async function replaceLab(config: SettingsInput, options: CreateOptions): Promis
   warnOnSetupOptions('create', options);
   rejectMisplacedOptions(config);
   const { name = DEFAULT_NAME } = options;
-  const [seed, executor] = [parseSeed(options.seed ?? 1), parseExecutor(options.executor ?? 'workers')];
+  const seed = parseSeed(options.seed ?? 1);
+  const executor = parseExecutor(options.executor ?? 'workers');
   if (!/^[A-Za-z0-9_-]{1,40}$/.test(name))
     throw new LabError('bad-name', 'A cluster name must have 1–40 letters, digits, - or _.');
   const settings = settingsFrom(config, executor);

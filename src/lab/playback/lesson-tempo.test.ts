@@ -33,7 +33,8 @@ describe('lesson playback tempo', () => {
   it('holds each caption until it has been read, even within one instant, but plays for under 20 s', () => {
     const captionAt = (us: number) =>
       ({ at: labTime(us), kind: 'any', tone: 'neutral', text: 'So.', seconds: 3 }) as const;
-    const [from, to] = [labTime(0), labTime(50_000)];
+    const from = labTime(0);
+    const to = labTime(50_000);
     const two = lessonTempo([], from, to, 1, [captionAt(10), captionAt(11)]);
     expect(secondsOf(two, 10, 11)).toBeCloseTo(3, 0);
     expect(secondsOf(two, 11, to)).toBeCloseTo(3, 0);

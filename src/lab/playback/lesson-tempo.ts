@@ -76,7 +76,9 @@ function isNotable(event: LabEvent): boolean {
 function interpolate(position: number, source: readonly number[], target: readonly number[]): number {
   const next = source.findIndex((end) => end > position);
   if (next === -1) return target.at(-1) ?? 0;
-  const [start = 0, end = 0] = [source[next - 1], source[next]];
-  const [from = 0, to = 0] = [target[next - 1], target[next]];
+  const start = source[next - 1] ?? 0;
+  const end = source[next] ?? 0;
+  const from = target[next - 1] ?? 0;
+  const to = target[next] ?? 0;
   return next === 0 ? to : from + ((position - start) / (end - start)) * (to - from);
 }

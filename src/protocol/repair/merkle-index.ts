@@ -70,7 +70,8 @@ export class MerkleIndex {
   /** Returns the sorted keys in (`after`, `upTo`]. `after` is a user key, but `upTo` is a storage key. Takes O(n). */
   keysBetween(after: string, upTo: string | undefined): readonly string[] {
     this.#applyChanges();
-    const [start, end] = [utf8(dataKey(after)), upTo === undefined ? undefined : utf8(upTo)];
+    const start = utf8(dataKey(after));
+    const end = upTo === undefined ? undefined : utf8(upTo);
     const named = [...this.#entries.keys()].map((key) => ({ key, name: utf8(dataKey(key)) }));
     return named
       .filter(({ name }) => compareBytes(name, start) > 0 && (end === undefined || compareBytes(name, end) <= 0))

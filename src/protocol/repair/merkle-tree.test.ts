@@ -85,7 +85,8 @@ describe('a Merkle tree (rule 29)', () => {
 
   it('has no hash for an empty subtree, and distinguishes left and right children', () => {
     const digest = replicaDigest('k', write(EMPTY_SET, 'n1', 'v'));
-    const [left, right] = [new MerkleTree(4), new MerkleTree(4)];
+    const left = new MerkleTree(4);
+    const right = new MerkleTree(4);
     left.put(0, 'k', digest);
     right.put(1, 'k', digest.slice());
     expect(left.hash(1, 1)).toBeUndefined();

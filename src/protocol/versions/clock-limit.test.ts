@@ -46,7 +46,8 @@ describe('vector clock truncation (rule 14)', () => {
         const covered: Clock[] = [];
         const dots: string[] = [];
         history.forEach(({ at, from, blind, merge }, i) => {
-          const [own = EMPTY_SET, seen = EMPTY_SET] = [replicas[at], replicas[from]];
+          const own = replicas[at] ?? EMPTY_SET;
+          const seen = replicas[from] ?? EMPTY_SET;
           if (merge) {
             store(at, mergeSets(own, seen));
             return;

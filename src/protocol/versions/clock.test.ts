@@ -12,9 +12,11 @@ const draw = (): Clock =>
 it('compareClocks finds an ancestor exactly when none of its counters exceeds the other clock’s (rule 13)', () => {
   const seen = new Set<string>();
   for (let i = 0; i < 5000; i++) {
-    const [a, b] = [draw(), draw()];
+    const a = draw();
+    const b = draw();
     const isAncestor = (x: Clock, y: Clock): boolean => x.every(({ actor, counter }) => counter <= counterOf(y, actor));
-    const [up, down] = [isAncestor(b, a), isAncestor(a, b)];
+    const up = isAncestor(b, a);
+    const down = isAncestor(a, b);
     const expected = up && down ? 'equal' : up ? 'descendant' : down ? 'ancestor' : 'concurrent';
     expect(compareClocks(a, b)).toBe(expected);
     expect(descends(a, b)).toBe(up);

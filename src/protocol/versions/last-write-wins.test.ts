@@ -37,7 +37,8 @@ describe('last-write-wins', () => {
   });
 
   it('reports a discarded concurrent write once, at its first merge with the winner', () => {
-    const [a, b] = [put(EMPTY_SET, 'a', 100).set, put(EMPTY_SET, 'b', 150).set];
+    const a = put(EMPTY_SET, 'a', 100).set;
+    const b = put(EMPTY_SET, 'b', 150).set;
     expect(findLwwDiscards(a, b)).toMatchObject({
       winner: { dot: { actor: 'b' } },
       losers: [{ dot: { actor: 'a' } }],
@@ -69,7 +70,8 @@ describe('last-write-wins', () => {
         const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
         const written: Sibling[] = [];
         for (const { at, from, blind, merge, us } of history) {
-          const [own = EMPTY_SET, seen = EMPTY_SET] = [replicas[at], replicas[from]];
+          const own = replicas[at] ?? EMPTY_SET;
+          const seen = replicas[from] ?? EMPTY_SET;
           if (merge) replicas[at] = mergeLww(own, seen);
           else {
             const minted = put(own, `n${at}`, us, blind ? EMPTY_CLOCK : seen.clock);

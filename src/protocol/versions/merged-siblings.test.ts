@@ -34,7 +34,8 @@ describe('mergeSiblings', () => {
   it('uses the most recent common ancestor as the merge base', () => {
     const first = put(EMPTY_SET, 'a', { n: 1 });
     const second = put(first, 'a', { n: 5 }, first.clock);
-    const [ours, theirs] = [put(second, 'a', { n: 7 }, second.clock), put(second, 'b', { n: 6 }, second.clock)];
+    const ours = put(second, 'a', { n: 7 }, second.clock);
+    const theirs = put(second, 'b', { n: 6 }, second.clock);
     const found = merge(ours, theirs);
     expect([ancestorsOf(found), valueIn(found)]).toEqual(['a:2', { n: 8 }]);
   });
@@ -52,7 +53,8 @@ describe('mergeSiblings', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
     const both = mergeWithAncestors(put(base, 'a', { n: 11 }, base.clock), put(base, 'b', { n: 12 }, base.clock));
     expect(valueIn(mergeSiblings(both, LIMIT))).toEqual({ n: 13 });
-    const [ours, theirs] = [put(both, 'a', { n: 14 }, both.clock), put(both, 'b', { n: 113 }, both.clock)];
+    const ours = put(both, 'a', { n: 14 }, both.clock);
+    const theirs = put(both, 'b', { n: 113 }, both.clock);
     const found = merge(ours, theirs);
     expect([ancestorsOf(found), valueIn(found)]).toEqual(['a:2 b:1', { n: 114 }]);
   });
@@ -114,12 +116,14 @@ describe('mergeSiblings', () => {
 
   it('counts an increment once even if forwarding made two coordinators store the same write', () => {
     const base = put(EMPTY_SET, 'a', { n: 10 });
-    const [one, other] = [put(base, 'b', { n: 11 }, base.clock, 'r2'), put(base, 'c', { n: 11 }, base.clock, 'r2')];
+    const one = put(base, 'b', { n: 11 }, base.clock, 'r2');
+    const other = put(base, 'c', { n: 11 }, base.clock, 'r2');
     expect(valueIn(merge(one, other))).toEqual({ n: 11 });
     const upon = put(one, 'a', { n: 12 }, one.clock, 'r3');
     expect(valueIn(merge(upon, other))).toEqual({ n: 12 });
     const both = mergeWithAncestors(one, other);
-    const [left, right] = [put(both, 'a', { n: 12 }, both.clock), put(both, 'b', { n: 13 }, both.clock)];
+    const left = put(both, 'a', { n: 12 }, both.clock);
+    const right = put(both, 'b', { n: 13 }, both.clock);
     expect(valueIn(merge(left, right))).toEqual({ n: 14 });
   });
 
@@ -155,7 +159,8 @@ describe('superseded versions kept as merge ancestors', () => {
 
   it('are not kept if their value exceeds 4 KiB', () => {
     const base = put(EMPTY_SET, 'a', { text: 'x'.repeat(5000), n: 1 });
-    const [left, right] = [put(base, 'a', { n: 2 }, base.clock), put(base, 'b', { n: 3 }, base.clock)];
+    const left = put(base, 'a', { n: 2 }, base.clock);
+    const right = put(base, 'b', { n: 3 }, base.clock);
     expect([left.superseded, valueIn(merge(left, right))]).toEqual([[], 'no-ancestor']);
   });
 
@@ -203,7 +208,8 @@ describe('concurrent increments', () => {
         const replicas = [start, start, start];
         let sum = 0;
         history.forEach(({ read, write, add, merge: meets }, i) => {
-          const [seen = start, own = start] = [replicas[read], replicas[write]];
+          const seen = replicas[read] ?? start;
+          const own = replicas[write] ?? start;
           if (meets) {
             replicas[write] = mergeWithAncestors(own, seen);
             return;

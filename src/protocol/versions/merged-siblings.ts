@@ -149,7 +149,9 @@ function mergeContents(base: Content, ours: Content, theirs: Content): CombineRe
     const { value, disagreements } = mergeThreeWay(base.part, ours.part, theirs.part);
     return { content: { kind: 'json', part: value }, disagreements };
   }
-  const [was, here, there] = [comparisonKey(base), comparisonKey(ours), comparisonKey(theirs)];
+  const was = comparisonKey(base);
+  const here = comparisonKey(ours);
+  const there = comparisonKey(theirs);
   if (here !== undefined && (here === there || was === there)) return { content: ours, disagreements: [] };
   if (there !== undefined && was === here) return { content: theirs, disagreements: [] };
   return {

@@ -134,7 +134,8 @@ describe('three-way merge', () => {
   it('gives the same result if the two sides are swapped', () => {
     fc.assert(
       fc.property(small, small, small, (base, ours, theirs) => {
-        const [one, other] = [mergeThreeWay(base, ours, theirs), mergeThreeWay(base, theirs, ours)];
+        const one = mergeThreeWay(base, ours, theirs);
+        const other = mergeThreeWay(base, theirs, ours);
         expect(textOf(one.value)).toBe(textOf(other.value));
         expect(one.disagreements.map(({ path }) => path)).toEqual(other.disagreements.map(({ path }) => path));
       }),
@@ -156,7 +157,8 @@ describe('three-way merge', () => {
           const { value, disagreements } = mergeThreeWay(base, one, other);
           return disagreements.length === 0 ? value : undefined;
         };
-        const [left, right] = [merge(merge(a, b), c), merge(a, merge(b, c))];
+        const left = merge(merge(a, b), c);
+        const right = merge(a, merge(b, c));
         if (left !== undefined && right !== undefined) expect(textOf(left)).toBe(textOf(right));
         const skus = ((left ?? []) as readonly { sku: string }[]).map(({ sku }) => sku);
         expect(new Set(skus).size).toBe(skus.length);

@@ -100,8 +100,11 @@ function mergeById(
   disagreements: PathConflict[],
 ): Json {
   const indexById = (items: Items): Map<string, Json> => new Map(items.map((item) => [itemIdOf(item, field), item]));
-  const [known, here, there] = [indexById(base), indexById(ours), indexById(theirs)];
-  const [ourNames, theirNames] = [[...here.keys()], [...there.keys()]];
+  const known = indexById(base);
+  const here = indexById(ours);
+  const there = indexById(theirs);
+  const ourNames = [...here.keys()];
+  const theirNames = [...there.keys()];
   const added = [...new Set([...ourNames, ...theirNames])].filter((name) => !known.has(name)).sort();
   const names = areEqualValues(ourNames, theirNames) ? ourNames : [...known.keys(), ...added];
   return names.flatMap((name): Items => {
@@ -117,7 +120,9 @@ function mergeById(
  */
 function mayDuplicateEditedItem(base: Items, ours: Items, theirs: Items): boolean {
   const canonicalTextsOf = (items: Items): Set<string> => new Set(items.filter(isObjectOrArray).map(canonicalText));
-  const [known, here, there] = [canonicalTextsOf(base), canonicalTextsOf(ours), canonicalTextsOf(theirs)];
+  const known = canonicalTextsOf(base);
+  const here = canonicalTextsOf(ours);
+  const there = canonicalTextsOf(theirs);
   const isGone = [...known].some((text) => !here.has(text) && !there.has(text));
   return isGone && [...here, ...there].some((text) => !known.has(text) && !(here.has(text) && there.has(text)));
 }
@@ -126,7 +131,9 @@ const isObjectOrArray = (item: Json): boolean => typeof item === 'object' && ite
 
 /** Returns the base items that both sides kept, in base order, followed by all additions, sorted. */
 function mergeAsSets(base: Items, ours: Items, theirs: Items): Json {
-  const [known, here, there] = [indexByText(base), indexByText(ours), indexByText(theirs)];
+  const known = indexByText(base);
+  const here = indexByText(ours);
+  const there = indexByText(theirs);
   const kept = [...known].filter(([text]) => here.has(text) && there.has(text));
   const added = [...new Map([...here, ...there])].filter(([text]) => !known.has(text));
   added.sort(([a], [b]) => (a < b ? -1 : 1));

@@ -98,7 +98,8 @@ describe('merging version sets (rule 11)', () => {
     steps.forEach(({ at, withContext, from }, i) => {
       const seen = replicas[from] ?? EMPTY_SET;
       const own = replicas[at] ?? EMPTY_SET;
-      const [actor, context] = [`n${at}`, withContext ? seen.clock : EMPTY_CLOCK];
+      const actor = `n${at}`;
+      const context = withContext ? seen.clock : EMPTY_CLOCK;
       const isMerge = i % 3 === 2;
       replicas[at] = isMerge ? mergeSets(own, seen) : put(own, actor, `v${i}`, context);
       if (!isMerge) onPut?.({ actor, counter: counterOf(own.clock, actor) + 1 }, context);
@@ -153,7 +154,8 @@ describe('version sets with plain vector clocks', () => {
       fc.property(steps, (history) => {
         const replicas = [EMPTY_SET, EMPTY_SET, EMPTY_SET];
         history.forEach(({ at, withContext, from, merge }, i) => {
-          const [own = EMPTY_SET, seen = EMPTY_SET] = [replicas[at], replicas[from]];
+          const own = replicas[at] ?? EMPTY_SET;
+          const seen = replicas[from] ?? EMPTY_SET;
           const context = withContext ? seen.clock : EMPTY_CLOCK;
           const write = { context, value: valueFrom(`v${i}`), actor: `n${at}`, timeMs: 0, writtenUs: 0 };
           replicas[at] = merge ? mergePlain(own, seen) : createPlainVersion(own, write).set;

@@ -122,7 +122,8 @@ export class Compactor {
     this.job = undefined;
     this.writeManifestEdit(plan, outputs);
     for (const { table } of plan.inputs) tables.deleteWhenUnpinned(table);
-    const [readBytes, writtenBytes] = [totalTableBytes(plan.inputs), totalTableBytes(outputs)];
+    const readBytes = totalTableBytes(plan.inputs);
+    const writtenBytes = totalTableBytes(outputs);
     this.totals.compactions++;
     this.totals.writtenBytes += writtenBytes;
     this.onEvent({
@@ -172,7 +173,8 @@ export class Compactor {
   }
 
   private updateLevel0Count(): void {
-    const [before, tables] = [this.level0, this.countLevel0Tables()];
+    const before = this.level0;
+    const tables = this.countLevel0Tables();
     if (tables === before) return;
     this.level0 = tables;
     for (const [how, limit] of [

@@ -165,7 +165,8 @@ function describeEngine(disk: () => Disk): void {
   ])(
     'an engine produces the same events and files as on a memory disk (memtable of $memtableBytes bytes)',
     async (sizes) => {
-      const [here, reference] = [await runEngine(disk(), sizes), await runEngine(memoryDisk(), sizes)];
+      const here = await runEngine(disk(), sizes);
+      const reference = await runEngine(memoryDisk(), sizes);
       expect(here.events.map(({ kind }) => kind)).toContain('TableWritten');
       expect(here.events).toEqual(reference.events);
       expect(here.files).toEqual(reference.files);

@@ -219,7 +219,8 @@ describe('the engine reports corruption (rule 37)', () => {
     const newest = two[0];
     const turned = replaced(files, newest, (bytes) => {
       const blockBytes = 4_110; // size of each of the two data blocks
-      const [first, second] = [bytes.slice(0, blockBytes), bytes.slice(blockBytes, 2 * blockBytes)];
+      const first = bytes.slice(0, blockBytes);
+      const second = bytes.slice(blockBytes, 2 * blockBytes);
       bytes.set(second);
       bytes.set(first, blockBytes);
       return bytes;

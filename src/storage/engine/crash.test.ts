@@ -191,7 +191,8 @@ describe.each(['levelled', 'size-tiered'] as const)('with %s compaction, a crash
     let content: Content = {};
     const durable: Content[] = transactions.map(() => content);
     for (let n = 0; n < 100; n++) {
-      const [key, value] = [`k${(n * 7) % 40}`, `${n}`.padEnd(n % 3 === 0 ? 30_000 : 9_000, 'v')];
+      const key = `k${(n * 7) % 40}`;
+      const value = `${n}`.padEnd(n % 3 === 0 ? 30_000 : 9_000, 'v');
       const isRemoved = n % 10 === 9;
       expectSync(engine.append([isRemoved ? remove(key) : put(key, value)]));
       content = isRemoved ? withoutKeys(content, key) : { ...content, [key]: value };

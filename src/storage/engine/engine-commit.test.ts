@@ -23,7 +23,8 @@ describe('an engine’s events, results and files (rule 34)', () => {
     const events: StorageEvent[] = [];
     const engine = await openEngine(disk, { memtableBytes, onEvent: (event) => events.push(event) });
     const valueBytes = memtableBytes === SMALL ? 100 : 5_000;
-    const [script, timing] = [randomStream(7, 'script'), randomStream(seed, 'commits')];
+    const script = randomStream(7, 'script');
+    const timing = randomStream(seed, 'commits');
     const pending: MaybePromise<unknown>[] = [];
     for (let n = 0; n < 300; n++) {
       void engine.append([put(`k${script.integer(0, 60)}`, 'v'.repeat(script.integer(0, valueBytes)))]);

@@ -16,7 +16,8 @@ function fill(engine: Engine, keys: number, valueBytes: number): void {
 }
 
 it('inspecting an engine changes no statistics, emits no events and does not consume an injected read failure', () => {
-  const [disk, events] = [faultyDisk(memoryDisk()), [] as StorageEvent[]];
+  const disk = faultyDisk(memoryDisk());
+  const events = [] as StorageEvent[];
   const engine = openEngineSync(disk, { memtableBytes: 2000, onEvent: (event) => events.push(event) });
   fill(engine, 100, 20);
   expectSync(engine.append([remove('k1001')]));

@@ -75,7 +75,8 @@ export const compareInternalKeys = (a: Uint8Array, b: Uint8Array): number => com
 
 /** Compares the internal key of `length` bytes at `start` with `key`. Does not allocate: this is a hot path. */
 export function compareInternalKeyAt(bytes: Uint8Array, start: number, length: number, key: Uint8Array): number {
-  const [end, keyEnd] = [length - KEY_TRAILER_BYTES, key.length - KEY_TRAILER_BYTES];
+  const end = length - KEY_TRAILER_BYTES;
+  const keyEnd = key.length - KEY_TRAILER_BYTES;
   const shared = Math.min(end, keyEnd);
   for (let i = 0; i < shared; i++) {
     const difference = (bytes[start + i] as number) - (key[i] as number);
@@ -91,7 +92,8 @@ export function compareInternalKeyAt(bytes: Uint8Array, start: number, length: n
 
 /** Returns a short internal key k with a <= k < b, as an index separator. REQUIRES: a < b. */
 export function shortestSeparator(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const [low, high] = [userKeyOf(a), userKeyOf(b)];
+  const low = userKeyOf(a);
+  const high = userKeyOf(b);
   let shared = 0;
   while (shared < Math.min(low.length, high.length) && low[shared] === high[shared]) shared++;
   const byte = low[shared];

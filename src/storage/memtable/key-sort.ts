@@ -43,7 +43,8 @@ export function* sortByKey(items: Keyed[]): Generator<undefined, void> {
 
 // Three-way partition. Returns the bounds of the items equal to the pivot.
 function partition(items: Keyed[], { from, to, depth }: Segment, pivot: number): [below: number, above: number] {
-  let [below, above] = [from, to];
+  let below = from;
+  let above = to;
   for (let i = from; i < above; ) {
     const byte = byteAt(items[i], depth);
     if (byte < pivot) swap(items, below++, i++);

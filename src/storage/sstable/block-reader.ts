@@ -40,7 +40,8 @@ export class BlockReader {
 
   /** Returns the first key and the key at the last restart point. Throws a LabError if the block is empty. */
   firstAndLastRestartKeys(): { first: Uint8Array; lastRestart: Uint8Array } {
-    const [first, last] = [this.readEntry(this.readerAt(0)), this.readEntry(this.readerAt(this.restarts.length - 1))];
+    const first = this.readEntry(this.readerAt(0));
+    const last = this.readEntry(this.readerAt(this.restarts.length - 1));
     if (!first || !last) throw corruptionError(this.what, 'block-empty');
     return { first: first.key, lastRestart: last.key };
   }
@@ -106,7 +107,8 @@ export class BlockReader {
 
   // Returns the last restart point whose key is below `key`, or the first restart point if there is none.
   private findRestartPoint(key: Uint8Array): number {
-    let [low, high] = [0, this.restarts.length - 1];
+    let low = 0;
+    let high = this.restarts.length - 1;
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);
       if (this.isRestartBelow(middle, key)) low = middle;

@@ -71,7 +71,8 @@ export class FilterBlockReader {
     const index = Math.floor(blockOffset / 2 ** this.baseLog);
     if (index >= this.count) return undefined;
     const reader = new ByteReader(this.bytes, this.what, this.offsetsStart + 4 * index);
-    const [start, end] = [reader.fixed32(), reader.fixed32()];
+    const start = reader.fixed32();
+    const end = reader.fixed32();
     return start > end || end > this.offsetsStart ? undefined : [start, end];
   }
 }

@@ -79,7 +79,8 @@ export class TableReader {
     if (sizeBytes < FOOTER_BYTES) throw corruptionError(what, 'footer-size');
     const footerBytes = yield* wait(read(sizeBytes - FOOTER_BYTES, FOOTER_BYTES));
     const footer = new ByteReader(footerBytes, `the footer of ${what}`);
-    const [metaindexHandle, indexHandle] = [readHandle(footer), readHandle(footer)];
+    const metaindexHandle = readHandle(footer);
+    const indexHandle = readHandle(footer);
     footer.offset = FOOTER_HANDLES_BYTES;
     if (footer.fixed32() !== TABLE_MAGIC_LOW || footer.fixed32() !== TABLE_MAGIC_HIGH)
       throw corruptionError(what, 'table-magic');
@@ -148,7 +149,8 @@ export class TableReader {
       end ? this.blockIndexFor(seekKey(end)) : Number.POSITIVE_INFINITY,
       this.dataBlocks.length - 1,
     );
-    let [from, to] = [first, last];
+    let from = first;
+    let to = last;
     for (
       let bytes = ahead ? MAX_READ_AHEAD_BYTES : 0;
       from <= to;
@@ -177,7 +179,8 @@ export class TableReader {
 
   // True if the padding between this block and the next is small enough to fetch both in one disk read.
   private isAdjacentToNextBlock(blockIndex: number): boolean {
-    const [block, next] = [this.dataBlocks[blockIndex]?.handle, this.dataBlocks[blockIndex + 1]?.handle];
+    const block = this.dataBlocks[blockIndex]?.handle;
+    const next = this.dataBlocks[blockIndex + 1]?.handle;
     if (block === undefined || next === undefined) return false;
     const gap = next.offset - (block.offset + block.size + BLOCK_TRAILER_BYTES);
     return gap >= 0 && gap <= MAX_GAP_SHARE * TABLE_CHUNK_BYTES;
@@ -217,7 +220,8 @@ export class TableReader {
   }
 
   private *readBlocks(first: number, last: number): Steps<BlockEntry[]> {
-    const [head, tail] = [this.dataBlocks[first]?.handle, this.dataBlocks[last]?.handle];
+    const head = this.dataBlocks[first]?.handle;
+    const tail = this.dataBlocks[last]?.handle;
     assert(head && tail, 'the blocks to read must be in the index');
     const length = tail.offset + tail.size + BLOCK_TRAILER_BYTES - head.offset;
     const bytes = yield* wait(this.read(head.offset, length));
@@ -246,7 +250,8 @@ export class TableReader {
   private parseBlock(blockIndex: number, contents: (what: string) => Uint8Array): BlockReader {
     const what = `block ${blockIndex} of table ${this.table}`;
     const block = new BlockReader(contents(what), what);
-    const [before, limit] = [this.dataBlocks[blockIndex - 1]?.limit, this.dataBlocks[blockIndex]?.limit];
+    const before = this.dataBlocks[blockIndex - 1]?.limit;
+    const limit = this.dataBlocks[blockIndex]?.limit;
     const { first, lastRestart } = block.firstAndLastRestartKeys();
     // Detects a block with a valid checksum at the wrong position.
     if ((before && compareInternalKeys(first, before) <= 0) || (limit && compareInternalKeys(lastRestart, limit) > 0)) {

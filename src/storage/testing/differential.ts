@@ -32,7 +32,8 @@ export async function compareWithLevel(
     const random = randomStream(seed, 'differential');
     const disk = memoryDisk();
     const openOurs = async (): Promise<Engine> => openEngine(disk, { onEvent: () => undefined, ...options });
-    let [ours, level] = [await openOurs(), await openLevel(path)];
+    let ours = await openOurs();
+    let level = await openLevel(path);
     const counts = { reads: 0, entries: 0, compactions: 0, finalKeys: 0 };
     const key = (): Uint8Array => utf8(`${random.integer(0, 9)}/${random.integer(0, KEYS / 10)}`);
 
@@ -110,6 +111,7 @@ function assertSamePairs(ours: readonly KeyValue[], theirs: readonly KeyValue[])
 }
 
 function assertSame(ours: Uint8Array | undefined, theirs: Uint8Array | undefined): void {
-  const [here, there] = [ours && hexOf(ours), theirs && hexOf(theirs)];
+  const here = ours && hexOf(ours);
+  const there = theirs && hexOf(theirs);
   if (here !== there) throw new Error(`${here} here, ${there} in LevelDB`);
 }

@@ -155,7 +155,8 @@ type Timestamped = Pick<VersionNode, 'dot' | 'writtenMs'>;
 
 /** Compares as the nodes do: by timestamp, then actor name, then counter. */
 export function isWrittenLater(one: Timestamped, other: Timestamped): boolean {
-  const [a, b] = [one.writtenMs ?? 0, other.writtenMs ?? 0];
+  const a = one.writtenMs ?? 0;
+  const b = other.writtenMs ?? 0;
   if (a !== b) return a > b;
   return one.dot.actor === other.dot.actor ? one.dot.counter > other.dot.counter : one.dot.actor > other.dot.actor;
 }

@@ -5,7 +5,8 @@ import { sampleSettings } from '../testing/sample-settings';
 import { FaultHistory } from './fault-history';
 import { TRACE_LIMITS, TraceLog } from './trace-log';
 
-const [n1, n2] = [nodeId('n1'), nodeId('n2')];
+const n1 = nodeId('n1');
+const n2 = nodeId('n2');
 const labEvent = (at: number, body: object) => ({ at: labTime(at), node: 'lab', seq: 0, ...body }) as LabEvent;
 const opened = (at: number, session: number, ...started: string[]) => [
   labEvent(at, { kind: 'LabOpened', settings: sampleSettings(2), seed: 1, session }),

@@ -148,7 +148,8 @@ export class FaultHistory {
   }
 
   private updateLink(link: string, at: LabTime): void {
-    const [cut, bar] = [this.state.links.cut.get(link), this.openCuts.get(link)];
+    const cut = this.state.links.cut.get(link);
+    const bar = this.openCuts.get(link);
     if ((cut === undefined) === (bar === undefined)) return;
     delete this.snapshots.cut;
     if (bar !== undefined) bar.until = at;

@@ -101,7 +101,8 @@ export class KeyTrace {
     const opened = this.sessions.get(view.cluster.session);
     const playhead = (opened ?? 0) + view.counts.events;
     const { frames, clues } = this;
-    const [end, cluesEnd] = [countBefore(frames, 'index', playhead), countBefore(clues, 'index', playhead)];
+    const end = countBefore(frames, 'index', playhead);
+    const cluesEnd = countBefore(clues, 'index', playhead);
     return { frames, first: 0, end, clues, cluesEnd, isComplete: opened !== undefined };
   }
 

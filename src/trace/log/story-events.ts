@@ -77,7 +77,8 @@ export class StoryEvents {
       const isRecovery = event.kind === 'VersionStored' && event.cause === 'recovered';
       if (isRecovery || this.concernsKeys(event) !== false) this.facts.apply(event);
       if (!isSelected) continue;
-      const [held, stopped] = [this.heldAt(event), this.stoppedAfter(event)];
+      const held = this.heldAt(event);
+      const stopped = this.stoppedAfter(event);
       this.selected.push({ event, index: this.next, gossip: this.gossip, held, stopped });
       if (this.selected.length <= MAX_STORY_EVENTS) continue;
       this.selected = this.selected.slice(-MAX_STORY_EVENTS / 2);

@@ -185,7 +185,8 @@ describe('TraceLog', () => {
           traces,
           fc.array(fc.integer({ min: -60, max: 60 }), { maxLength: 20 }),
           ([first, second], indexes) => {
-            const [earlier, log] = [new TraceLog(ROOMY), new TraceLog(ROOMY)];
+            const earlier = new TraceLog(ROOMY);
+            const log = new TraceLog(ROOMY);
             const events = shiftToSessionStart(second);
             earlier.append(first);
             log.append(events);
@@ -208,7 +209,9 @@ describe('TraceLog', () => {
     });
 
     it('evicts the oldest sessions when there are too many events', () => {
-      const [first, second, log] = [new TraceLog(TIGHT), new TraceLog(TIGHT), new TraceLog(TIGHT)];
+      const first = new TraceLog(TIGHT);
+      const second = new TraceLog(TIGHT);
+      const log = new TraceLog(TIGHT);
       first.append(heartbeats(15));
       second.append(shiftToSessionStart(heartbeats(15)));
       log.append(shiftToSessionStart(shiftToSessionStart(heartbeats(10))));

@@ -4,7 +4,8 @@ import { sampleSettings } from '../testing/sample-settings';
 import { node, TraceBuilder } from '../testing/trace-builder';
 import { MAX_LINKS } from './links';
 
-const [n1, n2] = [node('n1'), node('n2')];
+const n1 = node('n1');
+const n2 = node('n2');
 const settings = sampleSettings(5);
 const slow = { ...settings.link, latency: { minMs: 100, maxMs: 200 } };
 

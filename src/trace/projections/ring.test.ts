@@ -4,7 +4,8 @@ import { foldOf } from '../testing/plain-view';
 import { sampleSettings } from '../testing/sample-settings';
 import { node, TraceBuilder } from '../testing/trace-builder';
 
-const [n1, n6] = [node('n1'), node('n6')];
+const n1 = node('n1');
+const n6 = node('n6');
 const member = { id: n6, capacity: 1, rack: undefined };
 
 it('the trace’s ring projection lists joining nodes, but not a removed node that is still running', () => {

@@ -3,7 +3,9 @@ import type { EventBody, RingChange } from '../events/event';
 import { foldOf } from '../testing/plain-view';
 import { node, TraceBuilder } from '../testing/trace-builder';
 
-const [n1, n3, n6] = [node('n1'), node('n3'), node('n6')];
+const n1 = node('n1');
+const n3 = node('n3');
+const n6 = node('n6');
 const change: RingChange = { kind: 'add', member: { id: n6, capacity: 1, rack: undefined } };
 const stream = (source: typeof n1) => ({ source, ranges: 4, share: 0.2, keys: 0 });
 const ringAdopted = (epoch: number, underWay: RingChange | undefined): EventBody => ({

@@ -180,7 +180,8 @@ export class FaultBeats {
     const { changed } = this.links;
     if (changed.size < 2 || changed.size > MAX_NODES_WITH_SIDES) return [];
     const links = [...changed].map((link) => link.split('>') as [NodeId, NodeId]);
-    const [from, to] = [[...new Set(links.map(([node]) => node))], [...new Set(links.map(([, node]) => node))]];
+    const from = [...new Set(links.map(([node]) => node))];
+    const to = [...new Set(links.map(([, node]) => node))];
     if (from.length * to.length !== links.length || links.some(([a, b]) => isCut(this.facts.view, b, a))) return [];
     return [`The links from ${nodesText(from)} to ${nodesText(to)} are cut, in that direction only.`];
   }

@@ -340,7 +340,8 @@ export class RequestBeats {
       (each) => each.id === this.listed?.beat.id && each.kind === kind && each.request === id,
     );
     const pairs = [...(earlier === undefined ? [] : (this.listed?.pairs ?? [])), pair];
-    const [silent, fallbacks] = [pairs.map(([node]) => node), pairs.flatMap(([, node]) => node ?? [])];
+    const silent = pairs.map(([node]) => node);
+    const fallbacks = pairs.flatMap(([, node]) => node ?? []);
     const nodes = [...new Set([coordinator, ...silent, ...fallbacks])];
     markUnusual(request);
     const draft = draftOf(request, { kind, text: text(silent, fallbacks), tone: 'waiting', nodes });

@@ -220,7 +220,8 @@ const smallestChange = (one: Subject, others: readonly Subject[]) =>
 
 /** Compares two JSON arrays or two JSON objects. Returns undefined for other values. */
 function changeFrom(base: Subject, one: Subject) {
-  const [before, after] = [base.parts, one.parts];
+  const before = base.parts;
+  const after = one.parts;
   if (before === undefined || after === undefined || base.value.preview[0] !== one.value.preview[0]) return undefined;
   const own = [...after].filter(([name, { text }]) => before.get(name)?.text !== text);
   const removed = [...before].filter(([name]) => !after.has(name));
@@ -248,7 +249,8 @@ function excerpt(text: string, rivals: readonly string[], width: number): ShortT
   const shared = rivals.includes(text) ? [] : rivals.map((rival) => sharedEnds(text, rival));
   const [closest] = shared.sort((a, b) => b.head + b.tail - a.head - a.tail);
   if (closest === undefined) return unmarked(truncateMiddle(text, width));
-  let [start, end] = [closest.head, text.length - closest.tail];
+  let start = closest.head;
+  let end = text.length - closest.tail;
   // Extend the difference to whole words, if they are short.
   const reach = Math.min(8, Math.floor(width / 4));
   start -= /(?<![\p{L}\p{N}])[\p{L}\p{N}]*$/u.exec(text.slice(Math.max(0, start - reach), start))?.[0].length ?? 0;
@@ -277,7 +279,8 @@ const boundary = (text: string, index: number, first: number): number =>
 
 function sharedEnds(a: string, b: string): { readonly head: number; readonly tail: number } {
   const most = Math.min(a.length, b.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < most && a[head] === b[head]) head++;
   while (head + tail < most && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail++;
   return { head, tail };

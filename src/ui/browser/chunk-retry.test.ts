@@ -16,7 +16,8 @@ function startLoad() {
 }
 
 it('a dismissed load-error dialog reopens only for a load that started after the dismissal', async () => {
-  const [failFirst, failSecond] = [startLoad(), startLoad()];
+  const failFirst = startLoad();
+  const failSecond = startLoad();
   await failFirst();
   cancelFailedLoads();
   await failSecond();

@@ -25,11 +25,9 @@ describe('the proposed merge of siblings', () => {
   });
 
   it('matches objects in arrays by their id field', () => {
-    const [pen, gift, cup] = [
-      { sku: 'pen', qty: 1 },
-      { sku: 'pen', gift: true },
-      { sku: 'cup', qty: 1 },
-    ];
+    const pen = { sku: 'pen', qty: 1 };
+    const gift = { sku: 'pen', gift: true };
+    const cup = { sku: 'cup', qty: 1 };
     expect(unionOf([[pen], [gift, cup]])).toEqual([{ sku: 'pen', qty: 1, gift: true }, cup]);
     expect(unionOf([[pen], [{ sku: 'pen', qty: 2 }]])).toBeUndefined();
   });

@@ -93,7 +93,8 @@ export function canAdoptLastValue(form: ClientForm): boolean {
 function formHoldsValue(form: ClientForm, value: PlainValue): boolean {
   const read = parseValueInput(form.text, form.type);
   if (!read.ok) return false;
-  const [current, other] = [toValueInput(read.value), toValueInput(value)];
+  const current = toValueInput(read.value);
+  const other = toValueInput(value);
   return current.text === other.text && current.type === other.type;
 }
 

@@ -51,7 +51,8 @@ it.each([true, false])(
 );
 
 it('InspectionSource queries an idle cluster only once, but keeps querying under generated load', async () => {
-  const [idle, loaded] = [sourceOver('HeartbeatRaised'), sourceOver('HeartbeatRaised')];
+  const idle = sourceOver('HeartbeatRaised');
+  const loaded = sourceOver('HeartbeatRaised');
   await idle.play();
   await loaded.play({ hasLoad: true });
   expect([idle.asked.length, loaded.asked.length]).toEqual([1, 3]);

@@ -102,7 +102,8 @@ export class InspectionSource<Q extends Query> {
   #mayDataDiffer(a: InspectedPosition, b: InspectedPosition): boolean {
     if (a.live !== b.live) return true;
     if (a.at !== b.at && (a.hasLoad || b.hasLoad)) return true;
-    const [from, to] = [Math.min(a.index, b.index), Math.max(a.index, b.index)];
+    const from = Math.min(a.index, b.index);
+    const to = Math.max(a.index, b.index);
     if (to - from > MAX_CHECKED_EVENTS) return true;
     for (let index = from; index < to; index++) if (mayChangeData(this.lab.trace.eventAt(index))) return true;
     return false;

@@ -352,7 +352,8 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   const { shown } = useRuns.getState();
   reportRoute('shown', routeOf(id));
   if (id === shown) return;
-  const [from, to] = [rootRunId(shown), rootRunId(id)];
+  const from = rootRunId(shown);
+  const to = rootRunId(id);
   const before = labOf(shown);
   const next = labOf(id);
   const isLive = useUiStore.getState().viewPosition === 'live';

@@ -51,7 +51,8 @@ export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode)
     return code.isDirect || signatureWarning(code.source) === undefined ? undefined : likely;
   if (parseSignature(check.signature)?.framework !== undefined) return undefined;
   if (parseSignature(likely)?.framework !== undefined) return likely;
-  const [stated, named] = [argumentRoles(check.signature), argumentRoles(likely)];
+  const stated = argumentRoles(check.signature);
+  const named = argumentRoles(likely);
   const isNamed =
     code.parameters.some(isSideName) || code.parameters.some((name) => name.length > 1 && roleOf(name) === 'base');
   return isNamed && stated.indexOf('base') !== named.indexOf('base') ? likely : undefined;

@@ -179,7 +179,8 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   if (editable.length === 0) return value;
   const [name, child] = pick(where, content.length > 0 ? content : editable);
   const parts = entriesOf(spec, value);
-  const [current, original] = [parts.get(name), entriesOf(spec, base).get(name)];
+  const current = parts.get(name);
+  const original = entriesOf(spec, base).get(name);
   const cleared = [...(child.spec.optional ? [undefined] : []), ...(child.spec.nullable ? [null] : [])];
   const clears = cleared.length > 0 && isPresent(original) && what.chance(0.25);
   const tombstones = child.spec.tombstones === undefined ? undefined : propertyAt(value, child.spec.tombstones);
@@ -282,7 +283,8 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
 function editCollection(field: Field, value: Json, base: OptionalJson, context: EditContext): Json {
   const { spec, item } = field;
   const { where, what } = context;
-  const [current, original] = [entriesOf(spec, value), entriesOf(spec, base)];
+  const current = entriesOf(spec, value);
+  const original = entriesOf(spec, base);
   const entries = [...current];
   const canUpdate = item !== undefined && isEditable(item);
   const operations = [

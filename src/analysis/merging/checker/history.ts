@@ -60,7 +60,8 @@ function drawRandomEdits(random: RandomStream, editsPerClient: number): readonly
   const drawSeed = () => random.integer(0, 2 ** 30);
   const clients = random.sample([...CLIENTS.keys()], random.chance(0.4) ? 3 : 2);
   return Array.from({ length: editsPerClient }, () => {
-    const [where, what] = [drawSeed(), drawSeed()];
+    const where = drawSeed();
+    const what = drawSeed();
     return clients
       .filter(() => random.chance(0.9))
       .map((client) => ({
@@ -86,7 +87,8 @@ function buildConflictFromEdits(
       values.set(client, undefined);
       continue;
     }
-    const [where, what] = [randomStream(step.where, 'where'), randomStream(step.what, 'what')];
+    const where = randomStream(step.where, 'where');
+    const what = randomStream(step.what, 'what');
     const operation = code.editNames.length > 0 ? pick(what, code.editNames) : undefined;
     const ownSteps = steps.slice(0, position).filter((other) => other.client === client).length;
     const next =

@@ -81,7 +81,8 @@ export function findModuleFunction(
       : paths.includes(exportName)
         ? exportName
         : (paths.find((path) => path.endsWith(`.${exportName}`)) ?? exportName);
-  let [owner, member]: unknown[] = [undefined, exports];
+  let owner: unknown;
+  let member: unknown = exports;
   for (const part of name.split('.')) {
     owner = isClass(member) && !(part in member) ? instantiate(member) : member;
     member = memberOf(owner, part);

@@ -72,7 +72,8 @@ function findDuplicate(
 function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged: OptionalJson): [Fate, string?] {
   const { site, value } = edit;
   const { spec, item } = site.field;
-  const [before, after] = [valueAt(site, base), valueAt(site, merged)];
+  const before = valueAt(site, base);
+  const after = valueAt(site, merged);
   if (value === undefined) return after === undefined ? ['kept'] : ['brought back', `${valueText(after)} is back`];
   if (!isCollection(spec) && !isRecord(spec)) {
     const values = other?.site === site ? [value, other.value] : [value];
@@ -82,7 +83,9 @@ function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged:
         : editOutcomeOf(before, value, values, after);
     return outcome === 'dropped' ? ['lost', `${valueText(value, before)} is missing`] : [outcome];
   }
-  const [old, edited, now] = [entriesOf(spec, before), entriesOf(spec, value), entriesOf(spec, after)];
+  const old = entriesOf(spec, before);
+  const edited = entriesOf(spec, value);
+  const now = entriesOf(spec, after);
   const label = (id: string) => (isArray(value) ? valueText(edited.get(id) ?? old.get(id)) : `"${id}"`);
   const back = [...old.keys()].find((id) => !edited.has(id) && now.has(id));
   if (back !== undefined) return ['brought back', `${label(back)} is back`];

@@ -115,7 +115,8 @@ export function verdictHeadline(findings: Findings): string {
   const rows = tableRows(findings, true);
   const countRows = (status: BehaviourRow['status']) => rows.filter((row) => row.status === status).length;
   const share = (count: number) => `${count} of ${countOf(rows.length, 'situation')}`;
-  const [lost, intended] = [countRows('lost'), countRows('intended')];
+  const lost = countRows('lost');
+  const intended = countRows('intended');
   if (verdict === 'passed')
     return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model${intended > 0 ? `, which excuses a loss in ${share(intended)}` : ''}.`;
   const loss =

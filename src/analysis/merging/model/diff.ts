@@ -42,10 +42,12 @@ export function diff(field: Field, before: OptionalJson, after: OptionalJson, at
       ['timestamp', 'max', 'min'].includes(spec.type) && isDate(a) && isDate(b) && compareFieldValues(spec, a, b) === 0;
     return isSameTime || isClose(a, b, tolerance) ? [] : [whole];
   }
-  const [old, now] = [entriesOf(spec, before), entriesOf(spec, after)];
+  const old = entriesOf(spec, before);
+  const now = entriesOf(spec, after);
   const missing = spec.type === 'per-client-counter' ? 0 : undefined;
   const changes = [...new Set([...old.keys(), ...now.keys()])].flatMap((id): readonly Change[] => {
-    const [a = missing, b = missing] = [old.get(id), now.get(id)];
+    const a = old.get(id) === undefined ? missing : old.get(id);
+    const b = now.get(id) === undefined ? missing : now.get(id);
     const child = a === undefined || b === undefined ? field.children.get(id) : entryField(field, id);
     const path = entryPath(field, at, id);
     if (child !== undefined) return diff(child, a, b, path);
@@ -96,18 +98,18 @@ export type Excerpt = readonly [before: string, changed: string, after: string];
 export function excerptAroundDifference(value: OptionalJson, other: OptionalJson): Excerpt {
   const tokenise = (one: OptionalJson) =>
     (one === undefined ? '' : literalText(one)).match(/\\.|[\p{L}\p{N}]{1,20}|./gsu) ?? [];
-  const [tokens, others] = [value === undefined ? ['missing'] : tokenise(value), tokenise(other)];
+  const tokens = value === undefined ? ['missing'] : tokenise(value);
+  const others = tokenise(other);
   const isComparable = typeof value === typeof other && typeof value !== 'number';
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   const shared = isComparable ? Math.min(tokens.length, others.length) : 0;
   while (start < shared && tokens[start] === others[start]) start++;
   while (start + end < shared && tokens.at(-1 - end) === others.at(-1 - end)) end++;
   const charactersBetween = (from: number, to?: number) => [...tokens.slice(from, to).join('')];
-  const [before, changed, after] = [
-    charactersBetween(0, start),
-    charactersBetween(start, tokens.length - end),
-    charactersBetween(tokens.length - end),
-  ];
+  const before = charactersBetween(0, start);
+  const changed = charactersBetween(start, tokens.length - end);
+  const after = charactersBetween(tokens.length - end);
   const room = before.length + changed.length + after.length > MAX_SHOWN_LENGTH / 2 ? CONTEXT_LENGTH : Infinity;
   const truncateEnd = (characters: string[], length: number) =>
     characters.length > length ? `${characters.slice(0, length).join('')}…` : characters.join('');

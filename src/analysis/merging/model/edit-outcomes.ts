@@ -88,13 +88,16 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
     }
 
     const entriesOfValue = (value: OptionalJson) => entriesOf(spec, contentOf(value));
-    const [old, sides, now] = [entriesOfValue(base), siblings.map(entriesOfValue), entriesOfValue(merged)];
+    const old = entriesOfValue(base);
+    const sides = siblings.map(entriesOfValue);
+    const now = entriesOfValue(merged);
     const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
     const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
 
     const places = [...ids].flatMap((id): EditedPlace[] => {
       const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, itemLabel(id));
-      const [before, values] = [old.get(id), sides.map((side) => side.get(id))];
+      const before = old.get(id);
+      const values = sides.map((side) => side.get(id));
       const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
       if (copies.length < 2)
         return collectEditedPlaces(place, before, values, now.get(id), clock?.isLikely === true && clock.path === id);

@@ -53,7 +53,8 @@ export function parseTitle(text: string): readonly RowTitle[] {
 function includesAction({ spec }: Field, action: string | undefined, before: OptionalJson, after: OptionalJson) {
   if (action === undefined || action.endsWith('another field')) return true;
   if (textOf(before) === textOf(after)) return false;
-  const [old, now] = [entriesOf(spec, before), entriesOf(spec, after)];
+  const old = entriesOf(spec, before);
+  const now = entriesOf(spec, after);
   if (action === 'removes it' || action === 'sets it to null') return (after ?? null) === null;
   if (action === 'clears it') return !after;
   if (action === 'empties it') return now.size === 0;

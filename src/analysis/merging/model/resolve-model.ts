@@ -136,7 +136,8 @@ function inferCandidateTypes(
 ): Inference {
   if (below.length === 0 && model.edits !== undefined)
     return { candidates: [{ type: 'custom' }, { type: 'custom', unordered: true }] };
-  const [isRoot, hasTimestamp] = [path === ROOT, clocks.length > 0];
+  const isRoot = path === ROOT;
+  const hasTimestamp = clocks.length > 0;
   let inferred = inferType(seen, { name, isRoot, hasTimestamp, isRecordClock: clocks.includes(name) });
   // Inside an object that is merged whole, listing a field's allowed values would not change the result.
   if (inLww) inferred = { ...inferred, candidates: inferred.candidates.filter(({ values }) => values === undefined) };

@@ -12,7 +12,8 @@ interface TextEdit {
 }
 
 function diffText(base: string, edited: string, separator: string): TextEdit {
-  const [before, after] = [splitLinesOrWords(base, separator), splitLinesOrWords(edited, separator)];
+  const before = splitLinesOrWords(base, separator);
+  const after = splitLinesOrWords(edited, separator);
   const inserted = after.flatMap((unit, i) => {
     const previous = after.slice(0, i).findLast((one) => before.includes(one));
     return before.includes(unit) ? [] : [(previous === undefined ? -1 : before.indexOf(previous)) + 0.5];
@@ -51,7 +52,8 @@ export function findTextMergeProblem(base: string, ours: string, theirs: string,
   if (merged.includes(ours) && merged.includes(theirs) && ours !== '' && theirs !== '' && merged !== base)
     return undefined;
   const separator = separatorOf([base, ours, theirs]);
-  const [a, b] = [diffText(base, ours, separator), diffText(base, theirs, separator)];
+  const a = diffText(base, ours, separator);
+  const b = diffText(base, theirs, separator);
   const result = splitLinesOrWords(merged, separator);
   if (editsOverlap(base, ours, theirs)) {
     const hasEdit =

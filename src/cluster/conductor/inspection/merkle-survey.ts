@@ -80,7 +80,8 @@ function replicaPairsOf(roots: ReadonlyMap<NodeId, ReadonlyMap<string, Root>>): 
       .filter((node) => roots.has(node));
     return replicas.flatMap((a, i) =>
       replicas.slice(i + 1).map((b): Candidate => {
-        const [mine, theirs] = [roots.get(a)?.get(range), roots.get(b)?.get(range)];
+        const mine = roots.get(a)?.get(range);
+        const theirs = roots.get(b)?.get(range);
         const keys = Math.max(mine?.keys ?? 0, theirs?.keys ?? 0);
         return { range, pair: [a, b], differs: mine?.hash !== theirs?.hash, keys };
       }),
@@ -137,7 +138,8 @@ function* compareTrees(
   }
 
   const keys = listed.flatMap(({ rows }) => rows.map(({ key }) => key));
-  const [own, other] = [yield* fetchSummaries(ask, pair[0], keys), yield* fetchSummaries(ask, pair[1], keys)];
+  const own = yield* fetchSummaries(ask, pair[0], keys);
+  const other = yield* fetchSummaries(ask, pair[1], keys);
   return {
     ...trees,
     keys: counts.keys.reduce((sum, count) => sum + count, 0),
@@ -168,7 +170,8 @@ interface BucketKey {
 function diffBucketKeys({ buckets: mine }: NodeTree, { buckets: theirs }: NodeTree): BucketKey[][] | undefined {
   if (mine === undefined || theirs === undefined) return undefined;
   return mine.map((digests, bucket) => {
-    const [own, other] = [new Map(digests), new Map(theirs[bucket])];
+    const own = new Map(digests);
+    const other = new Map(theirs[bucket]);
     return [...new Set([...own.keys(), ...other.keys()])].map((key) => ({
       key,
       differs: own.get(key) !== other.get(key),

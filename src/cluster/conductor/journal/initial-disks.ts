@@ -99,7 +99,9 @@ function readDiskCopyWrites(reader: ByteReader): DiskCopy {
       parts.push({ kind: 'PutMeta', name: textOf(reader.lengthPrefixed()), value: reader.lengthPrefixed() });
     else if (store === undefined) throw reader.truncationError();
     else {
-      const [file, chunk, value] = [reader.varint(), reader.varint(), reader.lengthPrefixed()];
+      const file = reader.varint();
+      const chunk = reader.varint();
+      const value = reader.lengthPrefixed();
       if (value.length > MAX_CHUNK_BYTES) throw reader.truncationError();
       parts.push({ kind: 'PutChunk', store, file, chunk, value });
     }

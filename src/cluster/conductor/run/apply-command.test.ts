@@ -40,7 +40,8 @@ describe('a run rejects', () => {
 it('LinkInterner makes commands that name the same link share one link object', () => {
   const known = new LinkInterner();
   const heal = (): Command => known.intern({ kind: 'Heal', links: [{ from: nodeId('n1'), to: nodeId('n2') }] });
-  const [first, second] = [heal(), heal()];
+  const first = heal();
+  const second = heal();
   expect(first).toEqual({ kind: 'Heal', links: [{ from: 'n1', to: 'n2' }] });
   expect('links' in first && 'links' in second && first.links[0] === second.links[0]).toBe(true);
 });

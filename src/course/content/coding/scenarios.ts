@@ -23,7 +23,8 @@ export function partitionedWritesScenario(random: RandomStream, settings: Settin
   const nodes = nodeNames(settings);
   let count = 0;
   const randomRequest = (): Step => {
-    const [client, via] = [pick(random, CLIENTS), pick(random, nodes)];
+    const client = pick(random, CLIENTS);
+    const via = pick(random, nodes);
     if (random.chance(0.3)) return get(client, CART, via);
     if (random.chance(0.1)) return remove(client, CART, via);
     // Sometimes write the same value again, to catch code that treats equal values as the same version.

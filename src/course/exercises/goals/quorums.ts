@@ -196,7 +196,8 @@ function checkStaleThenFreshRead(attempt: Attempt, first: SuccessfulRequest, sec
       responsePosition(first),
     );
   if (second.missed !== undefined) return goalMissed('The get with R = 3 was stale too.', responsePosition(second));
-  const [from, to] = [first.startedAt, second.answeredAt];
+  const from = first.startedAt;
+  const to = second.answeredAt;
   const hasChanged =
     attempt.events({ from: from + 1, to }).some(({ kind }) => kind === 'LinkCut' || kind === 'LinkHealed') ||
     studentRequests(attempt).some(({ op, startedAt }) => op !== 'get' && startedAt >= from && startedAt < to);

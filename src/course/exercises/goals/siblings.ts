@@ -180,7 +180,8 @@ export const wroteOnBothSides: Goal = (attempt) => {
 
 /** True if the link between the two coordinators was cut when each request began. */
 function wereCoordinatorsPartitioned(attempt: Attempt, a: SuccessfulRequest, b: SuccessfulRequest): boolean {
-  const [from, to] = [a.coordinator, b.coordinator];
+  const from = a.coordinator;
+  const to = b.coordinator;
   return from !== undefined && to !== undefined && wasLinkCut(attempt, from, to, a.startedAt, b.startedAt);
 }
 

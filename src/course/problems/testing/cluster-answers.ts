@@ -50,7 +50,9 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
       results.push(result);
       return result;
     };
-    const [get, put, client] = [lab.get.bind(lab), lab.put.bind(lab), lab.client.bind(lab)];
+    const get = lab.get.bind(lab);
+    const put = lab.put.bind(lab);
+    const client = lab.client.bind(lab);
     lab.get = (...given) => recorded(get(...given));
     lab.put = (...given) => recorded(put(...given));
     lab.client = (name) => {
@@ -69,7 +71,8 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
     if (i > 0 && step.scene !== undefined) scene = await scene.lab.close().then(() => open(i));
     const { lab, player } = scene;
     const from = await player.play(step.setup, scene.time);
-    const [before, earlier] = [snapshotOf(lab.trace.latest()), lab.events().length];
+    const before = snapshotOf(lab.trace.latest());
+    const earlier = lab.events().length;
     results.length = 0;
     scene.time = await player.play(step.do, from);
     steps.push({

@@ -64,7 +64,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
     return [moved(byRemainder), ...[1, 2].map((n) => moved((hash, without) => nodesFrom(hash, without).slice(0, n)))];
   },
   'quorum-sizes'({ question }) {
-    const [n, given] = [numberAfter(question, 'N ='), numberAfter(question, '[RW] =')];
+    const n = numberAfter(question, 'N =');
+    const given = numberAfter(question, '[RW] =');
     const least = n - given + 1;
     return (question.includes('R =') ? [least, n - given, n - least] : [least, n - least, n - given]).map((one) => [
       String(one),
@@ -72,7 +73,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
   },
   'sloppy-quorum'(problem) {
     const { keys, states, nodesFrom } = ringOf(problem);
-    const [n, w] = [numberAfter(problem.question, 'N ='), numberAfter(problem.question, 'W =')];
+    const n = numberAfter(problem.question, 'N =');
+    const w = numberAfter(problem.question, 'W =');
     const order = nodesFrom(keys[0]?.token ?? 0);
     const missing = order.slice(0, n).filter((node) => states.has(node));
     const spare = order
@@ -106,7 +108,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
     return [[relation], entries(maximum([x, y]))];
   },
   'gossip-merge'(problem) {
-    const [now, later] = [numberAfter(problem.question, 'At'), numberAfter(problem.parts[2]?.label ?? '', ' at')];
+    const now = numberAfter(problem.question, 'At');
+    const later = numberAfter(problem.parts[2]?.label ?? '', ' at');
     const timeout = numberAfter(problem.rules.join(), 'for');
     const rows = rowsOf(problem).map(([name = '', own, time = ''], i) => {
       const sent = Number(rowsOf(problem, 1)[i]?.[1]);
@@ -124,7 +127,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
   },
   'merkle-descent'({ figure }) {
     if (figure.kind !== 'tree') throw new Error('expected a tree');
-    const [queue, leaves] = [[1], [] as number[]];
+    const queue = [1];
+    const leaves = [] as number[];
     for (const box of queue) {
       if (new Set(figure.boxes[box - 1]?.hashes).size === 1) continue;
       if (2 * box > figure.boxes.length) leaves.push(box);
@@ -134,7 +138,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
   },
   'read-path'(problem) {
     const key = /k\d+/.exec(problem.question)?.[0];
-    const [skipped, read] = [[] as string[], [] as string[]];
+    const skipped = [] as string[];
+    const read = [] as string[];
     for (const [place = '', contents = '', filter] of rowsOf(problem).reverse()) {
       if (filter === 'absent') skipped.unshift(place);
       if (filter === 'maybe') read.push(place);

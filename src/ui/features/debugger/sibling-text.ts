@@ -69,7 +69,8 @@ export function changesText(before: PlainValue | undefined, after: PlainValue): 
 }
 
 function changesOf(before: PlainValue, after: PlainValue): Record<'added' | 'removed' | 'changed', readonly string[]> {
-  const [oldParts, newParts] = [indexPartsForDiff(before, after), indexPartsForDiff(after, before)];
+  const oldParts = indexPartsForDiff(before, after);
+  const newParts = indexPartsForDiff(after, before);
   if (oldParts === undefined || newParts === undefined)
     return {
       added: [],

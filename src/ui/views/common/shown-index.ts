@@ -8,6 +8,7 @@ export function shownIndexOf(trace: ObservableLab['trace'], { view, at, live }: 
   const { viewPosition } = useUiStore.getState();
   // In a comparison, the playhead's index belongs to only one of the traces.
   const index = viewPosition === 'live' ? undefined : viewPosition.index;
-  const [first, last] = [trace.indexAfter(at - 1), trace.indexAfter(at)];
+  const first = trace.indexAfter(at - 1);
+  const last = trace.indexAfter(at);
   return index !== undefined && index >= first && index <= last ? index : last;
 }

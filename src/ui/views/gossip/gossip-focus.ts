@@ -85,7 +85,9 @@ function pickSubject(state: GossipState): NodeId | undefined {
     else if (hasRecentlyRecovered(state, suspicion)) recoveredFrom.set(subject, since);
   }
   return highestRanked(nodes, (node) => {
-    const [cut, suspected, recovered] = [cuts.get(node), suspectedSince.get(node), recoveredFrom.get(node)];
+    const cut = cuts.get(node);
+    const suspected = suspectedSince.get(node);
+    const recovered = recoveredFrom.get(node);
     if (view.nodes.has(node) && !isResponsive(view, node)) return [2, view.nodes.get(node)?.since ?? 0, 0];
     if (suspected !== undefined) return [2, cut?.since ?? suspected, -suspected];
     if (cut !== undefined) return [1, cut.since, cut.count];

@@ -57,7 +57,8 @@ export function GossipMatrix({ state, focus, exchange, detail, width, marksFocus
   };
 
   const onKeyDown = (event: KeyboardEvent<HTMLTableElement>) => {
-    const [cell, step] = [cellOf(event), ARROWS[event.key]];
+    const cell = cellOf(event);
+    const step = ARROWS[event.key];
     if (cell === undefined || (step === undefined && event.key !== 'Enter' && event.key !== ' ')) return;
     event.preventDefault();
     event.stopPropagation();

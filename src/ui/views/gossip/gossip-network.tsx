@@ -106,7 +106,8 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).map((b) => {
       const path = linkPath(layout, a, b);
-      const [forth, back] = [view.links.cut.has(`${a}>${b}`), view.links.cut.has(`${b}>${a}`)];
+      const forth = view.links.cut.has(`${a}>${b}`);
+      const back = view.links.cut.has(`${b}>${a}`);
       const isCut = forth || back;
       const mark = path?.at(forth === back ? 0.5 : forth ? 0.25 : 0.75);
       const text = forth === back ? 'cut' : forth ? `${a}→${b} cut` : `${b}→${a} cut`;

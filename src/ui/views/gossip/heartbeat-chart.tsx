@@ -34,7 +34,8 @@ const SPAN = { min: 2, max: 12 };
 
 export function HeartbeatChart({ state, focus, history, size, scale }: HeartbeatChartProps) {
   const { subject, observer } = focus;
-  const [width, height] = [size.width / scale, size.height / scale];
+  const width = size.width / scale;
+  const height = size.height / scale;
   if (height <= MARGIN.top + MARGIN.bottom) return null; // a lesson has hidden the chart
 
   const { periods } = history;
@@ -44,7 +45,8 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const low = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
   const high = values.reduce((a, b) => Math.max(a, b), low + 3);
 
-  const [left, right] = [MARGIN.left + String(high).length * CHARACTER_WIDTH, width - MARGIN.right];
+  const left = MARGIN.left + String(high).length * CHARACTER_WIDTH;
+  const right = width - MARGIN.right;
   const bottom = height - MARGIN.bottom;
   const x = scaleLinear([from, to], [left, right]).clamp(true);
   const y = scaleLinear([low, high], [bottom - FLOOR, MARGIN.top]);

@@ -33,7 +33,8 @@ export const minNetworkHeight = (count: number): number =>
 export function layOutNetwork(nodes: readonly NodeId[], size: Size, minScale: number): NetworkLayout {
   const fitting = Math.min(MAX_SCALE, size.width / FULL_WIDTH, size.height / minNetworkHeight(nodes.length));
   const scale = Math.max(fitting, Math.min(minScale, size.width / 350));
-  const [width, height] = [size.width / scale, size.height / scale];
+  const width = size.width / scale;
+  const height = size.height / scale;
   const table = { width: Math.min(160, Math.max(102, width * 0.24)), height: tableHeight(nodes.length) };
   const radius = Math.min(nodes.length > 4 ? 26 : 34, Math.max(17, width * 0.05));
   const gap = radius / 4;
@@ -46,7 +47,8 @@ export function layOutNetwork(nodes: readonly NodeId[], size: Size, minScale: nu
       const level = column.length === 1 ? 0 : (2 * i) / (column.length - 1) - 1;
       // With three in a column, the outer two move inwards so that their link passes the middle one.
       const inset = nodes.length > 4 && level !== 0 ? Math.max(0, Math.min(110, reach - 100)) : 0;
-      const [x, y] = [width / 2 + side * (reach - inset), height / 2 + level * rise];
+      const x = width / 2 + side * (reach - inset);
+      const y = height / 2 + level * rise;
       const corner = { x: side < 0 ? x - radius - gap - table.width : x + radius + gap, y: y - table.height / 2 };
       return [node, { x, y, table: corner }] as const;
     });
@@ -62,7 +64,8 @@ export interface LinkPath {
 
 /** A link that would cross another node curves towards the centre. */
 export function linkPath({ places, radius, width }: NetworkLayout, from: NodeId, to: NodeId): LinkPath | undefined {
-  const [a, b] = [places.get(from), places.get(to)];
+  const a = places.get(from);
+  const b = places.get(to);
   if (a === undefined || b === undefined) return undefined;
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
   const isBlocked = [...places.values()].some(
@@ -73,7 +76,8 @@ export function linkPath({ places, radius, width }: NetworkLayout, from: NodeId,
     const share = (radius + 2) / Math.hypot(control.x - x, control.y - y);
     return { x: x + share * (control.x - x), y: y + share * (control.y - y) };
   };
-  const [start, end] = [edgeOf(a), edgeOf(b)];
+  const start = edgeOf(a);
+  const end = edgeOf(b);
   const along = (t: number, axis: keyof Point) =>
     (1 - t) ** 2 * start[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * end[axis];
   return {

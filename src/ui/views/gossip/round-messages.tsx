@@ -59,7 +59,8 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
       const maxTravel = round.kind === 'confirmation' ? MAX_QUESTION_TRAVEL / path.length : 1;
       const start = Math.max(Math.min(rest, START_DISTANCE / path.length), rest - maxTravel);
       const { x, y } = path.at(isMoving ? start + elapsed * (rest - start) : rest);
-      const [label, transform] = [labels.current.get(id), `translate(${x.toFixed(1)} ${y.toFixed(1)})`];
+      const label = labels.current.get(id);
+      const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
       if (label?.getAttribute('transform') !== transform) label?.setAttribute('transform', transform);
       if (isMoving) next = Math.min(next, Math.max(at, sentAt));
     }
@@ -71,7 +72,8 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   return (
     <g data-part={round.kind === 'gossip' ? 'exchange' : 'confirmation'} textAnchor="middle" fontWeight="600">
       {drawn.map(({ flight, path }) => {
-        const [tip, before] = [path.at(1), path.at(0.97)];
+        const tip = path.at(1);
+        const before = path.at(0.97);
         const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
         const colour = `var(--${isLost(flight) ? 'line-strong' : toneOf(flight)})`;
         const isFaint = round.kind === 'gossip' && flight !== followed;

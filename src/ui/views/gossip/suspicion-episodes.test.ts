@@ -3,7 +3,10 @@ import { labTime, nodeId } from '../../../base/ids';
 import type { SuspicionsView, SuspicionView } from '../../../trace/views/views';
 import { suspicionEpisodes } from './suspicion-episodes';
 
-const [n1, n2, n3, n4] = [nodeId('n1'), nodeId('n2'), nodeId('n3'), nodeId('n4')];
+const n1 = nodeId('n1');
+const n2 = nodeId('n2');
+const n3 = nodeId('n3');
+const n4 = nodeId('n4');
 const at = (ms: number) => labTime(ms * 1000);
 const suspicionOf = (over: Partial<SuspicionView> = {}): SuspicionView => ({
   believer: n1,

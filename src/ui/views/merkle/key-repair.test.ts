@@ -3,7 +3,9 @@ import { nodeId } from '../../../base/ids';
 import { create } from '../../../lab/node-lab';
 import { findKeyRepair } from './key-repair';
 
-const [N1, N2, N3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
+const N1 = nodeId('n1');
+const N2 = nodeId('n2');
+const N3 = nodeId('n3');
 
 it('moves a value towards the replica that lacks it, whichever of the two starts the round', async () => {
   const lab = await create({ nodes: 3, hintedHandoff: false, antiEntropy: false });

@@ -195,7 +195,7 @@ function spreadPositions(ideal: readonly number[], widths: readonly number[], wi
   }
   const xs: number[] = [];
   for (const group of groups) {
-    for (let [k, left] = [0, leftOf(group)]; k < group.count; k++) {
+    for (let k = 0, left = leftOf(group); k < group.count; k++) {
       const own = widths[xs.length] ?? 0;
       xs.push(left + own / 2);
       left += own + GAP;

@@ -168,7 +168,9 @@ function CollapsedSubtree({ scene, layout, node }: ShapeProps) {
     return renderTwoLines(0, top + 12, treeNodeName(node.id, scene), long.length <= MAX_CAPTION ? long : what);
   }
   if (node.triangleX === undefined) return null;
-  const [x, base, half] = [node.triangleX - node.x, layout.rowHeight - top + 4, node.width / 2 - 4];
+  const x = node.triangleX - node.x;
+  const base = layout.rowHeight - top + 4;
+  const half = node.width / 2 - 4;
   const colour = STATE_COLOURS[node.state];
   return (
     <>

@@ -52,7 +52,8 @@ export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleT
     if (size === undefined || size.width === 0) return undefined;
     const fit = Math.min(size.width / (stripHeight > 0 ? 720 : 480), size.height / Math.max(340, minHeight));
     const scale = Math.max(rem, Math.min(MAX_ZOOM * rem, fit));
-    const [width, height] = [size.width / scale, Math.max(minHeight, size.height / scale)];
+    const width = size.width / scale;
+    const height = Math.max(minHeight, size.height / scale);
     const left = isNarrow ? 1 : LABEL_WIDTH;
     const space = { width: width - left - 1, height: height - stripHeight - 2 * MARGIN };
     return { width, height, left, space, layout: layoutTree(scene, space, focus, isOpened) };
@@ -158,7 +159,8 @@ interface BucketStripProps {
 /** Draws all buckets of the range as a strip, coloured by whether they match or differ. */
 function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
   const buckets = 2 ** scene.depth;
-  const [top, bar] = [height + 16, 12];
+  const top = height + 16;
+  const bar = 12;
   const spans = { matches: '', differs: '' };
   const collectBucketSpans = (id: number): void => {
     if (!scene.hashes.has(id)) return;

@@ -248,7 +248,8 @@ function RoundSummary({ round, onChoose }: RoundSummaryProps) {
 }
 
 function ReplayButton({ round, onChoose }: RoundSummaryProps) {
-  const [lab, actions] = [useLab(), useActions()];
+  const lab = useLab();
+  const actions = useActions();
   const replay = (): void => {
     onChoose({ round: round.round });
     replayRound(lab, actions, round);
@@ -274,7 +275,8 @@ interface MainActionProps {
 }
 
 function MainAction({ differing, isBusy, run }: MainActionProps) {
-  const [lab, actions] = [useLab(), useActions()];
+  const lab = useLab();
+  const actions = useActions();
   const isDisabled = !useCanAct() || isBusy;
   const isBlocked = useViewSelector(({ view }) => differing && whyRoundCannotRun(view, differing.pair)) !== undefined;
   if (differing === undefined) {

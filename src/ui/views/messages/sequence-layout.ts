@@ -94,7 +94,8 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     const y1 = starts?.get(item) ?? (isSpan(item) ? HEAD_HEIGHT : (ends?.get(item) ?? 0));
     if (item.kind === 'banner') return { item, x1: left, x2: width, y1, y2: y1 };
     if (item.kind === 'arrow') {
-      const [x1, target] = [xOf(item.from), xOf(item.to)];
+      const x1 = xOf(item.from);
+      const target = xOf(item.to);
       const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : laneWidth * 0.3;
       return { item, x1, y1, x2: target - Math.sign(target - x1) * short, y2: ends?.get(item) ?? y1 };
     }

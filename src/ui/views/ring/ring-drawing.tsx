@@ -204,7 +204,8 @@ function nodesWithRoomForName(
   const boxes = new Map<NodeId, Box>();
   for (const node of new Set([...urgent, ...angles.keys()])) {
     const angle = angles.get(node) ?? 0;
-    const [outwardX, outwardY] = [Math.sin(angle), -Math.cos(angle)];
+    const outwardX = Math.sin(angle);
+    const outwardY = -Math.cos(angle);
     const box = outerNameBox({ node, radius: layout.orbit + layout.nodeRadius, scale, outwardX, outwardY });
     if (![...boxes.values()].some((other) => boxesOverlap(box, other))) boxes.set(node, box);
   }

@@ -12,7 +12,8 @@ import { readLocationText, readStepText } from './storage-text';
 
 export function EngineDetails({ storage }: { readonly storage: StorageView }) {
   const { lastRead, lastMerge, lastFlush } = storage;
-  const [cost, space] = [writeAmplificationText(storage.written), spaceAmplificationText(storage.tables)];
+  const cost = writeAmplificationText(storage.written);
+  const space = spaceAmplificationText(storage.tables);
   return (
     <div className="mt-2 space-y-1 text-xs text-ink-2 wrap-anywhere">
       {lastRead !== undefined && <LastRead read={lastRead} />}

@@ -65,7 +65,8 @@ function chooseCardLayout(
   const widest = Math.max(3, ...levels.map(({ tables }) => tables.length));
   const cardsPerRow = (cardWidth: number) => Math.min(widest, Math.floor((room.width / em - 11) / cardWidth));
   const columns = cardsPerRow(MIN_CARD_WIDTH);
-  let [rows, used] = [1, FRAME + CARD + trailLines * LINE + (read ? NOTE : 0)];
+  let rows = 1;
+  let used = FRAME + CARD + trailLines * LINE + (read ? NOTE : 0);
   const searches = levels.map(
     ({ tables }) => tables.filter(({ table }) => read?.steps.some(({ place }) => place === table)).length,
   );

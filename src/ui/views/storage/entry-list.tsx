@@ -103,7 +103,8 @@ interface EntryRowProps {
 
 // Clicking a row shows a read of its key. Keyboard and touch users can do the same through the key input field.
 function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
-  const [name, key] = [recordKeyLabel(entry.key), clientKeyOfRecord(entry.key)];
+  const name = recordKeyLabel(entry.key);
+  const key = clientKeyOfRecord(entry.key);
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
   const listed = useContext(ListedEntries);
   const characters = VALUE_CHARACTERS[useContext(MainDiagram) ? 'lesson' : 'lab'];

@@ -12,7 +12,8 @@ export function clientKeyOfRecord(key: string): string | undefined {
 
 /** Labels a record, e.g. `cart:alice` or `hint for n3: cart:alice`. */
 export function recordKeyLabel(key: string): string {
-  const [prefix, rest] = [key.slice(0, 2), key.slice(2)];
+  const prefix = key.slice(0, 2);
+  const rest = key.slice(2);
   if (prefix === 'd/') return rest;
   if (key === 'm/forgotten') return 'metadata: counter floor';
   if (prefix === 'm/' || prefix === 'a/') return `metadata: ${rest}`;

@@ -116,9 +116,12 @@ async function runWithFaults(
 ) {
   const lab = await create({ nodes: 4, memtableBytes: seed % 2 === 0 ? 6000 : 1000, tombstoneGraceMs: 500 }, { seed });
   const random = randomStream(seed, 'storage view');
-  const [someNode, someKey] = [() => NODES[random.integer(0, 3)] ?? N1, () => `k${random.integer(0, 99)}`];
+  const someNode = () => NODES[random.integer(0, 3)] ?? N1;
+  const someKey = () => `k${random.integer(0, 99)}`;
   for (let step = 0; step < 250; step++) {
-    const [node, key, roll] = [someNode(), someKey(), random.integer(0, 99)];
+    const node = someNode();
+    const key = someKey();
+    const roll = random.integer(0, 99);
     const isLive = lab.view('nodes').get(node)?.state === 'live';
     if (!isLive && roll < 30) await lab.start(node);
     else if (roll < 3) await lab.kill(node);
@@ -135,7 +138,8 @@ async function runWithFaults(
           context ? { context } : {},
         );
     }
-    const [looked, sought] = [step % 60 === 59 ? node : someNode(), someKey()];
+    const looked = step % 60 === 59 ? node : someNode();
+    const sought = someKey();
     if (step % 4 < 3 || look === undefined) continue;
     const flips = lab
       .events({ kind: 'BitFlipped' })

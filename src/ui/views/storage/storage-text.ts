@@ -80,7 +80,8 @@ function summarizeRead(
   const reads = tookPlace ? fromDisk : blocks.length;
   const free = blocks.length > 0 ? 'using its block cache' : 'without a disk read';
   const cost = reads === 0 ? free : `with ${countText(reads, tookPlace ? 'disk read' : 'block read')}`;
-  const [filtered, falsePositives] = [countStepsWith('filtered'), countStepsWith('false-positive')];
+  const filtered = countStepsWith('filtered');
+  const falsePositives = countStepsWith('false-positive');
   const detail =
     filtered === 0
       ? 'A read checks memory first, then SSTables from newest to oldest.'

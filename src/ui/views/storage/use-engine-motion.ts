@@ -76,7 +76,8 @@ function animateTableChanges(
   const memory = before.boxes.get('immutable') ?? before.boxes.get('memtable');
   const outputs: Box[] = [];
   for (const [table, level] of now.levels) {
-    const [card, to] = [cards.get(`${table}`), now.boxes.get(`${table}`)];
+    const card = cards.get(`${table}`);
+    const to = now.boxes.get(`${table}`);
     const isNew = !before.levels.has(table);
     const from = isNew ? (level === 0 ? memory : inputs[outputs.length % inputs.length]) : before.boxes.get(`${table}`);
     if (card === undefined || to === undefined || from === undefined) continue;
@@ -129,7 +130,8 @@ function animateReplay(log: HTMLElement | undefined, entries: Element): void {
     place: logged.findLastIndex(({ dataset }) => dataset.entry === row.dataset.entry),
   }));
   for (const [i, { row, place }] of rows.toSorted((a, b) => a.place - b.place).entries()) {
-    const [from, to] = [(logged[place] ?? log).getBoundingClientRect(), row.getBoundingClientRect()];
+    const from = (logged[place] ?? log).getBoundingClientRect();
+    const to = row.getBoundingClientRect();
     const background = 'var(--accent-soft)';
     row.animate(
       [

@@ -14,7 +14,10 @@ const drawn = (x1: number, y2 = 50, arrow: Partial<Arrow> = {}): DrawnArrow => (
 });
 
 it('dedupeArrows removes an arrow only if another has the same position and appearance', () => {
-  const [first, lost, elsewhere, later] = [drawn(10), drawn(10, 50, { lost: 'loss' }), drawn(10, 90), drawn(11)];
+  const first = drawn(10);
+  const lost = drawn(10, 50, { lost: 'loss' });
+  const elsewhere = drawn(10, 90);
+  const later = drawn(11);
   expect(dedupeArrows([first, drawn(10.2), lost, elsewhere, drawn(10.4), later, drawn(11.3)], 0.5)).toEqual([
     first,
     lost,

@@ -10,7 +10,9 @@ import { laneY, layoutTimeline } from './timeline-layout';
 import { buildTimelineScene } from './timeline-scene';
 import { timelineTooltipText } from './tooltip-text';
 
-const [n1, n2, n3] = [nodeId('n1'), nodeId('n2'), nodeId('n3')];
+const n1 = nodeId('n1');
+const n2 = nodeId('n2');
+const n3 = nodeId('n3');
 let seq = 0;
 const event = <Body extends object>(at: number, node: string, body: Body) =>
   ({ at: labTime(at), node: nodeId(node), seq: seq++, ...body }) as unknown as LabEvent;

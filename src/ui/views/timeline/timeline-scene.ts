@@ -59,7 +59,8 @@ export function buildTimelineScene(tracks: TimelineTracks, options: SceneOptions
 
 function layoutMessages(tracks: TimelineTracks, options: SceneOptions): Pick<TimelineScene, 'arrows' | 'bursts'> {
   const { window, layout, knownUntil, selectedRequest, selectedMessage } = options;
-  const [from, to] = [window.from - tracks.longestFlightUs, Math.min(window.to, knownUntil + 1)];
+  const from = window.from - tracks.longestFlightUs;
+  const to = Math.min(window.to, knownUntil + 1);
   const gossip: Arrow[] = [];
   const others: Arrow[] = [];
   const selected: Arrow[] = [];

@@ -21,7 +21,8 @@ export function keyHeadline(model: KeyModel): Headline {
 
   const [current] = summary.siblings;
   if (staleRead?.missed !== undefined) {
-    const [returned, missed] = [labelsWithValue(key, staleRead.returned), labelsWithValue(key, [staleRead.missed.id])];
+    const returned = labelsWithValue(key, staleRead.returned);
+    const missed = labelsWithValue(key, [staleRead.missed.id]);
     const headline = `A ${staleRead.missed.lost === undefined ? 'stale ' : ''}read of ${KEY} returned ${returned} and missed ${missed}`;
     return { headline, detail: `${staleRead.missed.explanation}.` };
   }

@@ -58,7 +58,8 @@ describe('the explanation of a key’s versions', () => {
 
   it('explains siblings by listing the earlier read, the partition and the two concurrent writes', async () => {
     const { lab, model } = await open({ ...QUIET, w: 1 });
-    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
     await phone.put('k', ['pen'], { via: 'n1' });
     await lab.whenIdle();
     await laptop.get('k');

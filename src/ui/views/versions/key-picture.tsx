@@ -35,7 +35,8 @@ const LANES_WIDTH = 640;
 export function KeyVersionsLayout({ followed }: { readonly followed: FollowedKey }) {
   const { scale } = useTheme();
   const [container, size] = useSize<HTMLDivElement>();
-  const [width, height] = [(size?.width ?? 0) / scale, (size?.height ?? 0) / scale];
+  const width = (size?.width ?? 0) / scale;
+  const height = (size?.height ?? 0) / scale;
   const hidden = useHiddenParts();
   const isWide = width >= TWO_COLUMNS || hidden.includes('details');
   const fitting = Math.min(MAX_ZOOM, width / ROOMY.width, height / ROOMY.height);

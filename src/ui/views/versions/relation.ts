@@ -98,7 +98,8 @@ function explainTimestampOrder(winner: VersionNode, loser: VersionNode, descends
 function explainConcurrency(a: VersionNode, b: VersionNode, rows: Relation['rows']) {
   const actorsAhead = (sign: number) =>
     rows.flatMap(({ actor, left, right }) => (Math.sign(left - right) === sign ? actor : []));
-  const [left, right] = [actorsAhead(1), actorsAhead(-1)];
+  const left = actorsAhead(1);
+  const right = actorsAhead(-1);
   if (left.length > 0 && right.length > 0) {
     const actorsText = (actors: readonly string[]) =>
       actors.length > 3 ? `${actors.length} nodes` : joinWithAnd(actors);
@@ -119,7 +120,8 @@ export const orderByCreation = (a: VersionNode, b: VersionNode): Pair =>
 export function pickPairToCompare(model: KeyModel): Pair | undefined {
   const { key, summary, staleRead } = model;
   const findVersion = (id: string | undefined) => (id === undefined ? undefined : key.versions.get(id));
-  const [missed, returned] = [findVersion(staleRead?.missed?.id), findVersion(staleRead?.returned[0])];
+  const missed = findVersion(staleRead?.missed?.id);
+  const returned = findVersion(staleRead?.returned[0]);
   const isCandidate = (one: VersionNode | undefined): one is VersionNode =>
     one !== undefined && (summary.siblings.length < 2 || summary.siblings.includes(one));
   if (isCandidate(missed)) {

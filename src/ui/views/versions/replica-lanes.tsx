@@ -32,7 +32,8 @@ export function ReplicaLanes({ model, width, isAlone }: ReplicaLanesProps) {
   const layout = layoutLanes({ ...model, steps: kept }, width - nameWidth - STATUS_WIDTH);
   const { steps, lanes, cuts, edges } = layout;
 
-  const [left, right] = [`${(100 * nameWidth) / width}%`, `${(100 * STATUS_WIDTH) / width}%`];
+  const left = `${(100 * nameWidth) / width}%`;
+  const right = `${(100 * STATUS_WIDTH) / width}%`;
   const margins = { marginLeft: left, marginRight: right };
   const columnStyle = (i: number) => spanStyle(edges, { from: i, to: i + 1 });
   const began = steps[0]?.at ?? 0;

@@ -278,7 +278,8 @@ function Edges({
   };
 
   const edgePath = (parent: string, child: string) => {
-    const [from, to] = [entryPoint(parent), entryPoint(child)];
+    const from = entryPoint(parent);
+    const to = entryPoint(child);
     const start = from.along + length;
     const bend = start + GAP.rank / 2;
     const curve = `C${pointText(bend, from.across)} ${pointText(bend, to.across)} ${pointText(start + GAP.rank, to.across)}`;

@@ -120,7 +120,8 @@ export function originText({ request, client, coordinator, clock, parents }: Ver
 
 /** Says what became of a version, in a sentence that starts with its label. */
 export function describeFate(version: VersionNode, { fates, statusOf }: KeyModel): string {
-  const [fate, status] = [fates.get(version.id), statusOf(version)];
+  const fate = fates.get(version.id);
+  const status = statusOf(version);
   if (fate === undefined || status === 'false-sibling') return `${version.label} is ${STATUS_LABELS[status]}.`;
   return fateText(fate, byLabel);
 }

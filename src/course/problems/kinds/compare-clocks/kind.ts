@@ -65,7 +65,8 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
   const { nodes } = numbers;
   checkNames(nodes);
   check(nodes.length > 0 && nodes.length <= MAX_NODES, `Name 1 to ${MAX_NODES} nodes`);
-  const [x, y] = [readClock(nodes, 'X', numbers.x), readClock(nodes, 'Y', numbers.y)];
+  const x = readClock(nodes, 'X', numbers.x);
+  const y = readClock(nodes, 'Y', numbers.y);
   const toClock = (values: Values): Clock =>
     nodes
       .toSorted()

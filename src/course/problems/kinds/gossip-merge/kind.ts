@@ -49,7 +49,8 @@ function questionOf(asks: Choices['asks']): string {
 
 function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
   const rows = peers.map(({ name, offset, heardByA, heardByB }) => {
-    const [own, sent] = [heardByA - offset, heardByB - offset];
+    const own = heardByA - offset;
+    const sent = heardByB - offset;
     const rises = isNewer({ incarnation: 1, heartbeat: sent }, { incarnation: 1, heartbeat: own });
     const since = rises ? NOW : heardByA;
     const isSuspected = isOverdue(since * 1e6, checkedAt * 1e6, TIMEOUT * 1000);

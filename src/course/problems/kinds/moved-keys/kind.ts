@@ -73,7 +73,8 @@ function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string,
   const ringChange: RingChange = joining
     ? { kind: 'add', member: { ...joining, id, capacity: 1, rack: undefined } }
     : { kind: 'remove', node: id };
-  const [before, after] = [createRing(settings), createRing(settings, [ringChange])];
+  const before = createRing(settings);
+  const after = createRing(settings, [ringChange]);
   const moves = keys.map(({ name, token }) => {
     const had = before.preference(before.tokenOf(name), settings.n);
     const has = after.preference(after.tokenOf(name), settings.n);

@@ -76,7 +76,8 @@ function inOrderOf(expected: Values, given: Values): Values {
 
 function explain(figure: RingFigure, key: RingKey, expected: Values, given: Values): string {
   const index = commonPrefix(given, expected);
-  const [chosen, right] = [given[index], expected[index]];
+  const chosen = given[index];
+  const right = expected[index];
   const order = clockwiseFrom(figure, key.token);
   const at = order.find(({ node }) => node === right)?.token ?? 0;
   const next = `The next replica is ${right}, at ${at}.`;

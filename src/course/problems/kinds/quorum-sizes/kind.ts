@@ -101,8 +101,11 @@ function poseVersion1(numbers: Numbers, choices: Choices): Problem {
 
 /** REQUIRES: R + W = N + 1. */
 function stepsOf(nodes: readonly NodeId[], r: number, w: number): Problem['steps'] {
-  const [writers, missed] = [nodes.slice(0, w), nodes.slice(w)];
-  const [first, shared, last] = [nodes[0], writers.at(-1), nodes.at(-1)];
+  const writers = nodes.slice(0, w);
+  const missed = nodes.slice(w);
+  const first = nodes[0];
+  const shared = writers.at(-1);
+  const last = nodes.at(-1);
   const show = {
     stage: 'ring',
     key: 'price',

@@ -62,7 +62,8 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
   const reachable = walk.filter((node) => !absent.includes(node));
   check(reachable.length > 0, 'At least one node must be reachable');
   const planFor = (isSloppy: boolean) => planTargets(walk, n, (node) => !absent.includes(node), isSloppy, new Map());
-  const [strict, sloppy] = [planFor(false), planFor(true)];
+  const strict = planFor(false);
+  const sloppy = planFor(true);
   const outcomeOf = (plan: RequestPlan): string => (countReachable(plan) >= w ? 'succeeds' : 'fails');
   const counted = (plan: RequestPlan): string =>
     `${joinWithAnd(plan.targets.map(({ node }) => node)) || 'no node'} can acknowledge, and W = ${w}, so the write ${outcomeOf(plan)}.`;

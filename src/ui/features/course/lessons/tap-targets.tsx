@@ -94,7 +94,8 @@ function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBox
   const nodes = permittedNodes(control, view).map(({ node }) => node);
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
   const boxAlong = ([a, b]: readonly [string, string], t: number): Box | undefined => {
-    const [from, to] = [boxes[a], boxes[b]];
+    const from = boxes[a];
+    const to = boxes[b];
     const size = { width: LINK_BUTTON_PX, height: LINK_BUTTON_PX, isRound: true };
     return from && to && { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t, ...size };
   };
@@ -132,7 +133,8 @@ function useNodeBoxes() {
       const next: NodeBoxes = Object.fromEntries(entries);
       setBoxes((previous) => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next));
     };
-    const [mutations, resizes] = [new MutationObserver(measure), new ResizeObserver(measure)];
+    const mutations = new MutationObserver(measure);
+    const resizes = new ResizeObserver(measure);
     mutations.observe(stage, { subtree: true, childList: true, attributes: true });
     resizes.observe(stage);
     for (const type of ['transitionend', 'scroll']) stage.addEventListener(type, measure, true);

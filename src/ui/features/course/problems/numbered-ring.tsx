@@ -27,7 +27,8 @@ export const pointAt = (turn: number, radius: number) => ({
 
 export function arcPath(from: number, to: number, radius: number): string {
   const length = (to - from + 1) % 1;
-  const [start, end] = [pointAt(from, radius), pointAt(to, radius)];
+  const start = pointAt(from, radius);
+  const end = pointAt(to, radius);
   return `M${start.x} ${start.y}A${radius} ${radius} 0 ${Number(length > 0.5)} 1 ${end.x} ${end.y}`;
 }
 
@@ -52,7 +53,8 @@ function labelAnchor(turn: number, turns: readonly number[]): 'start' | 'middle'
   const near = turns
     .map((other) => pointAt(other, RADIUS))
     .filter((point) => Math.hypot(point.x - x, point.y - y) < 4 * NODE_RADIUS);
-  const [hasLeft, hasRight] = [near.some((point) => point.x < x), near.some((point) => point.x > x)];
+  const hasLeft = near.some((point) => point.x < x);
+  const hasRight = near.some((point) => point.x > x);
   if (hasLeft === hasRight) return 'middle';
   return hasLeft ? 'start' : 'end';
 }

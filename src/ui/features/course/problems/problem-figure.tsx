@@ -94,7 +94,8 @@ function Tree({
       <div className="relative h-80 md:h-96">
         <svg aria-hidden className="size-full stroke-line-strong">
           {boxes.slice(1).map(({ name }, i) => {
-            const [from, to] = [centreOf((i + 2) >> 1, levels), centreOf(i + 2, levels)];
+            const from = centreOf((i + 2) >> 1, levels);
+            const to = centreOf(i + 2, levels);
             return <line key={name} x1={from.x} y1={from.y} x2={to.x} y2={to.y} strokeWidth={2} />;
           })}
         </svg>

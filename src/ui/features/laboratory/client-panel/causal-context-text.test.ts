@@ -6,7 +6,8 @@ import { describeCausalContext } from './causal-context-text';
 describe('causal context text', () => {
   it('describes the context that a client holds, now or at an earlier time (rule 9)', async () => {
     const lab = await create({}, { seed: 3 });
-    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    const phone = lab.client('phone');
+    const laptop = lab.client('laptop');
     const contextText = (client: string, at?: number) =>
       describeCausalContext({
         client,

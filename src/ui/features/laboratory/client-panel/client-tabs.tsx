@@ -15,7 +15,9 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
   const clients = useUiStore((ui) => ui.clients);
   const client = useUiStore((ui) => ui.client);
   const isSimplified = !useShows('secondary-controls');
-  const [hasForm, hasOthers, hasOptions] = [useShows('requests'), useShows('context'), useShows('extras')];
+  const hasForm = useShows('requests');
+  const hasOthers = useShows('context');
+  const hasOptions = useShows('extras');
   const showsOptions = useUiStore((ui) => ui.showsOptions) && hasOptions;
   const Chevron = showsOptions ? ChevronUp : ChevronDown;
 

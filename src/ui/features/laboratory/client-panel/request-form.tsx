@@ -36,7 +36,8 @@ export function RequestForm() {
   const client = useClient();
   const canAct = useCanAct();
   const isSimplified = !useShows('secondary-controls');
-  const [hasDelete, hasContext] = [useShows('delete'), useShows('context')];
+  const hasDelete = useShows('delete');
+  const hasContext = useShows('context');
   const { form, read } = client;
   const noKey = form.key === '';
 

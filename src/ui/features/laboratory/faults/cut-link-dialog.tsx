@@ -19,7 +19,8 @@ export function CutLinkDialog({ onClose }: { readonly onClose: () => void }) {
     return selectedNode === undefined ? nodes.slice(0, 1) : ([selectedNode] as readonly NodeId[]);
   });
   const [target, setTarget] = useState<readonly NodeId[]>([]);
-  const [[from], [to]] = [source, target];
+  const [from] = source;
+  const [to] = target;
 
   // A node may leave the cluster while the dialog is open.
   const isKnownNode = (node: NodeId | undefined): node is NodeId => node !== undefined && nodes.includes(node);

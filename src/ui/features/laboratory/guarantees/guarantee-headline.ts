@@ -18,7 +18,8 @@ export function guaranteeHeadline(
   hasTraffic = false,
 ): Headline {
   const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
-  const [broken, undecided] = [first('broken'), first('undecided')];
+  const broken = first('broken');
+  const undecided = first('undecided');
   if (losses.length > 0) {
     const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
     const writes = hasTraffic ? 'Acknowledged writes' : countText(losses.length, 'acknowledged write');

@@ -160,7 +160,8 @@ export class Narrator implements StoryNavigator {
     if (now.stage !== before.stage) this.markSeen();
     if (now.waitsBetweenActions !== before.waitsBetweenActions)
       this.pauseAfter = now.waitsBetweenActions ? { what: 'action', since: -1 } : undefined;
-    const [position, previous] = [now.viewPosition, before.viewPosition];
+    const position = now.viewPosition;
+    const previous = before.viewPosition;
     if (position !== previous) {
       if (!(isReplaying(position) && isReplaying(previous)))
         useStoryStore.setState({ steppedTo: undefined, tempo: this.tempoFrom(position) });

@@ -45,7 +45,8 @@ export function storyTempo(beats: readonly Beat[], from: LabTime, to: LabTime): 
   const reading = new Map<number, number>();
   for (const beat of beats)
     if (beat.at >= from && beat.at < to) reading.set(beat.at, (reading.get(beat.at) ?? 0) + readingMs(beat) / 1000);
-  const [times, walls] = [[Number(from)], [0]];
+  const times = [Number(from)];
+  const walls = [0];
   const advance = (until: number, seconds: number) => {
     if (until <= (times.at(-1) ?? 0)) return;
     times.push(until);

@@ -21,7 +21,8 @@ function shown(lab: ObservableLab, options: Partial<ValueOptions> = {}) {
 
 it('a card says which value its replica holds and whether it is current, stale or a sibling', async () => {
   const lab = await create({ hintedHandoff: false, antiEntropy: false, w: 1 }, { seed: 1 });
-  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const phone = lab.client('phone');
+  const laptop = lab.client('laptop');
   expect(shown(lab)).toEqual([]);
 
   await lab.kill('n4');

@@ -132,7 +132,8 @@ const CardLines = memo(function CardLines({ frame, area, cards, clients, hasQuor
   return (
     <svg aria-hidden width={layout.width} height={layout.height} fill="none" className="absolute inset-0 -z-1">
       {(isRows ? [] : cards).map(({ node, slot, colour }) => {
-        const [from, to] = [anchorOf(frame, area, slot), points.get(node)];
+        const from = anchorOf(frame, area, slot);
+        const to = points.get(node);
         return (
           to && (
             <path

@@ -101,7 +101,8 @@ function placeMenu(
   if (found !== undefined) return found;
   const [columns = 1] = COLUMNS;
   const { width, height } = sizeOf(columns);
-  const [x, y] = [Math.max(2, layout.centre.x - width / 2), Math.max(2, layout.centre.y - height / 2)];
+  const x = Math.max(2, layout.centre.x - width / 2);
+  const y = Math.max(2, layout.centre.y - height / 2);
   return { box: { x, y, width, height }, columns };
 }
 

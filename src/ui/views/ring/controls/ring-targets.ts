@@ -68,7 +68,8 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
 
 function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
   if (heat !== undefined || inner === outer) return undefined; // no token ranges are drawn
-  const [dx, dy] = [point.x - centre.x, point.y - centre.y];
+  const dx = point.x - centre.x;
+  const dy = point.y - centre.y;
   const radius = Math.hypot(dx, dy);
   if (radius < inner || radius > outer + 2) return undefined;
   const range = rangeAt(tokens, (Math.atan2(dx, -dy) + TURN) % TURN);

@@ -31,7 +31,8 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
   const disabled = !useCanAct();
-  const [mayCut, mayChangeRing] = [useAllows('cut'), useAllows('ring')];
+  const mayCut = useAllows('cut');
+  const mayChangeRing = useAllows('ring');
   const lastFault = useLastFault(lab);
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
 

@@ -141,7 +141,8 @@ function layoutColumns({ width, height }: Size, content: StageContent) {
     [MAX_LINES, 2].find((count) => slotsFor(count) >= longest) ??
     [2, 1].find((count) => 2 * slotsFor(count) >= nodeCards + clientCards) ??
     2;
-  const [pitch, slotsPerColumn] = [pitchFor(lines), slotsFor(lines)];
+  const pitch = pitchFor(lines);
+  const slotsPerColumn = slotsFor(lines);
   if (slotsPerColumn < 2) return undefined;
 
   const x = Math.max(margin, Math.round((width - side) / 2 - cardWidth - 4 * margin));

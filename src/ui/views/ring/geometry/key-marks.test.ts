@@ -6,7 +6,9 @@ import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from 
 import { boxAround, boxesNearBand, distanceToBox, firstFreeBox } from './label-placement';
 import { layoutRing, TURN } from './ring-geometry';
 
-const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
+const a = nodeId('a');
+const b = nodeId('b');
+const c = nodeId('c');
 
 describe('the clockwise walk from a key', () => {
   const tokens = [

@@ -70,7 +70,8 @@ export function regionsOf(
     return angle + Math.asin(Math.sin(slant)) - Math.asin((orbit / rim) * Math.sin(slant));
   };
   return spans.map(({ group, start, sweep }) => {
-    const [from, to] = [rimAngle(start), rimAngle(start + sweep)];
+    const from = rimAngle(start);
+    const to = rimAngle(start + sweep);
     const arc = Array.from({ length: ARC_STEPS + 1 }, (_, i) =>
       pointAtAngle(centre, rim, from + ((to - from) * i) / ARC_STEPS),
     );

@@ -60,7 +60,8 @@ describe('the ring’s token band', () => {
   });
 
   it('gives each token the range that ends at it, and the first token the range that wraps', () => {
-    const [a, b] = [nodeId('a'), nodeId('b')];
+    const a = nodeId('a');
+    const b = nodeId('b');
     const quarter = 1n << 62n;
     const arcs = rangeArcs([
       { token: MIN + quarter, node: a },
@@ -76,7 +77,8 @@ describe('the ring’s token band', () => {
   });
 
   it('joins adjacent ranges of one owner, including across the wrap-around', () => {
-    const [a, b] = [nodeId('a'), nodeId('b')];
+    const a = nodeId('a');
+    const b = nodeId('b');
     const arcs = rangeArcs([
       { token: -100n, node: a },
       { token: 0n, node: b },

@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { changedRanges } from './changed-ranges';
 
-const [n1, n2, n6] = [nodeId('n1'), nodeId('n2'), nodeId('n6')];
+const n1 = nodeId('n1');
+const n2 = nodeId('n2');
+const n6 = nodeId('n6');
 
 it('names the new owner of the four largest ranges that move', () => {
   const moves = [1, 5, 2, 4, 3].map((size, i) => ({ from: n1, to: i === 1 ? n2 : n6, start: i, end: i + size / 8 }));

@@ -232,7 +232,8 @@ function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden
   return regions.flatMap(({ group, labelAt, outline }, i) => {
     const isFirst = regions[i - 1]?.group !== group;
     const summary = isFirst ? summaries[groups.indexOf(group)] : undefined;
-    const [availability, marks] = [availabilityLines(summary, false), availabilityLines(summary, true)];
+    const availability = availabilityLines(summary, false);
+    const marks = availabilityLines(summary, true);
     const names = sides.length === 0 ? [`Datacenter ${group.name}`, group.name, group.shortName] : [group.name];
     const titles = hidden.includes('side-name') ? [[]] : names.map((text) => [{ text, weight: 700 }]);
     const forms = [...titles.map((title) => [...title, ...availability]), availability, marks].filter(

@@ -7,7 +7,8 @@ import type { RingFrame } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
 import type { Flow } from './flows';
 
-const [from, to] = [nodeId('n1'), nodeId('n2')];
+const from = nodeId('n1');
+const to = nodeId('n2');
 const points = new Map([
   [from, { x: 100, y: 100 }],
   [to, { x: 400, y: 100 }],

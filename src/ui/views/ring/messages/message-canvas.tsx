@@ -143,7 +143,8 @@ function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
 function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {
   const [marginX, marginY] = hasLabels ? [72 * scale, 54 * scale] : [48 * scale, 24 * scale];
-  const [xs, ys] = [[...points.values()].map(({ x }) => x), [...points.values()].map(({ y }) => y)];
+  const xs = [...points.values()].map(({ x }) => x);
+  const ys = [...points.values()].map(({ y }) => y);
   const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));
   const top = Math.max(0, Math.floor(Math.min(height, ...ys) - marginY));
   return {

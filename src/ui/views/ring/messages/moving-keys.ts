@@ -17,7 +17,8 @@ const MAX_EXAMINED_KEYS = 200;
 export function movingKeys(view: ClusterView, settings: Settings, selected: string | undefined): readonly MovingKey[] {
   const { change, changes } = view.ring;
   const after: readonly RingChange[] = change === undefined ? changes : [...changes, change];
-  const [oldRing, newRing] = [ringOf(settings, after.slice(0, -1)), ringOf(settings, after)];
+  const oldRing = ringOf(settings, after.slice(0, -1));
+  const newRing = ringOf(settings, after);
   const transfers = [...view.transfers.values()];
   const begunAt = Math.min(...transfers.map(({ startedAt }) => startedAt));
   const moving: MovingKey[] = [];

@@ -31,7 +31,8 @@ export function TransferLines({ view: { transfers }, frame, scale }: TransferLin
   const shown = [...transfers.values()].filter(({ keys }) => keys > 0);
   const total = shown.reduce((sum, { keys }) => sum + keys, 0);
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
-    const [from, to] = [points.get(source), points.get(gainer)];
+    const from = points.get(source);
+    const to = points.get(gainer);
     const segment = from && to && linkSegment(from, to, layout.nodeRadius);
     if (segment === undefined) return [];
     const { a, b } = segment;
@@ -87,7 +88,8 @@ export function TransferLines({ view: { transfers }, frame, scale }: TransferLin
 
 /** Returns the SVG path of an arrow along the x axis. `isPaired` shifts it aside for an opposite arrow. */
 function arrowOutline(length: number, width: number, isPaired: boolean): string {
-  const [half, wing] = [width / 2, width / 2 + 5];
+  const half = width / 2;
+  const wing = width / 2 + 5;
   const y = isPaired ? wing : 0;
   const neck = Math.max(0, length - 1.8 * wing);
   return `M0 ${y - half}H${neck}V${y - wing}L${length} ${y}L${neck} ${y + wing}V${y + half}H0Z`;

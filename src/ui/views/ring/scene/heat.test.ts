@@ -7,7 +7,9 @@ import { computeHeatSlices, SHADES, SLICES, shadeOf, sliceAt } from './heat';
 describe('the ring heat map', () => {
   it('counts keys and requests by token and finds the hottest key', async () => {
     const lab = await create({ nodes: 3 }, { seed: 1 });
-    const [first, neighbour, far] = ['0x8000000000000000', '0x8000000000000001', '0x0000000000000000']; // the top and bottom of the ring
+    const first = '0x8000000000000000';
+    const neighbour = '0x8000000000000001';
+    const far = '0x0000000000000000'; // the top and bottom of the ring
     await lab.put(first, 'a');
     await lab.put(neighbour, 'b');
     await lab.put(far, 'c');

@@ -27,7 +27,8 @@ describe('ranges moved by a ring change', () => {
   });
 
   it('go only to the added node, and their share of the ring matches the share of keys moved (rule 5)', () => {
-    const [before, after] = [ringOf(settings), ringOf(settings, [add])];
+    const before = ringOf(settings);
+    const after = ringOf(settings, [add]);
     const moves = arcsMovedByRingChange(before, after);
     expect(new Set(moves.map(({ to }) => to))).toEqual(new Set(['n6']));
     const share = moves.reduce((sum, { start, end }) => sum + (end - start), 0) / TURN;

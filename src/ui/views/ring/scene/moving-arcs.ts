@@ -34,7 +34,8 @@ export function arcsWithChangedOwner(before: readonly Token[], after: readonly T
   let start = angleOf(last) - TURN;
   for (const token of ends) {
     const end = angleOf(token);
-    const [from, to] = [oldOwner(token), newOwner(token)];
+    const from = oldOwner(token);
+    const to = newOwner(token);
     const neighbour = arcs.at(-1);
     if (from !== to) {
       if (neighbour?.end === start && neighbour.from === from && neighbour.to === to) neighbour.end = end;

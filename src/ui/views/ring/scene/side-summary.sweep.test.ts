@@ -80,7 +80,8 @@ it('the partition summary shows each side’s value, hints and client, both live
   await lab.client('phone').put(KEY, 'ink', { via: 'n1' });
   await lab.client('laptop').put(KEY, 'cup', { via: 'n4' });
   await lab.runFor(100);
-  const [{ text }, index] = [shown(lab), lab.trace.length];
+  const { text } = shown(lab);
+  const index = lab.trace.length;
   expect(text).toContain('Side A: n1, n2. cart:alice: can read, can write, ink.');
   expect(text).toContain('Side B: n3, n4, n5. cart:alice: can read, can write, cup.');
   expect(text).toContain('n5 holds 1 hint for n1.');

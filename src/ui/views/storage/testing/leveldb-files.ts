@@ -60,7 +60,8 @@ export function parseLog(file: Buffer): FileEntry[] {
 export function parseTable(file: Buffer): FileBlock[] {
   const at = ({ offset, size }: { offset: number; size: number }) => file.subarray(offset, offset + size);
   const footer = new Cursor(file.subarray(-48));
-  const [metaindex, index] = [pairsOf(at(footer.handle())), pairsOf(at(footer.handle()))];
+  const metaindex = pairsOf(at(footer.handle()));
+  const index = pairsOf(at(footer.handle()));
   const filters = at(new Cursor(metaindex[0]?.value ?? Buffer.of()).handle());
   const offsets = filters.readUInt32LE(filters.length - 5);
   return index.map(({ value: pointer }) => {
@@ -82,7 +83,9 @@ function pairsOf(block: Buffer): { key: Buffer; value: Buffer }[] {
   const end = block.length - 4 * (block.readUInt32LE(block.length - 4) + 1);
   const pairs: { key: Buffer; value: Buffer }[] = [];
   for (const cursor = new Cursor(block); cursor.offset < end; ) {
-    const [shared, own, size] = [cursor.varint(), cursor.varint(), cursor.varint()];
+    const shared = cursor.varint();
+    const own = cursor.varint();
+    const size = cursor.varint();
     const key = Buffer.concat([pairs.at(-1)?.key.subarray(0, shared) ?? Buffer.of(), cursor.take(own)]);
     pairs.push({ key, value: cursor.take(size) });
   }
