@@ -38,13 +38,8 @@ export function createKeyChooser({ skew, keys }: Pick<LoadPlan, 'skew' | 'keys'>
 export function sampleExponential(random: RandomStream): number {
   for (let whole = 0; ; whole++) {
     const first = uniformFraction(random);
-    const falling = 1;
-    for (
-      let last = first;
-let next = uniformFraction(random);
-      next < last;
-      [last, next] = [next, uniformFraction(random)]
-    )
+    let falling = 1;
+    for (let last = first, next = uniformFraction(random); next < last; [last, next] = [next, uniformFraction(random)])
       falling++;
     if (falling % 2 === 1) return whole + first;
   }
