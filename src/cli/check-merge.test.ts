@@ -106,6 +106,7 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
       '--module',
       path(name === 'path-alias' ? 'src/merge.ts' : 'merge.mjs'),
     ] as const;
+
     const first = await run('check-merge', ...args);
     expect(first).toEqual({ exit, output: expect.stringMatching(output) });
     expect(first.output.split('\n').length).toBeLessThanOrEqual(40);
@@ -150,6 +151,7 @@ describe('a report that starts from the user’s conflict', { tags: 'long' }, ()
   ])('%s exits with %i', async (name, exit, said, unsaid, accepted) => {
     const path = (file: string) => fixturePath('merging/modules', name, file);
     const args = [path('conflict.json'), '--module', path('merge.mjs')] as const;
+
     const first = await run('check-merge', ...args);
     expect(first).toEqual({ exit, output: expect.stringMatching(said) });
     expect(first.output).not.toMatch(unsaid);

@@ -41,9 +41,11 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     quorums: { type: 'boolean' } as const,
   };
   const { values } = parseArgs({ args: [...args], options });
+
   const rejectOption = (option: string, takes: string): never => {
     throw new LabError('bad-arguments', `--${option} takes ${takes}. ${called.usage}`);
   };
+
   const [, first = '', last = first] = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds ?? DEFAULT_SEEDS) ?? [];
   if (first === '' || Number(last) < Number(first)) rejectOption('seeds', 'a seed or a range of them, such as 1..200');
   const jobs = values.jobs === undefined ? availableParallelism() : parseWholeNumber(values.jobs);
@@ -52,12 +54,14 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
   if (Number.isNaN(operations)) rejectOption('operations', 'a whole number');
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
   if (values.minutes === '' || !(minutes >= 0)) rejectOption('minutes', 'a number of minutes, such as 0.5');
+
   const scenario = (['all', ...SCENARIO_NAMES] as const).find((name) => name === values.scenario);
   if (values.scenario !== undefined && (scenario === undefined || values.quorums || values.tokens))
     rejectOption(
       'scenario',
       `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums or --tokens`,
     );
+
   const config = values.config === undefined ? undefined : await readConfig(values.config);
   return {
     first: Number(first),

@@ -54,12 +54,14 @@ export async function prepareTrial(exercise: CodingExercise, source: string): Pr
     const isCorrect = decision !== undefined && JSON.stringify(decision) === JSON.stringify(correct.decision);
     return { ...result, args, expected: correct.output, isCorrect };
   };
+
   return {
     call: checkCall,
     run(seed, commands) {
       const id = `${exercise.name} ${seed}`;
       const known = commands === undefined ? passingInputs.get(id) : undefined;
       if (known?.every((input) => checkCall(JSON.parse(input) as AnyArguments).isCorrect)) return undefined;
+
       const inputs = new Set<string>();
       const run = buildCodingRun(exercise, source, seed, commands);
       const trace = replaySync(run);
@@ -73,6 +75,7 @@ export async function prepareTrial(exercise: CodingExercise, source: string): Pr
         if (commands === undefined) passingInputs.set(id, [...inputs]);
         return undefined;
       }
+
       const { event, index, call } = wrong[0];
       const consequence =
         call.error === undefined

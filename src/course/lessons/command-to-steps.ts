@@ -16,6 +16,7 @@ export function commandToSteps(command: Command): readonly object[] {
   switch (command.kind) {
     case 'Request':
       return [{ begin: requestStep(command) }];
+
     case 'Kill':
       return [{ kill: command.node }];
     case 'Start':
@@ -38,11 +39,13 @@ export function commandToSteps(command: Command): readonly object[] {
       const { node, offsetMs, driftPpm } = command;
       return [{ setClock: [node, omitUndefined({ offsetMs, driftPpm })] }];
     }
+
     case 'AddNode': {
       const { member, seed, replaces } = command;
       const added = omitUndefined({ ...member, seed });
       return [replaces === undefined ? { addNode: added } : { replaceNode: [replaces, added] }];
     }
+
     case 'Message':
       return [{ message: [command.id, command.fate] }];
     case 'Cut':
@@ -51,6 +54,7 @@ export function commandToSteps(command: Command): readonly object[] {
       return healSteps(command.links);
     case 'SetLink':
       return command.links.map(({ from, to }) => ({ setLink: [from, to, command.settings], oneWay: true }));
+
     case 'Load': {
       const { load: _name, quorum, ...options } = command.plan;
       const durationMs = options.untilStopped ? undefined : options.durationMs;

@@ -92,6 +92,7 @@ export class Player {
         else await runStep(this.#lab, step, this.#results);
         return;
       }
+
       case 'at':
         await this.#lab.runFor(Math.max(0, action.ms - this.#lab.now() / 1000));
         return;
@@ -102,6 +103,7 @@ export class Player {
         return;
       case 'until':
         return this.#runUntil(action.formula, action.withinMs);
+
       case 'let': {
         const expression = parseExpression(action.formula, new Set(this.names.keys()));
         this.names.set(action.name, {

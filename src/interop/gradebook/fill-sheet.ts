@@ -47,6 +47,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
   const values = new Map<Cell, string>();
   const notes = new Set(sheet.isEncodingAssumed ? [ENCODING_NOTE] : []);
   const feedbackColumn = sheet.headings.findIndex((heading) => /^Feedback comments$/i.test(heading));
+
   const match = createRowMatcher(sheet, students);
   const matches = students.map((student) => ({ student, ...match(student) }));
   for (const { student, problem, note } of matches) {
@@ -57,6 +58,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
     matches.flatMap((each) => each.rows.map((row) => ({ ...each, row }))),
     ({ row }) => `${row.cells[0]?.start}`,
   );
+
   const decimalMark = decimalMarkOf(sheet);
   /** The labels of the skipped rows, by reason. */
   const skipped = new Map<string, string[]>();
@@ -82,6 +84,7 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
         values.set(comment, feedbackHtml(student));
     }
   }
+
   if (filled > 0 && hasUnknownStatuses(sheet)) notes.add(DRAFTS_NOTE);
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
   return { text: replaceCells(sheet, values), filled, notes: [...notes] };

@@ -70,6 +70,7 @@ export async function gradeClass(
       items: assignment.items.flatMap((item) => buildUnscoredGrade(assignment, item, upload) ?? []),
     })),
   );
+
   const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
   // Only a sample of seeds is replayed. A hash of all submissions picks it, so it is reproducible but unpredictable.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
@@ -78,6 +79,7 @@ export async function gradeClass(
     texts.map((text, i) => ({ text, sampleKey: isSampled ? `${i} ${classHash}` : undefined })),
   );
   const byText = new Map<string | undefined, Outcome | undefined>(texts.map((text, i) => [text, outcomes[i]]));
+
   const replaced = new Map<string, string>();
   const students = pending.map((uploads) => {
     const grades = uploads.map(({ upload, items }) =>
@@ -97,6 +99,7 @@ export async function gradeClass(
     );
     return { ...best, flags };
   });
+
   const files = roster.files.map((file) => {
     const by = replaced.get(file.path);
     return by === undefined ? file : supersededFile(file.path, by);

@@ -37,6 +37,7 @@ function generateClass(random: Random) {
   const pick = <Value>(values: readonly Value[]) => random.sample(values, 1)[0] as Value;
   const download = pick(DOWNLOADS);
   const hasGroups = download.endsWith('groups');
+
   // Draw account, group, attachment and student ids from one small range, to provoke collisions between them.
   const numbers = () => random.sample([...Array(16).keys()], CLASS_SIZE).map((number) => number + 1);
   const accounts = numbers();
@@ -51,6 +52,7 @@ function generateClass(random: Random) {
     behaviour: pick(BEHAVIOURS),
     isRenamed: random.integer(0, 9) === 0,
   }));
+
   const isCanvas = download.startsWith('Canvas');
   const files: { path: string; text: string; points: number; group: number | undefined; counts: boolean }[] = [];
   const uploaders = hasGroups ? students.filter((_, i) => i % 3 === 0) : students;
@@ -62,6 +64,7 @@ function generateClass(random: Random) {
     // and id would be indistinguishable from the other student's own.
     const other = pick(students.filter((each) => each.group !== group && each.first !== first && each.last !== last));
     const otherId = other?.id ?? 'none';
+
     const upload = (typed: { name: string; id: string }, counts: boolean, order = 1): void => {
       const bits = 2 * uploaders.findIndex((each) => each.account === account) + order + 1;
       const done = ASSIGNMENT.items.filter((_, bit) => bits & (1 << bit));
@@ -82,6 +85,7 @@ function generateClass(random: Random) {
         counts,
       });
     };
+
     if (behaviour === 'resubmits') upload({ name, id }, false, 0);
     if (behaviour === 'corrects name') upload({ name: pick([first, 'asdf']), id }, false, 0);
     if (behaviour === 'mistypes') upload({ name, id: pick([`${id}x`, otherId]) }, true);
@@ -89,6 +93,7 @@ function generateClass(random: Random) {
     else if (behaviour !== 'absent') upload({ name, id }, true);
     if (behaviour === 'mistypes later') upload({ name, id: pick([`${id}x`, otherId]) }, false, 0);
   }
+
   return { download, isCanvas, hasGroups, students, files: random.sample(files, files.length) };
 }
 

@@ -221,6 +221,7 @@ describe('concurrent increments', () => {
           const next = { n: cart.n + add, items: [...cart.items, i], lines };
           replicas[write] = put(own, `n${write}`, next, seen.clock);
         });
+
         const [a = start, b = start, c = start] = replicas;
         const all = mergeWithAncestors(mergeWithAncestors(a, b), c);
         const other = mergeWithAncestors(c, mergeWithAncestors(b, a));
@@ -229,6 +230,7 @@ describe('concurrent increments', () => {
         expect(sameSets(mergeWithAncestors(all, a), all)).toBe(true);
         expect(sameSets(decodeSet(encodeSet(all).slice()), all)).toBe(true);
         expect(mergeSiblings(decodeSet(encodeSet(all).slice()), LIMIT)).toEqual(mergeSiblings(all, LIMIT));
+
         const cart = cartOf(all);
         if (cart === undefined) return; // an ancestor was evicted, so the siblings stay
         if (all.siblings.length > 1) merges++;

@@ -29,6 +29,7 @@ export const isKeyResurrected: Goal = (attempt) => {
         at: back.at,
       },
     );
+
   const deletion = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op === 'delete');
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
   const where = responsePosition(deletion);
@@ -38,6 +39,7 @@ export const isKeyResurrected: Goal = (attempt) => {
       `The delete left ${joinWithAnd(left.map(quotedValue))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
       where,
     );
+
   const key = view.versions.get(deletion.key);
   const holders = [...(key?.holders ?? [])];
   const alive = holders.find(([node, { hasValue }]) => hasValue && view.nodes.get(node)?.state !== 'live');
@@ -47,6 +49,7 @@ export const isKeyResurrected: Goal = (attempt) => {
       `${alive[0]} is down and still has ${deletion.key} on its disk. ${reaped === undefined ? 'The others keep the tombstone until the grace period ends.' : 'Another replica has already purged its tombstone.'}`,
       where,
     );
+
   const value = holders.find(([, { hasValue }]) => hasValue);
   if (value !== undefined)
     return goalMissed(
@@ -81,6 +84,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
       );
     }
   }
+
   const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
   const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
   if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject))
@@ -92,6 +96,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
       },
     );
   if (suspicion === undefined) return goalMissed(whyNoSuspicion(view));
+
   const { believer, subject, confirmed, denied, since, verdict } = suspicion;
   const where = { at: since, node: subject };
   if (verdict !== undefined) {

@@ -138,6 +138,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
       responsePosition(put),
     );
   }
+
   const last = rejected.at(-1);
   if (last !== undefined) {
     const where = responsePosition(last);
@@ -154,6 +155,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
       { at: get.answeredAt ?? get.startedAt, request: get.request },
     );
   }
+
   const put = requests.filter(({ op }) => op === 'put').at(-1);
   if (put === undefined) return goalMissed('No client has tried to write yet.');
   const where = { at: put.answeredAt ?? put.startedAt, request: put.request };
@@ -164,6 +166,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
         : `The put through ${put.via} was not rejected. Its outcome is ${put.outcome}: ${put.reason ?? 'it may have taken effect'}.`,
       where,
     );
+
   const homeReplicas = preferenceListOf(settings, put.key, view.ring.changes);
   const reachable = put.replicas.filter(({ state }) => state === 'acknowledged').map(({ node }) => node);
   return goalMissed(

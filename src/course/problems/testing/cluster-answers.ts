@@ -44,6 +44,7 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
   const lesson = validateLesson(demonstrationOf(kind, problem));
   const steps: Step[] = [];
   const results: Promise<OperationResult>[] = [];
+
   const open = async (index: number) => {
     const lab = await create(sceneConfig(lesson, index, []), { seed });
     const recorded = (result: Promise<OperationResult>) => {
@@ -66,6 +67,7 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
     const player = new Player(lab);
     return { lab, player, time: await player.processCurrentEvents() };
   };
+
   let scene = await open(0);
   for (const [i, step] of lesson.steps.entries()) {
     if (i > 0 && step.scene !== undefined) scene = await scene.lab.close().then(() => open(i));
@@ -87,6 +89,7 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
       after: snapshotOf(lab.trace.latest()),
     });
   }
+
   await scene.lab.close();
   return OBSERVERS[kind.name]?.(steps, problem) ?? [];
 }

@@ -161,6 +161,7 @@ function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
   const buckets = 2 ** scene.depth;
   const top = height + 16;
   const bar = 12;
+
   const spans = { matches: '', differs: '' };
   const collectBucketSpans = (id: number): void => {
     if (!scene.hashes.has(id)) return;
@@ -171,6 +172,7 @@ function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
     spans[state] += `M${(first * width) / buckets} ${top}h${length}v${bar}h${-length}z`;
   };
   collectBucketSpans(1);
+
   return (
     <g data-part="bucket">
       <rect y={top} width={width} height={bar} fill="var(--raised)" />

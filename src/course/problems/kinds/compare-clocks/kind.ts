@@ -67,6 +67,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
   check(nodes.length > 0 && nodes.length <= MAX_NODES, `Name 1 to ${MAX_NODES} nodes`);
   const x = readClock(nodes, 'X', numbers.x);
   const y = readClock(nodes, 'Y', numbers.y);
+
   const toClock = (values: Values): Clock =>
     nodes
       .toSorted()
@@ -74,6 +75,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
       .filter(({ counter }) => counter > 0);
   const relation = RELATIONS[compareClocks(toClock(x), toClock(y))];
   const merged = clockValues(mergeClocks(toClock(x), toClock(y)).map(({ actor, counter }) => [actor, counter]));
+
   const ahead = (a: Values, b: Values) => nodes.filter((node) => counterIn(a, node) > counterIn(b, node));
   const lead = (name: string, a: Values, b: Values): string => {
     const [node] = ahead(a, b);
@@ -82,6 +84,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
       : `${name} is ahead at ${node} (${counterIn(a, node)} > ${counterIn(b, node)})`;
   };
   const verdict = `${lead('X', x, y)}, and ${lead('Y', y, x)}, so ${relation === 'before' || relation === 'after' ? `X is ${relation} Y` : `they are ${relation}`}.`;
+
   const writes = (value: string, from: Values, to: Values, after: string | undefined) =>
     nodes
       .flatMap((via) => upTo(counterIn(to, via) - counterIn(from, via)).map(() => via))
@@ -95,6 +98,7 @@ function pose(numbers: Numbers, { asks }: Choices): Problem {
   const shared = { before: 'X', after: 'Y', equal: 'X = Y' }[relation] ?? 'ancestor';
   const writers = nodes.filter((node) => counterIn(merged, node) > 0);
   const base = common.length === 0 ? undefined : shared;
+
   return {
     question: `Two versions of a key have the clocks X and Y. ${asks('order') ? 'How are they related?' : 'What is their merge?'}`,
     rules: [

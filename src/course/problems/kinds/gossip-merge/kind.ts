@@ -56,6 +56,7 @@ function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
     const isSuspected = isOverdue(since * 1e6, checkedAt * 1e6, TIMEOUT * 1000);
     return { name, own, sent, heardByA, rises, since, isSuspected, merged: rises ? sent : own };
   });
+
   const names = rows.map(({ name }) => name);
   const merged = clockValues(rows.map((row) => [row.name, row.merged]));
   const risen = rows.flatMap(({ name, rises }) => (rises ? name : []));
@@ -68,6 +69,7 @@ function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
     hide: ['network', 'detector', 'plot', 'headline', 'caption', ...names.slice(1).map((name) => `row:${name}`)],
     highlight: ['by:A'],
   };
+
   return {
     question: `At ${NOW} s, A receives gossip from B. ${questionOf(asks)}`,
     rules: [

@@ -73,6 +73,7 @@ function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string,
   const ringChange: RingChange = joining
     ? { kind: 'add', member: { ...joining, id, capacity: 1, rack: undefined } }
     : { kind: 'remove', node: id };
+
   const before = createRing(settings);
   const after = createRing(settings, [ringChange]);
   const moves = keys.map(({ name, token }) => {
@@ -80,6 +81,7 @@ function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string,
     const has = after.preference(after.tokenOf(name), settings.n);
     return { name, token, had, has, pairs: has.filter((node) => !had.includes(node)).map((node) => pair(name, node)) };
   });
+
   const part: Part = {
     topic,
     label,
@@ -103,6 +105,7 @@ function stageOf({ nodes, keys, change }: Numbers, topic: string, label: string,
       return `${lists}, and is now on ${has.join(', ')}. ${settings.n === 1 ? 'A node owns the range that ends at its token.' : 'A node also replicates the ranges of the nodes before it, so more keys move than with N = 1.'}`;
     },
   };
+
   const step: Problem['steps'][number] = {
     scene: { config },
     setup: [...keys.map(({ name }) => ({ put: [name, 'in stock'] })), { whenIdle: true }],

@@ -115,6 +115,7 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
   const { skipped, read, result } = serveGet({ key, layers });
   const reached = places.filter(({ name }) => skipped.includes(name) || read.includes(name));
   const names = places.slice(1).map(({ name }) => name);
+
   const explainTables = (expected: Values) => (given: Values) => {
     const name = firstDifference(names, given, expected);
     const table = reached.find((place) => place.name === name);
@@ -126,6 +127,7 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
       return `${name}’s filter says “absent”. A Bloom filter has no false negatives, so the get skips the table.`;
     return `${name}’s filter says “maybe”, so the get must read the table${table.entry ? '' : ', although this is a false positive'}.`;
   };
+
   const outcome =
     source === undefined
       ? `No table has ${key}, so it is not found.`
@@ -138,6 +140,7 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
     entry.value === undefined
       ? { delete: entry.key, client: 'shop' }
       : { put: [entry.key, `${entry.value} `.padEnd(VALUE_CHARACTERS, '.')], client: 'shop' };
+
   return {
     question: `A node serves a get of ${key}. ${questionOf(asks)}`,
     rules: [

@@ -55,12 +55,14 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
   const shown = useRuns(shownRun);
   const lab = shown?.id === run ? shown?.lab : undefined;
   if (code === undefined) return null;
+
   const { source, solution } = code;
   const edit = (text: string): void => void update({ source: text });
   const replaceCode = (text: string): void => {
     edit(text);
     toast('Your code was replaced.', { action: { label: 'Undo', onClick: () => edit(source) } });
   };
+
   return (
     <div className="h-full max-lg:overflow-y-auto lg:grid lg:grid-cols-[minmax(26rem,2fr)_minmax(0,3fr)] lg:grid-rows-1">
       <div className="flex flex-col gap-3 p-4 lg:overflow-y-auto lg:border-r lg:border-line">
@@ -236,6 +238,7 @@ interface CodingRunProps {
 function CodingRun({ exercise: { functionName }, failure, onOpenInLab }: CodingRunProps) {
   const [view, setView] = useState<View>(STAGE_OF[functionName] ?? 'versions');
   const goTo = useUiStore((ui) => ui.goTo);
+
   return (
     <section aria-label="Run with your function" className="flex min-h-[28rem] flex-1 flex-col bg-stage lg:min-h-80">
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5 px-3.5 pt-2">

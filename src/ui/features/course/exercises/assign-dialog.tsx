@@ -57,9 +57,11 @@ function TaskOptions({ task }: { readonly task: Task }) {
   const [hides, setHides] = useState<readonly Hidden[]>(task.hides);
   const { n, r, w } = settingsOf(exercise, 0);
   const [quorum, setQuorum] = useState({ n, r, w });
+
   const link = taskLink(task, { actions, hides, settings: exercise.choices === undefined ? quorum : {} });
   const error = errorMessageOf(() => parseTaskLink(link));
   const address = pageUrl(`#${link}`);
+
   return (
     <>
       <CheckboxGroup

@@ -27,6 +27,7 @@ export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
   const isFailure = check.is === 'missed' || (check.is === 'graded' && !isPassed(check.grade));
   // Hide a failed check's feedback once the student has run another command, because it may no longer be true.
   if (isFailure && commands > check.work.commands.length) return null;
+
   return (
     <div role="status" data-solved={check.is === 'graded' && isPassed(check.grade)} className="space-y-1">
       {check.is === 'waiting' && (

@@ -24,6 +24,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
   const [wasOpened, setOpened] = useState(false);
   const step = lesson.story.steps[lesson.step] ?? lesson.story.steps.at(-1);
   if (step === undefined) return null;
+
   const { from, to, show } = step;
   const { goTo, select } = useUiStore.getState();
   const openMoment = ({ at: moment, request: { request, key } }: DayEntry) => {
@@ -41,6 +42,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
     select({ selectedRequest: undefined, selectedKey: show?.key });
     goTo({ at: to });
   };
+
   if (wasOpened && lesson.phase === 'finished')
     return (
       <div className="flex min-h-0 flex-1">
@@ -57,6 +59,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
         )}
       </div>
     );
+
   const { entries, rejected, lost, stale, latencyMs } = scoreDay(view, show?.key ?? '', from);
   const hasRun = at > from;
   const starts = PERIODS.map(({ fault }) =>
@@ -70,6 +73,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
     ['Copies per key', config.n, BUDGET.copies, ''],
     ['Median latency', latencyMs, BUDGET.latencyMs, ' ms'],
   ] as const;
+
   return (
     <div
       data-diagram="day"

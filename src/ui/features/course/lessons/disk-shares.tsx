@@ -18,6 +18,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
   const shares = ownedShares(ring);
   const disks = [...view.nodes.keys()].map((node) => ({ node, size: sizes[node] ?? 1, share: shares.get(node) ?? 0 }));
   const total = sum(disks, ({ size }) => size);
+
   return (
     <div data-diagram="shares" className="mx-auto flex min-h-0 w-full max-w-4xl flex-1 flex-col gap-2 p-2 sm:p-5">
       <ul className="flex min-h-0 flex-1 gap-1.5 text-center text-xs leading-tight sm:gap-4 sm:text-base">

@@ -47,9 +47,11 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const back = parseBackRoute(lesson.hash);
   const leaveLabel = back === undefined ? 'Leave' : `Back to the ${back.to}`;
   const isEditable = hasLinks && !isBuiltInLesson(lesson) && back === undefined;
+
   const [hints, setHints] = useState({ of: '', count: 0 });
   const place = `${story.name}/${step}`;
   const hintCount = hints.of === place ? hints.count : 0;
+
   return (
     <section
       aria-label="Lesson"
@@ -164,6 +166,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   const { ask, task, problem } = narration;
   const chosen = answers.get(step);
   const text = <StepText narration={narration} />;
+
   if (problem !== undefined)
     return (
       <ProblemStep lesson={lesson} posed={problem}>
@@ -176,6 +179,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
         <TaskCard {...{ lesson, task, hintCount }}>{text}</TaskCard>
       </div>
     );
+
   const isAnswered = phase === 'finished';
   return (
     <>
@@ -210,9 +214,11 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
   const showsLinks = useShows('lesson-links');
   const slow = useSession((session) => session.isSlow);
   const { branchHere } = useActions();
+
   const isDemo = lesson.hash === DEMO_ROUTE;
   const hasLinks = !isDemo && showsLinks && problem === undefined;
   const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
+
   return (
     <LessonFooter>
       {needsHelp && (

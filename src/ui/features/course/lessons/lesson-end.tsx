@@ -24,6 +24,7 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
   const next = lessonAfter(lesson, useLessons() ?? []);
   const back = parseBackRoute(lesson.hash);
   const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
+
   return (
     <>
       {endsInLaboratory(lesson) ? (

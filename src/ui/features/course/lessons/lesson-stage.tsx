@@ -45,22 +45,26 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const hasStarted = useViewSelector(
     ({ view }) => scene.request !== undefined && view.requests.recent.has(scene.request),
   );
+
   // Override the step's view in two cases: a phone too narrow for three clusters shows only the request history, and a
   // waterfall whose request has not started shows the ring.
   const isCrowded = isNarrow && beside.length > 1 && scene.panels.includes('history');
   const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
   const view = parseStage(stage);
+
   const [frame, size] = useSize<HTMLElement>();
   const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
   // Scale the ring's labels to the available space. They can be larger if the token ranges are hidden.
   const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
+
   const token = useMovableToken(lesson);
   const firstRun = useFirstRunOfStep(lesson);
   // These views stay mounted when a move replaces the run, so they keep their picture until the next one is ready.
   const outlastsMoves = !isCompared && (token !== undefined || ['merkle', 'storage', 'shares'].includes(stage));
+
   return (
     <section
       ref={frame}

@@ -44,11 +44,13 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const lesson = useSession(shownLessonOf);
   const step = lesson?.story.steps[lesson.step] ?? lesson?.story.steps.at(-1);
   const from = step?.task?.playFrom ?? step?.from ?? 0;
+
   const { highlight = [], hide = [] } = lesson ? currentScene(lesson) : {};
   const isPlain = hide.includes('quorum');
   const hasBars = highlight.includes('latency');
   const most = hasBars ? Math.max(given, MIN_BARS) : given;
   const hidesEarlier = hide.includes('earlier');
+
   const all = [...view.requests.recent.values()];
   const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(highlight.includes('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
@@ -59,6 +61,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
     shown.some((each) => clientNameOf(each) === client),
   );
   if (look === 'panel' && hidesEarlier && inStep === 0) return null;
+
   const lanes = look === 'lanes' && clients.length <= MAX_LANES ? clients : [];
   return (
     <section

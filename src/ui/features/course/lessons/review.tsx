@@ -31,6 +31,7 @@ export function Review({ except, onClose }: ReviewProps) {
   const [question, setQuestion] = useState<ReviewQuestion>();
   const [chosen, setChosen] = useState<number>();
   const [missed] = queue;
+
   useEffect(() => {
     if (missed === undefined) return;
     loadQuestion(missed).then((loaded) => {
@@ -40,11 +41,13 @@ export function Review({ except, onClose }: ReviewProps) {
     }, reportUnlessCancelled);
   }, [missed]);
   if (question === undefined) return null;
+
   const { lesson, step, title, ask } = question;
   const answer = (choice: number) => {
     setChosen(choice);
     recordPrediction(lesson, step, choice === ask.right);
   };
+
   return (
     <section aria-label="Review" className="mt-3 space-y-2 rounded-lg border border-line bg-panel p-3 text-[0.9375rem]">
       <header className="flex items-baseline gap-3 text-sm">

@@ -22,11 +22,13 @@ export function StoredKeys() {
   const hidden = useHiddenParts();
   const showsHashes = !hidden.includes('hash');
   const [frame, size] = useSize<HTMLDivElement>();
+
   const nodes = [...view.nodes.values()].slice(0, MAX_NODES);
   const keys = keyLocations(view, config);
   const byNode = group(keys, ({ node }) => node);
   const drawn = keys.slice(0, MAX_KEYS);
   const rows = Math.max(4, ...[...group(drawn, ({ node }) => node).values()].map(({ length }) => length));
+
   const { width = 0, height = 0 } = size ?? {};
   const column = Math.min(190, (width - GAP_PX) / nodes.length);
   const row = Math.max(18, Math.min(46, (height - HEADER_PX - 4 * GAP_PX) / rows));
@@ -35,6 +37,7 @@ export function StoredKeys() {
   const leftOf = (node: NodeId) =>
     (width + GAP_PX - column * nodes.length) / 2 + column * nodes.findIndex((each) => each.node === node);
   const isWide = column > 120;
+
   return (
     <div ref={frame} data-diagram="keys" className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
       {size !== undefined &&

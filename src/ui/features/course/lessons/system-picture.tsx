@@ -18,12 +18,14 @@ export function SystemPicture() {
   const { width = 0, height = 0 } = size ?? {};
   const isRoomy = width >= 600 && height >= 380;
   const isNarrow = width < (isRoomy ? 860 : 600);
+
   const { config, trace } = useLab();
   const { view, at } = useView();
   const { selectedRequest, selectedNode, selectedKey = '' } = useUiStore();
   const request: RequestView | undefined = selectedRequest && view.requests.recent.get(selectedRequest);
   const node = request?.coordinator ?? selectedNode ?? (config.nodes[0]?.id as NodeId);
   const path = request && requestPath(request, trace.events({ from: request.startedAt, to: at }));
+
   const part = (name: NodePart) => (
     <Part key={name} name={name} path={path} isLayer={!MIDDLE.some((each) => each === name)} />
   );
@@ -34,6 +36,7 @@ export function SystemPicture() {
         className={`mx-auto h-2 w-0.5 in-data-roomy:h-[min(1.25rem,3cqh)] ${!names.includes(name) ? '' : path?.has(name) ? 'bg-accent' : 'bg-line-strong'}`}
       />
     ));
+
   return (
     <div
       ref={frame}

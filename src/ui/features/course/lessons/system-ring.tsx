@@ -31,6 +31,7 @@ export function SystemRing({ opened, keyName, request, hasSent, isNarrow, childr
   const marker = useId();
   const { width = 0, height = 0 } = size ?? {};
   const isSmall = isNarrow || height < 340;
+
   const ring = ringOf(config, view.ring.changes);
   const walk = ring.walk(ring.tokenOf(keyName)).slice(0, MAX_NODES);
   const disc = isSmall ? 13 : 21;
@@ -39,11 +40,13 @@ export function SystemRing({ opened, keyName, request, hasSent, isNarrow, childr
     ? [Math.min(width * 0.62, width / 2 + 50), height / 2 - 2]
     : [width / 2 - 12, height / 2 + 40];
   const client: Point = isSmall ? [Math.max(49, cx - 280), height / 2] : [70, 30];
+
   const pointAt = (place: number, distance = radius): Point => {
     const angle = (isSmall ? 4.1 : 0.7) + (2 * Math.PI * (place - walk.indexOf(opened))) / walk.length;
     return [cx + distance * Math.sin(angle), cy - distance * Math.cos(angle)];
   };
   const pointOf = (node: NodeId) => pointAt(walk.indexOf(node));
+
   const arrow = ([x1, y1]: Point, [x2, y2]: Point, isUsed: boolean, isDashed = false) => {
     const end = 1 - (disc + 3) / (Math.hypot(x2 - x1, y2 - y1) || 1);
     return (
@@ -66,9 +69,11 @@ export function SystemRing({ opened, keyName, request, hasSent, isNarrow, childr
     if (place < config.n) return 'replica';
     return request?.targets.some((target) => target.node === node) ? 'fallback' : '';
   };
+
   const [ox, oy] = pointOf(opened);
   const key = pointAt(-0.5);
   const status = request?.outcome === 'running' ? '…' : request && verdictOf(request).text.split(' · ')[0];
+
   return (
     <div ref={frame} className={`relative ${isNarrow ? 'min-h-24 flex-1' : 'flex-[2]'}`}>
       <svg

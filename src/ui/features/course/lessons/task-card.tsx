@@ -22,11 +22,13 @@ export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
   const { wasShown } = currentAttempt(lesson);
   const verdict = shownVerdict(lesson, task);
   const state = verdict === undefined ? 'open' : !verdict.isMet ? 'missed' : wasShown ? 'shown' : 'solved';
+
   const feedback = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const card = feedback.current?.closest('section');
     if (verdict !== undefined || hintCount > 0) card?.scrollTo({ top: verdict?.isMet ? 0 : card.scrollHeight });
   }, [verdict, hintCount]);
+
   return (
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
       <p

@@ -24,6 +24,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
   const [edits, setEdits] = useState({ of: moves, draft: {} as Move });
   // With `go`, settings run only once the learner commits to them. Any move, such as “Show me”, replaces the draft.
   const draft = edits.of === moves ? edits.draft : {};
+
   const onMove =
     task.go === undefined ? makeMove : (move: Move) => setEdits({ of: moves, draft: { ...draft, ...move } });
   const commit = () =>
@@ -32,9 +33,11 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
         ? {}
         : Object.fromEntries(task.controls.map((each) => [each.name, controlValue(each, [...moves, draft])])),
     );
+
   const needsRunButton =
     task.go !== undefined || (task.controls.every(({ type }) => ['stepper', 'slider'].includes(type)) && !hasActions);
   const isSpent = !hasActions && task.controls.every((control) => isLocked(control, task));
+
   return (
     <fieldset
       aria-label="Controls"
@@ -89,6 +92,7 @@ interface ControlProps {
 
 function Control(props: ControlProps) {
   const { name, label, type, options } = props.control;
+
   switch (type) {
     case 'button':
       // `aria-disabled` keeps the keyboard focus on the button after it has solved the task.
@@ -212,6 +216,7 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
   const chosen = [draft].flat();
   const toggle = (item: (typeof chosen)[number]) =>
     setDraft(options.map((option) => option.value).filter((each) => chosen.includes(each) !== (each === item)));
+
   return (
     <form
       aria-label={label}

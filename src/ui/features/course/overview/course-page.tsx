@@ -48,9 +48,11 @@ export function CoursePage() {
         (code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }),
       );
   }, []);
+
   const done = useProgress((progress) => progress.lessons);
   const next = CHAPTERS.find(({ name }) => !done.includes(name));
   const doneCount = CHAPTERS.filter(({ name }) => done.includes(name)).length;
+
   return (
     <div className="h-full overflow-auto bg-stage">
       <header className="flex min-h-13 flex-wrap items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">

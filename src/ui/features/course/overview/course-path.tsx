@@ -22,6 +22,7 @@ export function CoursePath({ next, children }: { readonly next: Chapter | undefi
   const [search, setSearch] = useState('');
   const progress = useProgress();
   const isSearching = search.trim() !== '';
+
   const lessons = BUILT_IN_LESSONS.filter(
     (lesson) => paletteMatchScore(lesson.title, search, lessonKeywords(lesson)) > 0,
   );
@@ -31,6 +32,7 @@ export function CoursePath({ next, children }: { readonly next: Chapter | undefi
   const kinds = PROBLEM_KINDS.filter(
     ({ title, examples }) => paletteMatchScore(title, search, ['practice problem', ...Object.keys(examples)]) > 0,
   );
+
   return (
     <>
       <div className="mt-5 flex flex-wrap items-center justify-between gap-3">

@@ -53,6 +53,7 @@ type Step = PreparedLesson['steps'][number];
 function Handout({ story }: { readonly story: PreparedLesson }) {
   const { title, about, steps } = story;
   const firstQuestion = steps.findIndex(({ ask }) => ask !== undefined);
+
   return (
     <>
       <p className="flex gap-6 text-sm">

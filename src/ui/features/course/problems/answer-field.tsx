@@ -37,6 +37,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
       {error} This does not count as a try.
     </p>
   );
+
   if (format.type === 'choice')
     return (
       <fieldset data-answer>
@@ -61,6 +62,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
         {errorText}
       </fieldset>
     );
+
   const names = tappableNames(format);
   const isWide = names.length + (format.type === 'clock' ? 1 : 2) > MAX_INLINE_NAMES;
   const button = (name: string, changed: string) => (
@@ -68,6 +70,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
       {name}
     </Button>
   );
+
   return (
     <div data-answer>
       <label htmlFor={id} className="mb-1 block font-medium">

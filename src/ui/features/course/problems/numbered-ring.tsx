@@ -66,6 +66,7 @@ export function NumberedRing({ figure, isSolved, onTap, inside }: NumberedRingPr
   const size = range[1] - range[0] + 1;
   const ticks = isToScale && size <= MAX_TICKS ? Array.from({ length: size }, (_, i) => i / size) : [];
   const tapProps = (name: string) => onTap && { onClick: () => onTap(name), className: 'cursor-pointer' };
+
   return (
     <svg
       role="img"

@@ -27,6 +27,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
       return <NumberedRing figure={figure} isSolved={props.isSolved} onTap={props.onTap} />;
     case 'tree':
       return <Tree figure={figure} {...props} />;
+
     case 'replicas':
       return (
         <p role="img" aria-label={`${figure.count} replicas`} className="flex flex-wrap justify-center gap-3">
@@ -41,6 +42,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
           ))}
         </p>
       );
+
     case 'tables':
       return (
         <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl">
@@ -89,6 +91,7 @@ function Tree({
   onTap,
 }: ProblemFigureProps & { readonly figure: TreeFigure }) {
   const levels = Math.log2(boxes.length + 1);
+
   return (
     <div className="w-full max-w-3xl">
       <div className="relative h-80 md:h-96">

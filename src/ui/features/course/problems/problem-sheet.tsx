@@ -79,6 +79,7 @@ export function ProblemBody(props: ProblemBodyProps) {
   const { problem, heading, typed, isChecked, isWithheld, onType, children } = props;
   const { question, rules, figure, parts } = problem;
   const [active, setActive] = useState(0);
+
   const type = (index: number, text: string): void =>
     onType(parts.map((_, i) => (i === index ? text : (typed[i] ?? ''))));
   // A tap on the figure goes to the field that was used last, or else to the first that takes names.
@@ -88,6 +89,7 @@ export function ProblemBody(props: ProblemBodyProps) {
     const format = parts[tapped]?.format;
     if (format !== undefined) type(tapped, textAfterTap(format, typed[tapped] ?? '', name));
   };
+
   const isPinned = !isChecked && parts.length > 1 && isCompact(figure);
   const first = parts[0] && readAnswer(parts[0].format, typed[0] ?? '');
   return (

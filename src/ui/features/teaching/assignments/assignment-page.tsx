@@ -53,6 +53,7 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
   useEffect(reportIfFormsBlocked, []);
+
   const showRestored = useCallback((id: string): void => {
     redirect(assignmentRoute(id));
     setOpened(findAssignmentForHash(assignmentRoute(id)));
@@ -68,12 +69,14 @@ export function AssignmentPage({ hash }: { readonly hash: string }) {
       }),
     [assignment, showRestored],
   );
+
   const startAssignment = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     setStudent({ name: String(form.get('name')).trim(), id: String(form.get('student')).trim() });
     setEditing(false);
   };
+
   const input = { required: true, pattern: '.*\\S.*', maxLength: 200 };
   return (
     <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restoreFromFile(files)}>
@@ -169,10 +172,12 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
     return () => window.removeEventListener('focus', refresh);
   }, [assignment, student]);
   if (work === undefined) return null;
+
   const { items, title } = assignment;
   const rows = items.map((item) => ({ item, ...itemProgress(assignment, item, student, work) }));
   const done = rows.filter(({ isDone }) => isDone);
   const unmarked = rows.flatMap(({ item, isUnmarked }) => (isUnmarked ? item : []));
+
   const save = async (): Promise<void> => {
     const latest = await collectWork(assignment, student.id);
     whenDownloadStarts(() => {
@@ -185,6 +190,7 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
       'json',
     );
   };
+
   return (
     <section aria-label="Progress" className={PANEL_CLASS}>
       <h2 className={HEADING_CLASS}>

@@ -28,6 +28,7 @@ const MAX_COMMANDS = 500;
 export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void }) {
   const [run, setRun] = useState<Run>();
   const lab = useRuns(({ shown }) => labOf(shown));
+
   const chooseRun = (chosen: Run): void => {
     const { commands, sessions = [] } = chosen;
     if (sessions.some((session) => session.commands.length > 0) || hasInitialDiskData(chosen))
@@ -42,6 +43,7 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
       );
     setRun(chosen);
   };
+
   return (
     <DialogFrame title="Write your own exercise" wide onClose={onClose}>
       {run === undefined ? (
@@ -115,6 +117,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
   const [actions, setActions] = useState<readonly Action[]>(['kill', 'cut']);
   const [isFormula, setFormula] = useState(true);
   const { isBusy, error, verify } = useVerification();
+
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const item = itemFromForm(run, new FormData(event.currentTarget), actions);
@@ -123,6 +126,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
       onAdded();
     });
   };
+
   return (
     <form onSubmit={submit} className="grid gap-x-6 gap-y-3 sm:grid-cols-[minmax(0,1fr)_auto]">
       <div className="space-y-3">

@@ -26,6 +26,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   // Without a BOM, spreadsheets guess the wrong encoding.
   const saveCsv = (table: string, name: string): void =>
     saveTextFile(`\ufeff${table}`, `${assignment.title} ${name}`, 'csv');
+
   return (
     <>
       <section aria-label="Class summary" className={PANEL_CLASS}>

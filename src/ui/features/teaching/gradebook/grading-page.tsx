@@ -23,6 +23,7 @@ import {
 
 export function GradingPage() {
   const { assignment, uploads, sheet, allSeeds, progress, gradebook, error } = useGrading();
+
   return (
     <PageFrame
       title="Grade submissions"

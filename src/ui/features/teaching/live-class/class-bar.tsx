@@ -30,6 +30,7 @@ export function ClassBar() {
   const { live, dialog } = useClass();
   const lesson = useSession(shownLessonOf);
   if (live === undefined) return null;
+
   const { teacher } = live;
   const { room, state, status, problem, students } = teacher;
   if (typeof status === 'object') return <ClosedClassBar reason={status.closed} />;
@@ -43,6 +44,7 @@ export function ClassBar() {
       </ClassBarFrame>
     );
   }
+
   const closeDialog = () => showClassDialog(undefined);
   const flagToggleHandler = (flag: 'isFrozen' | 'hidesText') => () =>
     showErrorOnFailure(teacher.publish({ [flag]: !state[flag] }));
@@ -155,6 +157,7 @@ function ActiveCartControls({ live }: { readonly live: LiveClass }) {
   const isCut = useViewSelector(({ view }) => view.links.cut.size > 0);
   const siblings = useViewSelector(({ view }) => summarizeKey(view, CART_KEY).siblings.length);
   const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
+
   const sides = state?.activity.kind === 'cart' ? state.activity.sides : [];
   const nodes = currentNodes(lab);
   const heal = async () => {
@@ -164,12 +167,14 @@ function ActiveCartControls({ live }: { readonly live: LiveClass }) {
       .finally(() => setHealing(false));
   };
   const showSiblings = () => openDialog('resolve', { selectedKey: CART_KEY });
+
   const studentsOnSide = (name: string) =>
     students.filter(({ number }) => assignedSideAndNode(number, sides).side.name === name).length;
   const facts = [
     ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(studentsOnSide(name), 'student')}`) : []),
     ...(live.requests.size > 0 ? [`${live.requests.size} waiting${isPaused ? ' until you press Play' : ''}`] : []),
   ];
+
   return (
     <>
       {isCut ? (

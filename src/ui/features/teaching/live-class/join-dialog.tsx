@@ -11,6 +11,7 @@ import type { LiveClass } from './class-store';
 export function JoinDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
   const { room, state, students } = live.teacher;
   if (room === undefined) return null;
+
   const page = new URL('join.html', room.publicUrl ?? currentUrl()).href;
   return (
     <DialogFrame
