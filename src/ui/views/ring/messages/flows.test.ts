@@ -66,7 +66,7 @@ describe('the ring during a request', () => {
     const inLesson = annotationsOf(lab.trace.latest(), lab.config, { ring: ringOf(lab.config), sides: [] }, KEY, {
       isStill: true,
     });
-    expect(inLesson.clients[0]?.response).toBe('unavailable: 1 of 2 needed');
+    expect(inLesson.clients[0]?.response).toBe('unavailable: only 1 of 2');
     expect(shownAt(lab, lab.now()).client).toMatchObject({ tone: 'bad', quorum: undefined });
   });
 

@@ -200,7 +200,7 @@ function clientAnnotationOf(
 /** A lesson has no result line to explain a rejected request, so its card gives the numbers. */
 function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: RequestView): ClientAnnotation {
   if (outcome !== 'failed' || refusal === undefined || refusal.reached.length >= needed) return client;
-  return { ...client, response: `${client.response}: ${refusal.reached.length} of ${needed} needed` };
+  return { ...client, response: `${client.response}: only ${refusal.reached.length} of ${needed}` };
 }
 
 function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
