@@ -100,7 +100,9 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
 
   await press(page, 'Share');
   expect(await downloadText(page, 'CSV')).toContain(`"'${name}"`);
-  expect(await downloadText(page, 'Save comparison as SVG')).toContain('partition n1 n2');
+  const picture = await downloadText(page, 'Save comparison as SVG');
+  expect(picture).toContain('partition n1 n2');
+  expect(picture.match(/>lost writes/g)).toHaveLength(1); // not the labels that are only for screen readers
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
   const embed = /src="([^"]+)"/.exec(await page.getByLabel('Embed code').inputValue())?.[1] ?? '';
   for (const address of [embed, link]) {

@@ -82,6 +82,21 @@ test('a slower design still answers the last requests of a recorded run', async 
   expect(figures).toMatchObject({ succeeded: 2, unanswered: 0 });
 });
 
+test('a cell says when a slower design had not answered an earlier write yet', async () => {
+  const scenario = await record(
+    [
+      { put: ['k', 1], client: 'a' },
+      { get: 'k', client: 'b' },
+    ],
+    { w: 1 },
+  );
+  const detailUnder = async (config = {}) =>
+    (await runDesign(scenario, { config }, 1)).outcomes?.actions.get(1)?.detail;
+
+  expect(await detailUnder()).toMatch(/^[\d.]+ ms$/);
+  expect(await detailUnder({ consistency: 'cp' })).toContain('sent before a write above was answered');
+});
+
 test('fast rejections do not lower the latency', async () => {
   const steps = [{ get: 'k', via: 'n1' }, { partition: [['n1']] }, { runFor: 9000 }];
   const rejected = Array.from({ length: 5 }, () => ({ get: 'k', via: 'n1' }));
@@ -172,7 +187,7 @@ test('a difference that holds on 13 of 20 seeds is within the noise, and one on 
     tradeOff: expect.stringMatching(/^No figure/),
   });
   expect(summaryOf(19)).toMatchObject({
-    noise: expect.stringMatching(/^No difference/),
+    noise: expect.stringMatching(/^Every difference/),
     tradeOff: expect.stringMatching(/^“A” had fewer/),
   });
 });

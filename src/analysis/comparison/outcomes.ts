@@ -46,6 +46,9 @@ export function outcomesOf(actions: readonly Action[], view: ClusterView): Outco
 
   const marks = new Map(view.traffic.slices.flatMap((slice) => slice.marks.map((mark) => [mark.request, mark])));
   const cells = new Map<number, Cell>();
+  const above: RequestView[] = [];
+  const openAt = (at: number) => above.filter(({ answeredAt }) => answeredAt === undefined || answeredAt > at);
+
   for (const [i, { text: label, logged, skipped }] of actions.entries()) {
     if (skipped !== undefined)
       cells.set(i, { kind: 'skipped', label, text: 'skipped', detail: skipped, signature: 'skipped', place: {} });
@@ -53,12 +56,19 @@ export function outcomesOf(actions: readonly Action[], view: ClusterView): Outco
 
     const { at, command } = logged;
     if (command.kind !== 'Request') {
-      cells.set(i, { kind: 'fault', label, text: 'applied', signature: '', place: { at } });
+      const detail = openAt(at).length > 0 ? 'before a request above was answered' : undefined;
+      cells.set(i, { kind: 'fault', label, text: 'applied', detail, signature: '', place: { at } });
       continue;
     }
+
     const request = view.requests.recent.get(command.request.request);
     const unanswered: Cell = { kind: 'unanswered', label, text: 'no response', signature: 'none', place: { at } };
-    cells.set(i, (request && responseCell(request, marks.get(request.request), view)) ?? unanswered);
+    const cell = (request && responseCell(request, marks.get(request.request), view)) ?? unanswered;
+    // The lines suggest an order, which requests that overlap do not have.
+    const overlaps = request && openAt(request.startedAt).some(({ op, key }) => op !== 'get' && key === request.key);
+    const notes = [cell.detail, overlaps && 'sent before a write above was answered'];
+    cells.set(i, { ...cell, detail: notes.filter(Boolean).join('; ') });
+    if (request !== undefined) above.push(request);
   }
 
   const written = [...view.requests.recent.values()].flatMap(({ op, key }) => (op === 'get' ? [] : key));

@@ -114,6 +114,6 @@ export function noiseSentence(designs: readonly Contender[], metrics: readonly M
     return `${metric.label} of ${joinWithAnd(noisy.map(([one, other]) => `“${one.name}” against “${other.name}”`))}`;
   });
 
-  if (clauses.length === 0) return 'No difference between the medians is within the noise.';
+  if (clauses.length === 0) return 'Every difference shown is larger than the noise.';
   return `Within the noise: ${clauses.join('; ')}.`;
 }

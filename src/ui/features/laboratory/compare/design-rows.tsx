@@ -96,7 +96,8 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
 function plotsOf(drawn: readonly (Measurement | undefined)[]): readonly (PlotData | undefined)[] {
   const slices = drawn.flatMap((measurement) => measurement?.facts.traffic.slices ?? []);
   const from = slices.reduce((first, slice) => Math.min(first, slice.from), slices[0]?.from ?? 0);
-  const to = slices.reduce((last, slice) => Math.max(last, slice.to), from + 1);
+  const lastChange = slices.reduce((last, slice) => Math.max(last, slice.to), from + 1);
+  const to = Math.min(lastChange, Math.max(...drawn.map((each) => each?.run.until ?? 0)));
   return drawn.map((each) => each && plotDataOf(each.facts, { from, to }, each.run.until ?? to, 0));
 }
 

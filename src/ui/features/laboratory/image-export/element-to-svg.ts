@@ -41,7 +41,7 @@ export interface SvgImage {
 const MARGIN = 12;
 
 /** Controls, and the side panels of Versions and Merkle. */
-const OMITTED = '.sr-only, [data-controls], [data-part="details"], [data-part="tree"] ~ *';
+const OMITTED = '[data-controls], [data-part="details"], [data-part="tree"] ~ *';
 
 /** The element must be in the document. */
 export async function elementToSvg(part: Element): Promise<SvgImage> {
@@ -94,7 +94,8 @@ class DomConverter {
     const style = getComputedStyle(element);
     const box = element.getBoundingClientRect();
     const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
-    if (isHidden || element.matches(OMITTED)) return;
+    const isForScreenReaders = style.clipPath === 'inset(50%)';
+    if (isHidden || isForScreenReaders || element.matches(OMITTED)) return;
     if (element instanceof SVGSVGElement) {
       into.append(this.positionSvg(inlineSvgStyles(element), box));
       return;
