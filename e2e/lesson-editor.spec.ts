@@ -24,6 +24,8 @@ async function recordAndWrite(page: Page): Promise<void> {
   await openEditor(page);
   await expect(steps(page)).toHaveCount(3);
   await button(page, 'Add a text step at the start').click();
+  await expect(field(page, 'Text of step 1')).toBeFocused();
+  await expect(field(page, 'Text of step 1')).toHaveAttribute('aria-invalid', 'false');
   await field(page, 'Text of step 2').fill(TYPED);
 
   await page.reload();
@@ -36,7 +38,10 @@ async function recordAndWrite(page: Page): Promise<void> {
   await field(page, 'Text of step 1').fill('Five nodes.');
 
   await button(page, 'Add a prediction').last().click();
+  await expect(field(page, 'Question')).toBeFocused();
   await field(page, 'Question').fill('Is it {pen}?');
+  await button(page, 'Fill in 3 fields to share').click();
+  await expect(field(page, 'Answer A')).toBeFocused();
   await field(page, 'Answer A').fill('no');
   await field(page, 'Answer B').fill('yes');
   await expect(steps(page).last()).toContainText('Tick the right answer.');
@@ -78,12 +83,15 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await field(other, 'Text of step 2').fill('Changed {again}.');
   await button(other, 'Delete step 2').click();
   await expect(steps(other).last()).toContainText('The get finds no value.');
+  await button(other, 'Delete step 1').click();
+  await button(other, 'Undo').click();
   await button(other, 'Undo').click();
 
   await button(other, 'Add actions').click();
   await expect(button(other, 'Back to the editor')).toBeVisible();
   await putByHand(other, 'cart', 'ink');
   await expect(operations(other).last()).toContainText('ink');
+  await expect(other.getByRole('region', { name: 'Recording' })).toContainText('Last recorded: phone puts cart ink.');
   await button(other, 'Back to the editor').click();
   await expect(steps(other)).toHaveCount(6);
   await button(other, 'Play from step 2').click();

@@ -101,12 +101,15 @@ export function appendCommands(
       nowUs = at;
 
       if (command.kind !== 'Request' || renamed.kind !== 'Request') continue;
+
+      // The ring shows one request itself. A panel that comes and goes would resize it at every step.
+      const needsHistory = stage !== 'ring' || group.length > 1 || lastResponseUs >= at;
       lastResponseUs = Math.max(
         lastResponseUs,
         requests.get(command.request.request)?.answeredAt ?? Number.POSITIVE_INFINITY,
       );
       key = escapeTemplate(command.request.key);
-      show = { stage, key, request: renamed.request.request, panels: ['history'] };
+      show = { stage, key, request: renamed.request.request, ...(needsHistory && { panels: ['history'] }) };
     }
 
     // A step awaits its requests, unless the author's next action came before their responses.

@@ -18,7 +18,7 @@ import { narrateCaptions } from './narrate-captions';
 import { type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
-import { describeResponses } from './step-responses';
+import { describeHints, describeResponses } from './step-responses';
 import type { Move } from './task-schema';
 import { splitTermLinks, type TextSpan } from './term-links';
 
@@ -51,6 +51,8 @@ export interface NarratedStep {
   readonly show: NarratedShow | undefined;
   /** What the step's last requests return, for the author. */
   readonly responses: readonly string[];
+  /** How many hints the step hands off and leaves waiting, for the author. */
+  readonly hints: readonly string[];
   /** One message for each false claim. */
   readonly wrong: readonly string[];
 }
@@ -222,6 +224,7 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
     captions: scope.beside.size > 0 ? [] : narrateCaptions(captions, shown, scope, render),
     show: shown,
     responses: describeResponses(scope),
+    hints: describeHints(scope),
     wrong,
   };
 }

@@ -10,6 +10,8 @@ export interface Mistake {
   /** The field's path, such as `steps.1.say`. Empty for the lesson as a whole. */
   readonly field: string;
   readonly message: string;
+  /** The field is only empty so far. */
+  readonly isBlank?: boolean;
 }
 
 export interface Rehearsal {

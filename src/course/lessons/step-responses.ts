@@ -1,5 +1,6 @@
-// Describes what the requests of a step return, so that an author can compare it with the text.
+// Describes what the requests of a step return and what becomes of hints, for the author to compare with the text.
 
+import { countText } from '../../trace/text/units';
 import type { RequestView } from '../../trace/views/views';
 import type { FormulaScope } from '../formulas/scope';
 import { formatForLesson } from '../formulas/values';
@@ -11,6 +12,19 @@ export function describeResponses({ trace, from, to }: FormulaScope): readonly s
     .filter(({ startedAt, answeredAt }) => startedAt <= to && (answeredAt === undefined || answeredAt > from))
     .slice(-MAX_RESPONSES)
     .map((request) => `The ${request.op} ${outcomeText(request, to)}.`);
+}
+
+export function describeHints({ trace, from, to }: FormulaScope): readonly string[] {
+  const { held, delivered, expired } = trace.latest().hints;
+  if (held.size + delivered + expired === 0) return []; // spares most lessons the search of the past
+
+  const counts = {
+    'handed off': trace.events({ kind: 'HintDeleted', from: from + 1, to }).length,
+    waiting: trace.at(to).hints.held.size,
+  };
+  return Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([state, count]) => `${countText(count, 'hint is', 'hints are')} ${state}.`);
 }
 
 function outcomeText({ op, outcome, answeredAt, siblings = [], merged }: RequestView, end: number): string {

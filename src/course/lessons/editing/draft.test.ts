@@ -49,7 +49,7 @@ const record = async (lab: ObservableLab): Promise<Recording> => ({
 async function responsesOf(lesson: LessonFile): Promise<string[]> {
   const { steps, mistakes } = await rehearse(lesson);
   expect(mistakes).toEqual([]);
-  return steps.map(({ responses }) => responses.join(' '));
+  return steps.map(({ responses, hints }) => [...responses, ...hints].join(' '));
 }
 
 it('whatever is typed comes back verbatim in the student’s lesson', async () => {
@@ -205,6 +205,22 @@ it('recorded steps still play after they are moved, joined, split, added and del
   expect(await play(deleteStep(insertTextStep(lesson.steps, 1) ?? [], 0))).toEqual(['', 'The get finds no value.']);
 });
 
+it('recorded steps keep one layout, and report when a hint is delivered', async () => {
+  const lab = await create({ nodes: 5 });
+  onTestFinished(() => lab.close());
+  await lab.kill('n3');
+  await lab.put('cart:alice', 'pen', { via: 'n1' });
+  await lab.runFor(300);
+  await lab.start('n3');
+  const early = draftFromRun(await record(lab)).lesson;
+  await lab.runFor(3000);
+  const late = draftFromRun(await record(lab)).lesson;
+
+  expect(await responsesOf(early)).toEqual(['', 'The put succeeds. 1 hint is waiting.', '1 hint is waiting.']);
+  expect((await responsesOf(late)).at(-1)).toBe('1 hint is handed off.');
+  expect(late.steps.flatMap(({ show }) => show?.panels ?? [])).toEqual([]);
+});
+
 it('edits keep a scene in front of its steps, and typed braces out of formulas', async () => {
   const steps = [{ say: 'One.' }, { scene: { seed: 2 }, say: '{1 + 1}' }, { literal: true, say: '{n1, n2}' }];
 
@@ -238,5 +254,6 @@ it.each([
   const lesson = lessonOf({ say: 'One.' }, step);
   const mistake = findMistakes(lesson)[0] ?? (await rehearse(lesson)).mistakes[0];
 
-  expect(mistake).toEqual({ field, message: expect.stringContaining(message) });
+  const isBlank = /^(Fill|Tick)/.test(message) || undefined;
+  expect(mistake).toEqual({ field, message: expect.stringContaining(message), isBlank });
 });

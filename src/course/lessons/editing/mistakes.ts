@@ -19,7 +19,8 @@ function schemaMistake(issue: z.core.$ZodIssue): Mistake {
   const field = issue.path.join('.');
 
   if (field === 'steps') return { field, message: `A lesson needs 1 to ${MAX_STEPS} steps.` };
-  if (issue.code === 'too_small' && issue.origin === 'string') return { field, message: 'Fill in this field.' };
+  if (issue.code === 'too_small' && issue.origin === 'string')
+    return { field, message: 'Fill in this field.', isBlank: true };
   if (issue.code === 'too_big' && issue.origin === 'string')
     return { field, message: `Shorten this text to ${issue.maximum} characters.` };
   return { field, message: issue.message };
@@ -50,12 +51,12 @@ function explain(name: string, message: string): string {
 
 function questionMistakes(ask: Question, field: string): readonly Mistake[] {
   const texts = ask.answers.map(({ answer }) => answer);
-  const mistakes = texts.flatMap((text, i) => {
+  const mistakes: Mistake[] = texts.flatMap((text, i) => {
     const isRepeated = text !== '' && texts.indexOf(text) < i;
     return isRepeated ? { field: `${field}.answers.${i}.answer`, message: 'Another answer has the same text.' } : [];
   });
 
   if (!hasConditions(ask) && ask.answers.filter((answer) => answer.if === 'true').length !== 1)
-    mistakes.push({ field: `${field}.answers`, message: 'Tick the right answer.' });
+    mistakes.push({ field: `${field}.answers`, message: 'Tick the right answer.', isBlank: true });
   return mistakes;
 }

@@ -1,6 +1,7 @@
 // A text field of the lesson editor, and the mistakes that are shown beside fields and steps.
 
 import { createContext, useContext, useId } from 'react';
+import { flushSync } from 'react-dom';
 import type { Mistake } from '../../../../course/lessons/rehearsal';
 import { Input, TextArea } from '../../../components/fields';
 
@@ -12,21 +13,30 @@ const EDITED_FIELD = /^(title|about|takeaway|try|steps\.\d+\.(say|more|ask\.(que
 const placeOf = ({ field }: Mistake): string =>
   EDITED_FIELD.test(field) ? field : (/^steps\.\d+/.exec(field)?.[0] ?? '');
 
-export function useMistakeAt(place: string): string | undefined {
+export function useMistakeAt(place: string): Mistake | undefined {
   const mistake = useContext(Mistakes).find((each) => placeOf(each) === place);
-  if (mistake === undefined || mistake.field === place || mistake.field === 'steps') return mistake?.message;
-  return `In the file’s “${mistake.field.replace(/^steps\.\d+\./, '')}”: ${mistake.message}`;
+  if (mistake === undefined || mistake.field === place || mistake.field === 'steps') return mistake;
+  return { ...mistake, message: `In the file’s “${mistake.field.replace(/^steps\.\d+\./, '')}”: ${mistake.message}` };
 }
 
 export function MistakeAt({ place, id }: { readonly place: string; readonly id?: string }) {
-  const message = useMistakeAt(place);
-  if (message === undefined) return null;
+  const mistake = useMistakeAt(place);
+  if (mistake === undefined) return null;
 
   return (
-    <p id={id} data-mistake className="mt-0.5 text-xs wrap-anywhere text-bad">
-      {message}
+    <p id={id} data-mistake className={`mt-0.5 text-xs wrap-anywhere ${mistake.isBlank ? 'text-ink-2' : 'text-bad'}`}>
+      {mistake.message}
     </p>
   );
+}
+
+/** Makes an edit that adds `field`, and moves the cursor there. */
+export function addField(field: string, edit: () => void): void {
+  flushSync(edit);
+
+  const control = document.querySelector<HTMLElement>(`[data-field="${field}"]`);
+  control?.closest('li')?.scrollIntoView({ block: 'nearest' });
+  control?.focus();
 }
 
 interface DraftFieldProps {
@@ -42,14 +52,15 @@ interface DraftFieldProps {
 
 export function DraftField({ field, label, isCompact, isLong, value = '', onChange }: DraftFieldProps) {
   const id = useId();
-  const isInvalid = useMistakeAt(field) !== undefined;
+  const mistake = useMistakeAt(field);
   const control = {
     id,
     value,
     onChange,
     placeholder: isCompact ? label : undefined,
-    'aria-invalid': isInvalid,
-    'aria-describedby': isInvalid ? `${id}-mistake` : undefined,
+    'data-field': field,
+    'aria-invalid': mistake !== undefined && !mistake.isBlank,
+    'aria-describedby': mistake && `${id}-mistake`,
   };
 
   return (

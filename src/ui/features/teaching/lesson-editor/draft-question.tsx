@@ -12,7 +12,7 @@ import { MAX_ANSWERS } from '../../../../course/lessons/lesson-schema';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
-import { DraftField, MistakeAt } from './draft-field';
+import { addField, DraftField, MistakeAt } from './draft-field';
 
 interface DraftQuestionProps {
   readonly field: string;
@@ -107,7 +107,11 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
         <Button
           look="link"
           disabled={answers.length >= MAX_ANSWERS}
-          onClick={() => onChange({ ...ask, answers: [...answers, EMPTY_ANSWER] })}
+          onClick={() =>
+            addField(`${field}.answers.${answers.length}.answer`, () =>
+              onChange({ ...ask, answers: [...answers, EMPTY_ANSWER] }),
+            )
+          }
         >
           Add an answer
         </Button>

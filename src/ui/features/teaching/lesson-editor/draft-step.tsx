@@ -24,7 +24,7 @@ import { Button } from '../../../components/button';
 import { Checkbox, PlainSelect } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
 import { LESSON_STAGE_NAMES } from '../../../state/lesson-scene';
-import { DraftField, MistakeAt, useMistakeAt } from './draft-field';
+import { addField, DraftField, MistakeAt, useMistakeAt } from './draft-field';
 import { DraftQuestion } from './draft-question';
 import { editButton, setStep } from './draft-store';
 import { StepActions } from './step-actions';
@@ -115,7 +115,7 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
       </div>
       {/* The line is reserved, so that the fields stay in place while the draft is played again. */}
       <p className="-mt-2 min-h-4 text-xs wrap-anywhere text-ink-2 max-sm:mt-0 sm:pl-7">
-        {played?.responses.join(' ')}{' '}
+        {played?.responses.concat(played.hints).join(' ')}{' '}
         {endsEarly(step) && Boolean(played?.responses.length) && (
           <Button
             look="link"
@@ -175,19 +175,28 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
           checked={hasFormulas}
           onChange={setFormulas}
         >
-          Formulas
+          Formulas in text
         </Checkbox>
         {step.ask === undefined && !hasTask(step) && (
-          <Button look="link" onClick={() => setTexts({ ask: EMPTY_QUESTION })}>
+          <Button
+            look="link"
+            onClick={() => addField(`${field}.ask.question`, () => setTexts({ ask: EMPTY_QUESTION }))}
+          >
             Add a prediction
           </Button>
         )}
-        <Button look="link" {...editButton(insertTextStep(steps, index + 1), 'Added a step.')}>
+        <Button look="link" {...textStepButton(steps, index + 1)}>
           Add a text step below
         </Button>
       </div>
     </li>
   );
+}
+
+/** Returns the props of a button that inserts a text step at `index`. */
+export function textStepButton(steps: readonly StepFile[], index: number) {
+  const { disabled, onClick } = editButton(insertTextStep(steps, index), 'Added a step.');
+  return { disabled, onClick: () => addField(`steps.${index}.say`, onClick) };
 }
 
 /** Replaces the formulas with their values. If the draft cannot be played, the texts stay as typed. */
@@ -240,8 +249,8 @@ function WaitField({ step, index }: StepProps) {
   };
 
   return (
-    <label title="The time that passes in the cluster before the step ends">
-      Then wait{' '}
+    <label title="Time on the cluster’s clock after the step’s actions. Students see it in slow motion.">
+      Cluster runs{' '}
       <input
         type="number"
         min={0}

@@ -17,13 +17,19 @@ import { readStored, writeStored } from '../../../browser/local-storage';
 import { countText } from '../../../format/numbers';
 
 const STORAGE_KEY = 'ringside.lesson-draft';
+const MAX_UNDOABLE = 50;
+
+interface Edit {
+  readonly what: string;
+  readonly before: LessonFile;
+}
 
 interface DraftState {
   readonly draft: Draft | undefined;
   /** Replaces the draft once the teacher agrees. */
   readonly replacement?: Draft | undefined;
-  /** Set until the next edit, so that undoing it never discards typed text. */
-  readonly undoable?: { readonly what: string; readonly before: LessonFile } | undefined;
+  /** Oldest first. Typing clears the list, so that undoing never discards typed text. */
+  readonly undoable?: readonly Edit[] | undefined;
 }
 
 const readState = (): DraftState => ({ draft: readStored(STORAGE_KEY, draftSchema) });
@@ -41,11 +47,20 @@ export function setDraft(draft: Draft, undoable?: DraftState['undoable']): void 
 
 /** A change with a description, `what`, can be undone. */
 export function changeLesson(change: (lesson: LessonFile) => LessonFile, what?: string): void {
-  const { draft } = useDraft.getState();
+  const { draft, undoable = [] } = useDraft.getState();
   if (draft === undefined) return;
 
   const before = draft.lesson;
-  setDraft({ ...draft, lesson: change(before), isEdited: true }, what === undefined ? undefined : { what, before });
+  const edits = what === undefined ? [] : [...undoable, { what, before }].slice(-MAX_UNDOABLE);
+  setDraft({ ...draft, lesson: change(before), isEdited: true }, edits);
+}
+
+export function undoEdit(): void {
+  const { draft, undoable = [] } = useDraft.getState();
+  const last = undoable.at(-1);
+  if (draft === undefined || last === undefined) return;
+
+  setDraft({ ...draft, lesson: last.before, isEdited: true }, undoable.slice(0, -1));
 }
 
 export const setStep = (index: number, step: StepFile, what?: string): void =>
@@ -82,7 +97,7 @@ export function takeActions(recording: Recording): void {
 
   const next = withNewActions(draft, recording);
   const added = next.lesson.steps.length - draft.lesson.steps.length;
-  if (added > 0) setDraft(next, { what: `Added ${countText(added, 'step')} at the end.`, before: draft.lesson });
+  if (added > 0) setDraft(next, [{ what: `Added ${countText(added, 'step')} at the end.`, before: draft.lesson }]);
   else if (next !== draft) setDraft(next);
 }
 

@@ -2,7 +2,6 @@
 
 import { type ReactNode, useRef, useState } from 'react';
 import { type Draft, textDigest, withSource } from '../../../../course/lessons/editing/draft';
-import { insertTextStep } from '../../../../course/lessons/editing/step-edits';
 import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
 import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
@@ -14,8 +13,8 @@ import { closeRun, labOf, openRun, useRuns } from '../../../state/runs';
 import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog';
 import { lessonLink } from '../../laboratory/sharing/run-names-and-links';
 import { DraftField, MistakeAt, Mistakes } from './draft-field';
-import { DraftStep } from './draft-step';
-import { changeLesson, editButton, setDraft, useDraft } from './draft-store';
+import { DraftStep, textStepButton } from './draft-step';
+import { changeLesson, setDraft, undoEdit, useDraft } from './draft-store';
 import { useRecordingRun } from './recording-strip';
 import { type DraftCheck, useDraftCheck } from './use-draft-check';
 
@@ -50,7 +49,7 @@ export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
   };
   const showMistake = () => {
     const message = form.current?.querySelector('[data-mistake]');
-    message?.parentElement?.querySelector<HTMLElement>('[aria-invalid=true], [type=radio]')?.focus();
+    message?.parentElement?.querySelector<HTMLElement>(':scope > [data-field], [type=radio]')?.focus();
     message?.scrollIntoView({ block: 'center' });
   };
   const renderField = (field: LessonTextField, label: string) => (
@@ -71,7 +70,7 @@ export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
       footer={
         <>
           <DraftStatus check={steps.length > 0 ? check : { ...check, mistakes: [] }} onShowMistake={showMistake} />
-          <Button disabled={run === undefined} onClick={record}>
+          <Button {...(steps.length === 0 && { look: 'primary' })} disabled={run === undefined} onClick={record}>
             Add actions
           </Button>
           <Button disabled={!check.isValid} onClick={() => preview(0)}>
@@ -90,7 +89,7 @@ export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
             {renderField('title', 'Title')}
             {renderField('about', 'Objective')}
           </div>
-          <Button look="link" className="text-xs" {...editButton(insertTextStep(steps, 0), 'Added a step.')}>
+          <Button look="link" className="text-xs" {...textStepButton(steps, 0)}>
             Add a text step at the start
           </Button>
           <ol aria-label="Steps" className="space-y-3">
@@ -121,22 +120,23 @@ export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
 }
 
 function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; readonly onShowMistake: () => void }) {
-  const undoable = useDraft((state) => state.undoable);
+  const undoable = useDraft((state) => state.undoable?.at(-1));
   const { mistakes, rehearsal } = check;
+  const isUnfinished = mistakes.every(({ isBlank }) => isBlank);
 
   return (
     <p role="status" className="flex min-h-4 flex-1 flex-wrap gap-x-3 text-xs text-ink-2 max-sm:basis-full">
       {undoable !== undefined && (
         <span>
           {undoable.what}{' '}
-          <Button look="link" onClick={() => changeLesson(() => undoable.before)}>
+          <Button look="link" onClick={undoEdit}>
             Undo
           </Button>
         </span>
       )}
       {mistakes.length > 0 && (
-        <Button look="link" className="text-bad!" onClick={onShowMistake}>
-          Fix {countText(mistakes.length, 'mistake')} to share
+        <Button look="link" className={isUnfinished ? '' : 'text-bad!'} onClick={onShowMistake}>
+          {isUnfinished ? 'Fill in' : 'Fix'} {countText(mistakes.length, isUnfinished ? 'field' : 'mistake')} to share
         </Button>
       )}
       {mistakes.length === 0 && rehearsal === undefined && 'Checking…'}

@@ -2,6 +2,7 @@
 
 import { X } from 'lucide-react';
 import { create } from 'zustand';
+import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
 import { closeRun, useRuns } from '../../../state/runs';
@@ -10,9 +11,13 @@ import { openDialog } from '../../../state/ui-store';
 /** The id of that copy's run. */
 export const useRecordingRun = create<string | undefined>()(() => undefined);
 
+const LastAction = lazyComponent(async () => (await import('./last-action')).LastAction);
+
 export const RecordingStrip = ({ className }: { readonly className: string }) => (
   <section aria-label="Recording" className={className}>
-    <p className="min-w-0 flex-1">This is your lesson’s cluster after its last step. Each action adds a step.</p>
+    <p role="status" className="line-clamp-3 min-w-0 flex-1 wrap-anywhere sm:line-clamp-1">
+      Each action adds a step to your lesson. <LastAction />
+    </p>
     <Button look="primary" onClick={() => openDialog('make-lesson')}>
       Back to the editor
     </Button>

@@ -1,0 +1,12 @@
+// Confirms to the teacher that an action was recorded.
+
+import { commandText } from '../../../../lab/runs/command-text';
+import { useLab, useViewSelector } from '../../../context/lab-context';
+
+export function LastAction() {
+  const lab = useLab();
+  const last = useViewSelector(() => lab.commandLog().at(-1));
+  if (last === undefined) return null;
+
+  return <strong className="font-semibold">Last recorded: {commandText(last.command)}.</strong>;
+}
