@@ -105,6 +105,9 @@ export type OpenRunOptions = ReplayOptions & OpeningOptions & ShowOptions;
 
 /** Sets or replaces the main lab. Branches of the previous main lab lose their parent. */
 export function setMainLab(mainLab: ObservableLab): void {
+  // A dialog that was requested while the first lab started is meant for it.
+  const dialog = useRuns.getState().mainLab === undefined ? useUiStore.getState().dialog : undefined;
+
   useRuns.setState(({ runs }) => ({
     mainLab,
     runs: runs.map((run) => (run.fork?.run === MAIN_RUN ? { ...run, fork: undefined } : run)),
@@ -114,7 +117,7 @@ export function setMainLab(mainLab: ObservableLab): void {
     savedStates.delete(MAIN_RUN);
   } else {
     useUiStore.getState().clearSelection();
-    useUiStore.setState({ viewPosition: 'live', dialog: undefined });
+    useUiStore.setState({ viewPosition: 'live', dialog });
     clearLastResponses();
   }
 }
