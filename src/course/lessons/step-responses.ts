@@ -8,10 +8,19 @@ import { formatForLesson } from '../formulas/values';
 const MAX_RESPONSES = 3;
 
 export function describeResponses({ trace, from, to }: FormulaScope): readonly string[] {
-  return [...trace.latest().requests.recent.values()]
+  const requests = [...trace.latest().requests.recent.values()]
     .filter(({ startedAt, answeredAt }) => startedAt <= to && (answeredAt === undefined || answeredAt > from))
-    .slice(-MAX_RESPONSES)
-    .map((request) => `The ${request.op} ${outcomeText(request, to)}.`);
+    .slice(-MAX_RESPONSES);
+
+  return requests.map((request) => {
+    const isAmbiguous = requests.some((other) => other !== request && other.op === request.op);
+    return `The ${isAmbiguous ? requestText(request) : request.op} ${outcomeText(request, to)}.`;
+  });
+}
+
+function requestText({ op, key, value, client }: RequestView): string {
+  const subject = value === undefined ? key : `${key} = ${formatForLesson([value])}`;
+  return `${op} of ${subject}${client === undefined ? '' : ` by ${client}`}`;
 }
 
 export function describeHints({ trace, from, to }: FormulaScope): readonly string[] {

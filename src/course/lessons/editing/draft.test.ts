@@ -221,6 +221,14 @@ it('recorded steps keep one layout, and report when a hint is delivered', async 
   expect(late.steps.flatMap(({ show }) => show?.panels ?? [])).toEqual([]);
 });
 
+it('two puts in one step are told apart', async () => {
+  const puts = [{ put: ['cart', 'pen'], client: 'phone' }, { put: ['cart', 'ink'] }];
+
+  expect(await responsesOf(lessonOf({ do: puts, say: 'Two.' }))).toEqual([
+    'The put of cart = pen by phone succeeds. The put of cart = ink succeeds.',
+  ]);
+});
+
 it('edits keep a scene in front of its steps, and typed braces out of formulas', async () => {
   const steps = [{ say: 'One.' }, { scene: { seed: 2 }, say: '{1 + 1}' }, { literal: true, say: '{n1, n2}' }];
 
