@@ -49,7 +49,7 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
         </div>
         <div className={`${FIGURES} items-end text-right text-xs leading-tight font-semibold @max-6xl:hidden`}>
           {metrics.map(({ name, label, definition }) => (
-            <span key={name} title={definition} className="px-1 pl-2">
+            <span key={name} title={definition} className="px-1">
               {label}
             </span>
           ))}
