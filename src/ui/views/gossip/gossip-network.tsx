@@ -2,6 +2,7 @@
 
 import { memo, useMemo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
+import { joinWithAnd } from '../../../base/text/format-list';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
@@ -9,7 +10,7 @@ import { useCanAct } from '../../context/page-context';
 import { durationText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { isIsolated } from '../../selectors/node-conditions';
-import { useAllows, useShows } from '../../session/use-screen';
+import { useAllows, useHiddenParts, useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useTheme } from '../common/use-theme';
 import type { GossipState } from './gossip-focus';
@@ -44,6 +45,8 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
     return changes;
   };
 
+  // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
+  const verdict = useHiddenParts().includes('headline') ? describeVerdict(state) : undefined;
   const actor =
     round?.flights.some(({ id }) => narrated.includes(id)) || beat === undefined ? round?.sender : undefined;
   return (
@@ -77,11 +80,22 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
         )}
       </div>
       <p data-part="legend" className="text-xs text-ink-2 in-[.lesson-stage]:@2xl:text-sm">
-        A bar is the time since that heartbeat counter last rose. It is full after{' '}
-        {durationText(settings.suspectAfterMs)}. At its next turn, the node then suspects its peer.
+        {verdict === undefined ? (
+          `A bar is the time since that heartbeat counter last rose. It is full after ${durationText(settings.suspectAfterMs)}. At its next turn, the node then suspects its peer.`
+        ) : (
+          <b className="font-semibold text-bad">{verdict}</b>
+        )}
       </p>
     </>
   );
+}
+
+function describeVerdict({ view }: GossipState): string | undefined {
+  const found = view.suspicions.suspicions.find(({ verdict, ended }) => verdict && !verdict.from && !ended);
+  if (found === undefined || found.confirmed.length === 0) return undefined;
+
+  const { believer, subject, confirmed } = found;
+  return `${believer} marked ${subject} down after ${joinWithAnd(confirmed.map(({ by }) => by))} confirmed its silence.`;
 }
 
 function describeTables({ view, nodes }: GossipState): string {
