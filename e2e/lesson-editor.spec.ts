@@ -98,3 +98,13 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await expect(card(other)).toContainText('Changed {again}.');
   await other.close();
 });
+
+test('the course page’s links open their dialogs', async ({ page }) => {
+  await page.goto('#lessons');
+  await page.getByRole('link', { name: 'Write your own' }).click();
+  await expect(field(page, 'Title')).toHaveValue('My lesson');
+
+  await page.goto('#lessons');
+  await page.getByRole('link', { name: 'Open a run' }).click();
+  await expect(page.getByRole('dialog', { name: 'Open a run' })).toBeVisible();
+});

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { decodeText } from '../../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../../course/content/coding';
 import { CHAPTERS } from '../../../../course/content/lessons/chapters';
+import { currentHash, onHashChange } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { withErrorToast } from '../../../browser/toast';
@@ -30,7 +31,7 @@ import {
   DEMO_ROUTE,
   GRADING_ROUTE,
 } from '../../../state/routes';
-import { openDialog } from '../../../state/ui-store';
+import { type Dialog, openDialog } from '../../../state/ui-store';
 import { readSavedCode, readSolutions } from '../../../state/work-store';
 import { Review } from '../lessons/review';
 import { CoursePath } from './course-path';
@@ -63,7 +64,7 @@ export function CoursePage() {
           lessons
         </a>
         <span className="text-ink-2 max-sm:hidden">
-          {navLink(CLUSTER_ROUTE, 'Write your own', () => openDialog('make-lesson'))}
+          {navLink(CLUSTER_ROUTE, 'Write your own', () => openAfterNavigation('make-lesson'))}
         </span>
         <ProgressFileControls done={doneCount} of={CHAPTERS.length} />
       </header>
@@ -93,7 +94,7 @@ export function CoursePage() {
           <span>Explore:</span>
           {navLink(DEMO_ROUTE, 'Watch the demo')}
           {navLink(CLUSTER_ROUTE, 'Try it yourself')}
-          {navLink(CLUSTER_ROUTE, 'Open a run', () => openDialog('runs'))}
+          {navLink(CLUSTER_ROUTE, 'Open a run', () => openAfterNavigation('runs'))}
         </nav>
         <TeacherLinks />
       </main>
@@ -115,6 +116,14 @@ const navLink = (href: string, text: string, onClick?: () => void) => (
     {text}
   </a>
 );
+
+/** Following a link closes any dialog that is already open. */
+function openAfterNavigation(dialog: Dialog): void {
+  const stopListening = onHashChange(() => {
+    stopListening();
+    if (currentHash() === CLUSTER_ROUTE) openDialog(dialog);
+  });
+}
 
 function ReviewOffer() {
   const count = useProgress((progress) => missedPredictions(progress).length);
@@ -147,7 +156,7 @@ function TeacherLinks() {
         Assign an exercise…
       </Button>
       {isAssigning && <AssignDialog onClose={() => setAssigning(false)} />}
-      {navLink(CLUSTER_ROUTE, 'Write a lesson', () => openDialog('make-lesson'))}
+      {navLink(CLUSTER_ROUTE, 'Write a lesson', () => openAfterNavigation('make-lesson'))}
       {navLink(BUILDER_ROUTE, 'Build an assignment')}
       {navLink(GRADING_ROUTE, 'Grade submissions')}
     </nav>
