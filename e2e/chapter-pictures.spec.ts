@@ -108,6 +108,7 @@ test('the version graph grows by one answer, and a retry resumes at the failed w
 
   await page.goto('/#chapter=8/6');
   await expect(boxes).toHaveText([/D1 through B clock\?/]);
+  await expect(page.getByText('Scroll down to answer')).toHaveCount(0);
   await answer('B:1');
   await answer('B:1 C:1');
   await expect(page.getByText('This does not count as a try')).toBeVisible();

@@ -154,7 +154,7 @@ const SHARES_LESSON = {
 test('a picture shows what decides its step, and no term that comes later', async ({ page }) => {
   await page.goto(`/#${encodeLessonLink(JSON.stringify(SHARES_LESSON))}`);
   const disks = page.locator('[data-diagram=shares]');
-  await expect(disks.locator('[data-node=n2]')).toContainText('too full');
+  await expect(disks.locator('[data-node=n2]')).toContainText(/too full\d+\s%of the ring/);
   await button(page, 'Increase Capacity').click();
   await expect(page.getByRole('group', { name: 'Controls' })).toHaveAttribute('aria-busy', 'false');
   await expect(task(page)).toHaveAttribute('data-task', 'open'); // nothing runs until the learner commits

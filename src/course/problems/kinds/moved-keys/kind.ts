@@ -53,8 +53,7 @@ function rulesOf(numbers: Numbers, parts: readonly Part[]): string[] {
     nodes.map(({ id }, i) => `${id}\u00a0=\u00a0${i}`).join(', ');
   const rules: string[] = [];
 
-  if (has('modulo', 'ring', 'replicas'))
-    rules.push('List each key with the node that stores it afterwards but did not before.');
+  if (has('modulo', 'ring', 'replicas')) rules.push('List only the keys that move, each with the node that gains it.');
   if (has('modulo'))
     rules.push(
       `Hash mod n ignores the ring: n is the number of nodes, numbered ${numbered(numbers.nodes)} before, and ${numbered(nodesAfter(numbers))} after.`,

@@ -49,6 +49,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
                 <p className="absolute inset-x-0 bottom-1">
                   {isOver && <span className="block font-semibold">too full</span>}
                   <strong className="font-semibold whitespace-nowrap sm:text-xl">{Math.round(100 * share)} %</strong>
+                  <span className="block">of the ring</span>
                 </p>
               </div>
               <p>

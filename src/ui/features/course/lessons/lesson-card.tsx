@@ -216,6 +216,7 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
   const { branchHere } = useActions();
 
   const isDemo = lesson.hash === DEMO_ROUTE;
+  const hasFormBelow = problem !== undefined && problem.kind !== 'write-clocks';
   const hasLinks = !isDemo && showsLinks && problem === undefined;
   const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
 
@@ -269,7 +270,7 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
             />
           </span>
         )}
-        {problem !== undefined && hasOpenTask(lesson) && !currentAttempt(lesson).sheet?.isChecked && (
+        {hasFormBelow && hasOpenTask(lesson) && !currentAttempt(lesson).sheet?.isChecked && (
           <span className="text-ink-2 md:hidden">Scroll down to answer.</span>
         )}
       </div>
