@@ -62,6 +62,9 @@ function ComparedDesigns({ scenario, designs }: { readonly scenario: Run; readon
   return (
     <div data-diagram="designs" className="flex min-h-0 flex-1 flex-col overflow-y-auto px-2 pt-1 @xl:px-5 @xl:py-3">
       <h2 className="text-lg font-semibold @max-xl:sr-only">The same traffic and faults under each design</h2>
+      <p className="text-xs text-ink-2 @max-xl:order-last">
+        An update whose get fails sends no put, so the totals differ.
+      </p>
       <DesignRows summary={summary} results={results} />
     </div>
   );

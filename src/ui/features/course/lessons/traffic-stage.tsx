@@ -84,17 +84,20 @@ function Totals({ traffic, goals }: { readonly traffic: TrafficView; readonly go
   ] as const;
 
   return (
-    <dl data-part="totals" className="grid grid-cols-[repeat(4,1fr)] gap-0.5 text-center @xl:gap-3">
-      {totals.map(([part, name, value, tone]) => (
-        <div
-          key={part}
-          data-total={part}
-          className={`rounded-lg border-2 py-1 @xl:py-2 ${goals.includes(part) ? 'border-accent bg-panel' : 'border-transparent text-ink-2'}`}
-        >
-          <dt className="mx-auto text-xs leading-tight @max-xl:w-min @xl:text-sm">{name}</dt>
-          <dd className={`font-semibold tabular-nums @xl:text-2xl ${tone || ''}`}>{requests === 0 ? '–' : value}</dd>
-        </div>
-      ))}
-    </dl>
+    <div data-part="totals">
+      <p className="text-xs text-ink-2">In the whole run:</p>
+      <dl className="grid grid-cols-[repeat(4,1fr)] gap-0.5 text-center @xl:gap-3">
+        {totals.map(([part, name, value, tone]) => (
+          <div
+            key={part}
+            data-total={part}
+            className={`rounded-lg border-2 py-1 @xl:py-2 ${goals.includes(part) ? 'border-accent bg-panel' : 'border-transparent text-ink-2'}`}
+          >
+            <dt className="mx-auto text-xs leading-tight @max-xl:w-min @xl:text-sm">{name}</dt>
+            <dd className={`font-semibold tabular-nums @xl:text-2xl ${tone || ''}`}>{requests === 0 ? '–' : value}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
   );
 }

@@ -58,6 +58,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
       <div className="px-5 py-2 md:py-4">
         <p className="text-sm font-semibold text-accent">
+          {index > 0 && !isChecked && <span className="text-ok">Correct so far. </span>}
           Your turn: put {index + 1} of {writes.length}
         </p>
         {problem.wording && <p className="mb-1 whitespace-pre-line">{problem.wording}</p>}
@@ -110,8 +111,8 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
               Check
             </Button>
             <p className="leading-snug text-ink-2">
-              Take each counter’s largest value among the versions that the client read. Then set {via}’s counter to the
-              number of puts through it so far, including this one. A put replaces only what its client read.
+              Each D is a version. Take each counter’s largest value among the versions that the client read. Then {via}{' '}
+              adds 1 to the highest value that its own counter has had. A put replaces only what its client read.
             </p>
           </form>
         )}
