@@ -131,6 +131,7 @@ async function playScene(
   const seed = (lesson.steps[first]?.scene?.seed ?? lesson.seed) + seedOffset;
   const lab = await create(sceneConfig(lesson, first, movesIn(first)), { seed });
   const others: ObservableLab[] = [];
+
   try {
     const player = new Player(lab);
     const played: PlayedStep[] = [];
@@ -142,11 +143,13 @@ async function playScene(
         throw toLessonStopError(where(['steps', i, 'do']), thrown);
       }
     }
+
     const run = await captureRun(lab, lesson.title);
     for (const { config } of lesson.beside)
       others.push(
         await replay({ ...run, settings: settingsFrom(mergedConfig(lesson.config, config)), trace: undefined }),
       );
+
     const beside = new Map(lesson.beside.map(({ title }, i) => [title, (others[i] ?? lab).trace]));
     const scopeOf = ({ from, to, names }: PlayedStep): FormulaScope => ({ trace: lab.trace, from, to, names, beside });
     const end = moves === undefined && last === lesson.steps.length - 1 ? played.at(-1) : undefined;
@@ -183,7 +186,8 @@ async function playStep(step: LessonStep, moves: readonly Move[], player: Player
   for (const [name, binding] of controlBindings(task, moves)) player.names.set(name, binding);
   // Playing an empty set-up would wait for the requests that the previous step left in progress.
   const from = step.setup.length === 0 ? start : await player.play(step.setup, start);
-  let [playFrom, to] = [from, from];
+  let playFrom = from;
+  let to = from;
   for (const move of moves) {
     const end = await player.playMove(move, task?.controls ?? [], from);
     [playFrom, to] = end === undefined ? [from, to] : [to, end];

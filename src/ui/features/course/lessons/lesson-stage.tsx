@@ -123,6 +123,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
             )}
           </div>
         );
+
         return lab === undefined || lab === leader ? (
           lab && cluster
         ) : (
