@@ -135,6 +135,22 @@ describe('another number of nodes', () => {
   });
 });
 
+test('a ring change counts as skipped if it cannot begin, but not if it only had to wait', async () => {
+  const scenario = await record([
+    { kill: 'n2' },
+    { removeNode: 'n5' },
+    { runFor: 3000 },
+    { start: 'n2' },
+    { runFor: 5000 },
+  ]);
+  expect((await replay(scenario)).events({ kind: 'RingChangeWaits' })).not.toEqual([]);
+
+  expect((await runDesign(scenario, {}, 1)).skipped).toEqual([]);
+  expect((await runDesign(scenario, { config: { n: 5 } }, 1)).skipped).toEqual([
+    expect.stringContaining('removal of n5'),
+  ]);
+});
+
 test('requests keep their own quorums unless the design overrides them', async () => {
   const steps = [{ partition: [['n1']] }, { get: 'k', via: 'n1', r: 1 }];
   for (const scenario of [validateScript({ steps }), await record(steps)]) {

@@ -61,7 +61,7 @@ export async function runDesign(
     : runPlayer(scenario, design, settings, seed));
 
   const messages = { request: 0, repair: 0 };
-  const blockedChanges = new Map<string, string>();
+  const blockedChanges = new Map<string, string | null>();
   let reported = 0;
   lab.on('events', (events) => {
     for (const event of events) {
@@ -82,7 +82,7 @@ export async function runDesign(
     const recorded = { settings, seed, commands: [...lab.commandLog()], until: lab.now() };
     return {
       figures: figuresOf(view, messages),
-      skipped: [...skipped, ...blockedChanges.values()],
+      skipped: [...skipped, ...blockedChanges.values()].filter((reason) => reason !== null),
       run: { ...(!isScript && scenario), ...recorded, name: design.name, trace: undefined, shown: undefined },
       facts: { traffic: view.traffic, loads: view.loads },
       outcomes: hasLoad(scenario) ? undefined : outcomesOf(actions, view),
@@ -92,10 +92,13 @@ export async function runDesign(
   }
 }
 
-function noteRingChange(blocked: Map<string, string>, event: LabEvent): void {
-  if (event.kind === 'RingChangeBegun') blocked.delete(JSON.stringify(event.change));
-  if (event.kind === 'RingChangeWaits' || event.kind === 'RingChangeRefused')
-    blocked.set(JSON.stringify(event.change), `${describeEvent(event)}.`);
+/** Keeps the reason why each ring change has not begun, or null once it has. A change also waits while it streams. */
+function noteRingChange(blocked: Map<string, string | null>, event: LabEvent): void {
+  if (event.kind === 'RingChangeBegun') blocked.set(JSON.stringify(event.change), null);
+  if (event.kind !== 'RingChangeWaits' && event.kind !== 'RingChangeRefused') return;
+
+  const change = JSON.stringify(event.change);
+  if (event.change !== undefined && blocked.get(change) !== null) blocked.set(change, `${describeEvent(event)}.`);
 }
 
 /** Returns the reason why a command was rejected. Any other error is thrown again. */
