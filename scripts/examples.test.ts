@@ -47,6 +47,7 @@ const EXPECTATIONS: Readonly<Record<string, (results: readonly OperationResult[]
     expect([majority, get].map((result) => result?.siblings)).toEqual([['with the majority'], ['with the majority']]);
   },
   load: (results) => expect(results).toEqual([]), // generated load has no step results; the guarantee checks cover it
+  'crash-and-partition': (results) => expect(results).toEqual([]), // comparison/compare.test.ts checks its figures
   'adding-and-removing-nodes': (results) => {
     expect(results.slice(3).map(({ siblings }) => siblings)).toEqual([[30], ['Alice'], [{ user: 9, open: true }]]);
     expect(results.slice(3).some(({ replicas }) => replicas.some(({ node }) => node === 'big'))).toBe(true);
