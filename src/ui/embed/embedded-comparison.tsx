@@ -20,7 +20,7 @@ function EmbeddedComparison({ initial, link }: { readonly initial: Comparison; r
   const [comparison, setComparison] = useState(initial);
   const results = useResults(comparison);
   return (
-    <div className="flex h-full flex-col">
+    <div className="embed">
       <ComparisonView comparison={comparison} results={results} onChange={setComparison} onOpenRun={openInNewTab}>
         {link}
       </ComparisonView>

@@ -23,12 +23,16 @@ interface ShareComparisonDialogProps {
   readonly onClose: () => void;
 }
 
+/** An embed is tall enough to show every row without scrolling. */
+const EMBED_PX = { frame: 210, row: 200 };
+
 const comparisonLink = (comparison: Comparison): RunLink =>
   buildShareLink(() => encodeLinkParameter(LINK_PARAMETER, serialiseComparison(comparison), 'comparison'));
 
 export function ShareComparisonDialog({ comparison, results, onClose }: ShareComparisonDialogProps) {
   const { title = 'comparison' } = comparison;
   const link = comparisonLink(comparison);
+  const heightPx = EMBED_PX.frame + EMBED_PX.row * comparison.designs.length;
   const isFinished = results.status === 'finished';
   const saveCsv = () =>
     saveTextFile(comparisonCsv(summarise(comparison, results.rows), seedsOf(comparison)), title, 'csv');
@@ -43,7 +47,7 @@ export function ShareComparisonDialog({ comparison, results, onClose }: ShareCom
         <LinkField {...link} />
         <LinkField
           label="Embed code"
-          address={link.address && embedCode({ link: link.address, title, theme: 'system' })}
+          address={link.address && embedCode({ link: link.address, title, theme: 'system', heightPx })}
           note={undefined}
         />
         <Button onClick={() => saveTextFile(serialiseComparison(comparison), title, 'json')}>Save as a file</Button>

@@ -48,20 +48,21 @@ interface Embed {
   /** The iframe's title, for screen readers. Untrusted text. */
   readonly title: string;
   readonly theme: Theme;
+  readonly heightPx?: number;
 }
 
 const escapeAttribute = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 /** Builds the HTML that embeds a lesson, an exercise or a run in another page. */
-export function embedCode({ link, title, theme }: Embed): string {
+export function embedCode({ link, title, theme, heightPx = 500 }: Embed): string {
   const url = new URL(link);
   url.search = theme === 'system' ? 'embed' : `embed&theme=${theme}`;
   const attributes = {
     src: url.href,
     title: `Ringside: ${title}`,
     width: '800',
-    height: '500',
+    height: String(heightPx),
     loading: 'lazy',
     style: 'max-width: 100%; border: 0',
   };
