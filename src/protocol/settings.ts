@@ -10,7 +10,7 @@ import { exactObject, issueText } from '../base/text/exact-object';
 import { type PathLocator, pathText } from '../base/text/locator';
 import { dcAssignmentError, dcShortageError } from './datacenter-rules';
 import { tokenError, tokensField, withTokens } from './ring/chosen-tokens';
-import { functionSource, type MergeFunction } from './versions/merge-function-source';
+import { mergeCallSchema, mergeFunctionSchema, mergeImportsSchema } from './versions/merge-function-source';
 
 const MAX_NODES = 10_000;
 export const MAX_WORKER_NODES = 64;
@@ -88,15 +88,6 @@ const nodesSchema = z.union(
 
 export const MAX_FUNCTION_CHARACTERS = 20_000;
 
-/** A merge function. It is converted to source text, so that it can be saved with the run. */
-const mergeFunctionSchema = z.union(
-  [
-    z.string().max(MAX_FUNCTION_CHARACTERS, `must be at most ${MAX_FUNCTION_CHARACTERS} characters`),
-    z.custom<MergeFunction>((given) => typeof given === 'function').transform(functionSource),
-  ],
-  'must be the text of a function, (base, siblings) => …',
-);
-
 /** A student's function that replaces one of the protocol's algorithms (overrides.ts). */
 const customFunctionSchema = exactObject('setting', {
   name: z.enum([
@@ -125,6 +116,8 @@ const settingsSchema = exactObject('setting', {
   partitions: z.number().int().min(1).max(65_536).default(64),
   conflicts: z.enum(['siblings', 'last-write-wins', 'merge']).default('siblings'),
   mergeFunction: mergeFunctionSchema.optional(),
+  mergeCall: mergeCallSchema.optional(),
+  mergeImports: mergeImportsSchema.optional(),
   customFunction: customFunctionSchema.optional(),
   versioning: z.enum(['dotted', 'plain']).default('dotted'),
   clockLimit: z.number().int().min(1).max(1000).default(10),
@@ -336,6 +329,7 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
     ...placementErrors(s),
     ...chosenTokenErrors(s),
     ...conflictSettingErrors(s),
+    ...mergeCodeErrors(s),
     ...datacenterErrors(s),
     ...customFunctionErrors(s),
     ...serviceRateErrors(s),
@@ -370,6 +364,11 @@ function customFunctionErrors({ customFunction, consistency, conflicts, mergeFun
     ? []
     : [`customFunction ${customFunction.name} requires consistency: 'ap', conflicts: '${needed}' and no mergeFunction`];
 }
+
+const mergeCodeErrors = (s: Settings): string[] =>
+  (['mergeCall', 'mergeImports'] as const)
+    .filter((name) => s[name] !== undefined && s.mergeFunction === undefined)
+    .map((name) => `${name} requires mergeFunction`);
 
 function conflictSettingErrors({ conflicts, mergeFunction, consistency, versioning }: Settings): string[] {
   const unused =

@@ -24,7 +24,8 @@ export function checkDesign(scenario: Scenario, { config: changes = {} }: Design
 
   // These depend on other settings, which the design may change.
   if (base.replicasPerDc !== undefined) config.delete('n');
-  if ((changes.conflicts ?? 'merge') !== 'merge') config.delete('mergeFunction');
+  if ((changes.conflicts ?? 'merge') !== 'merge')
+    for (const name of ['mergeFunction', 'mergeCall', 'mergeImports']) config.delete(name);
 
   for (const [path, value] of Object.entries(changes)) {
     const [name = '', ...rest] = path.split('.');
@@ -136,6 +137,7 @@ const SWITCHES: ReadonlyMap<string, string> = new Map([
 const NUMBERED: ReadonlyMap<string, string> = new Map([
   ['members', 'node list'],
   ['mergeFunction', 'merge function'],
+  ['mergeCall', 'merge call'],
   ['customFunction.source', 'custom function'],
 ]);
 

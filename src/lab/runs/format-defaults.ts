@@ -40,5 +40,15 @@ export const RUN_FORMAT_DEFAULTS = {
   cacheBytes: 1_048_576,
   ...ADDED_SETTING_DEFAULTS,
 } as const satisfies Required<
-  Omit<SettingsInput, 'mergeFunction' | 'replicasPerDc' | 'interDcLink' | 'customFunction' | 'tokenRange' | 'keyTokens'>
+  Omit<
+    SettingsInput,
+    | 'mergeFunction'
+    | 'mergeCall'
+    | 'mergeImports'
+    | 'replicasPerDc'
+    | 'interDcLink'
+    | 'customFunction'
+    | 'tokenRange'
+    | 'keyTokens'
+  >
 >;

@@ -29,8 +29,9 @@ const VERSIONS = {
   ringRecovery: 8,
   chosenTokens: 9,
   traffic: 10,
+  mergeModules: 11,
 } as const;
-export const NEWEST_VERSION = VERSIONS.traffic;
+export const NEWEST_VERSION = VERSIONS.mergeModules;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -226,6 +227,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   const logs = [commands, ...sessions.map((session) => session.commands)];
+  if (needsMergeModules(settings)) return VERSIONS.mergeModules;
   if (settings.serviceRate !== null || logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
   if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
   if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
@@ -237,6 +239,12 @@ function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }:
   if (logs.some((log) => log.some(isGetAll))) return VERSIONS.getAll;
   return sessions.length === 0 ? VERSIONS.first : VERSIONS.sessions;
 }
+
+/** Before version 11, a merge function could have only this many characters. */
+const SHORT_MERGE_FUNCTION_LENGTH = 20_000;
+
+const needsMergeModules = ({ mergeFunction = '', mergeCall, mergeImports }: Settings): boolean =>
+  (mergeCall ?? mergeImports) !== undefined || mergeFunction.length > SHORT_MERGE_FUNCTION_LENGTH;
 
 const hasRecoveryState = ({ standing }: ReplaySession): boolean =>
   (standing?.recovery ?? standing?.highestTerm ?? standing?.ring?.extras) !== undefined;

@@ -1,4 +1,5 @@
-// Converts a merge function passed through the API to source text, which is saved with the run.
+// The user's merge code as it is saved with a run: its source text, its call and the files that it imports.
+import { z } from 'zod';
 
 /** Merges siblings that descend from `base` into one value. Undefined represents a deleted or absent value. */
 // biome-ignore lint/suspicious/noExplicitAny: the values have the user's types
@@ -15,3 +16,24 @@ export function functionSource(merge: MergeFunction): string {
   const text = IS_METHOD.test(written) ? `function ${written}` : written;
   return KEEPS_NAMES.test(text) ? `(() => { const __name = (one) => one; return ${text}\n})()` : text;
 }
+
+/** The limits are the same for a cluster, the checker and the debugger. */
+export const MERGE_CODE_LIMITS = { sourceLength: 1_000_000, callLength: 5000, imports: 500 } as const;
+
+const { sourceLength, callLength, imports } = MERGE_CODE_LIMITS;
+
+export const mergeFunctionSchema = z.union(
+  [
+    z.string().max(sourceLength, `must be at most ${sourceLength} characters`),
+    z.custom<MergeFunction>((given) => typeof given === 'function').transform(functionSource),
+  ],
+  'must be the text of a function, (base, siblings) => …',
+);
+
+export const mergeCallSchema = z
+  .string('must be text such as "merge(base, local, remote)"')
+  .max(callLength, `must be at most ${callLength} characters`);
+
+export const mergeImportsSchema = z
+  .record(z.string().min(1), mergeFunctionSchema, 'must map each imported path to its source text')
+  .refine((files) => Object.keys(files).length <= imports, `must have at most ${imports} files`);
