@@ -40,7 +40,7 @@ const latency = (label: string) => ({
   basis: ({ succeeded }: Figures) => `${totalText(succeeded)} ok`,
 });
 
-const METRICS: readonly Metric[] = [
+export const METRICS: readonly Metric[] = [
   {
     name: 'agreementMs',
     label: 'time until replicas agree',
