@@ -52,7 +52,7 @@ test('two clicks after a partition show the put that differs, and each cell open
   await press(page, 'Repeat with 20 seeds');
   await expect(page.getByRole('main')).toContainText('medians and ranges of 20 seeds');
   await page.getByRole('link', { name: 'Back to my cluster' }).click();
-  await expect(page.getByRole('banner')).toContainText('AP sloppy');
+  await expect(page.getByRole('banner')).toContainText('sloppy quorum');
   expect(await inPage(page, (lab) => lab.traceHash())).toBe(hash);
 });
 
@@ -88,7 +88,7 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
   await press(page, 'Run design');
   await expect(figure(page, 2, 'failed')).toBeVisible();
   const rows = await designs(page).allTextContents();
-  expect(rows[2]).toContain(`${name}AP · R = 1 · W = 3`);
+  expect(rows[2]).toContain(`${name}sloppy quorum · R = 1 · W = 3`);
 
   await figure(page, 0, 'staleReads').click();
   await expect(page.getByRole('region', { name: 'Selected request' })).toContainText('stale read');
@@ -124,7 +124,7 @@ test('a long comparison can be cancelled, and a mark opens by keyboard', async (
 
   const buffer = Buffer.from('{"steps": [{"load": {"durationMs": 1800000}}]}');
   await page.getByLabel('Scenario file').setInputFiles({ name: 'long.json', mimeType: 'text/plain', buffer });
-  await expect(designs(page)).toContainText(['AP', 'CP']);
+  await expect(designs(page)).toContainText(['sloppy quorum', 'linearizable']);
   await press(page, 'Cancel');
   await expect(designs(page)).toContainText(['Not run', 'Not run']);
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('design.worker'))).toEqual([]);

@@ -69,7 +69,7 @@ test('the “What if”, “Add a node” and design dialogs work with a cluster
   await click(page, 'Run design');
   await page.getByRole('button', { name: 'Open in the lab' }).first().click();
   await expect(page.getByRole('banner')).toContainText('N8R5W2');
-  await expect(page.getByLabel('Name of this run')).toHaveValue('AP, W = 2');
+  await expect(page.getByLabel('Name of this run')).toHaveValue('sloppy quorum, W = 2');
 });
 
 test('the workload form explains an invalid quorum and accepts a valid one', async ({ page }) => {

@@ -119,9 +119,9 @@ test('a cluster that is created on the first screen shows its settings at once',
   await expect(page.getByRole('button', { name: 'Show all controls' })).toBeVisible();
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await page.getByRole('menuitem', { name: 'New cluster…' }).click();
-  for (const name of ['Strict quorum (CP)', 'Create cluster']) await page.getByRole('button', { name }).click();
+  for (const name of ['Linearizable', 'Create cluster']) await page.getByRole('button', { name }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(page.getByRole('banner')).toContainText('CP strict');
+  await expect(page.getByRole('banner')).toContainText('linearizable');
 });
 
 test('with a write on each side of a partition, a laptop shows a large ring and at most 62 controls', async ({

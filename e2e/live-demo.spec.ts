@@ -35,9 +35,9 @@ test('the steppers set the quorum of every client’s next requests, within what
 
   await button(page, 'Cluster').click();
   await page.getByRole('menuitem', { name: 'New cluster…' }).click();
-  for (const name of ['Strict quorum (CP)', 'Create cluster']) await button(page, name).click();
+  for (const name of ['Linearizable', 'Create cluster']) await button(page, name).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(header(page)).toContainText(/CP strict.*N3R2W2/);
+  await expect(header(page)).toContainText(/linearizable.*N3R2W2/);
   await expect(button(page, 'Lower R')).toBeDisabled();
   await expect(button(page, 'Raise R')).toBeEnabled();
   await createLab(page, { consistency: 'ca' }, { executor: 'in-process' });

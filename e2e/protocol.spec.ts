@@ -25,9 +25,9 @@ test('the new cluster form offers every setting, validates while typing, and res
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   const names = await inPage(page, (lab) => Object.keys(lab.config).length);
   expect(await dialog.locator('input, select').count()).toBeGreaterThan(names);
-  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W3 · AP sloppy · 5 nodes');
+  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W3 · sloppy quorum · 5 nodes');
   await dialog.getByLabel('Consistency').selectOption('ca');
-  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · CA · 5 nodes'); // the form raises R automatically
+  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R3 W3 · all replicas · 5 nodes'); // the form raises R automatically
   for (const label of ['N: replicas', 'R: read', 'W: write', 'Consistency', 'Conflicts', 'Nodes'])
     await expect(dialog.getByLabel(label).first()).toBeInViewport();
   await expect(dialog.getByLabel('Seed')).toBeHidden();
@@ -37,7 +37,7 @@ test('the new cluster form offers every setting, validates while typing, and res
     '“Suspect after (ms)” must be more than “Gossip interval (ms)”',
   );
   await dialog.getByRole('button', { name: 'Defaults' }).click();
-  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W2 · AP sloppy · 5 nodes');
+  await expect(dialog.getByRole('status')).toHaveText('Resulting cluster: N3 R2 W2 · sloppy quorum · 5 nodes');
   await dialog.getByLabel('Clock limit').fill('4');
   await dialog.getByRole('button', { name: 'Create cluster' }).click();
   await expect(dialog).toBeHidden();

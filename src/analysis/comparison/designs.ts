@@ -2,6 +2,7 @@
 
 import { checkSettings, type SettingsCheck } from '../../lab/settings/validate-settings';
 import { type Settings, settingsFrom } from '../../protocol/settings';
+import { designName } from '../../trace/text/shared-text';
 import { countText } from '../../trace/text/units';
 import { type Comparison, type Design, hasOwnQuorums, type Scenario } from './comparison';
 
@@ -88,15 +89,14 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
     const check = checkDesign(scenario, design);
     return flattenSettings(check.accepted ? check.settings : { ...base, ...design.config });
   });
-  const paths = [...new Set(['consistency', ...all.flatMap((values) => [...values.keys()])])];
+  const paths = [...new Set(['design', ...all.flatMap((values) => [...values.keys()])])];
   const differing = paths.filter((path) => all.some((values) => !isSame(values.get(path), all[0]?.get(path))));
   const shown = differing.includes('nodes') ? differing.filter((path) => path !== 'members') : differing;
   const doQuorumsDiffer = designs.some(({ quorum }) => quorum !== designs[0]?.quorum);
 
   const labels = designs.map(({ name, quorum, keys }, i) => {
     const values = all[i] ?? new Map();
-    const relevant = shown.filter((path) => path !== 'hintedHandoff' || values.get('consistency') === 'ap');
-    const differences = relevant.flatMap((path) => settingText(path, values.get(path), all));
+    const differences = shown.flatMap((path) => settingText(path, values.get(path), all));
     if (doQuorumsDiffer && quorum === undefined && hasOwnQuorums(scenario))
       differences.push('each request’s own R and W');
     if (doQuorumsDiffer && quorum === 'cluster' && !shown.includes('r')) differences.push(`R = ${values.get('r')}`);
@@ -113,14 +113,15 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
   });
 }
 
-/** Returns each setting by its path. The nodes become their number and `members`. */
-function flattenSettings({ nodes, ...settings }: Fields): ReadonlyMap<string, unknown> {
+/** Returns each setting by its path. The nodes become their number and `members`, and the mode becomes `design`. */
+function flattenSettings({ nodes, consistency, hintedHandoff, ...settings }: Settings): ReadonlyMap<string, unknown> {
   const entriesOf = (fields: Fields, prefix: string): [string, unknown][] =>
     Object.entries(fields).flatMap(([name, value]) =>
       isFields(value) ? entriesOf(value, `${prefix}${name}.`) : [[prefix + name, value]],
     );
 
   return new Map([
+    ['design', ['ap', 'cp', 'ca'].includes(consistency) ? designName({ consistency, hintedHandoff }) : consistency],
     ['nodes', Array.isArray(nodes) ? nodes.length : nodes],
     ['members', nodes],
     ...entriesOf(settings, ''),
@@ -128,7 +129,6 @@ function flattenSettings({ nodes, ...settings }: Fields): ReadonlyMap<string, un
 }
 
 const SWITCHES: ReadonlyMap<string, string> = new Map([
-  ['hintedHandoff', 'hinted handoff'],
   ['readRepair', 'read repair'],
   ['antiEntropy', 'anti-entropy'],
 ]);
@@ -147,14 +147,13 @@ function settingText(path: string, value: unknown, all: readonly ReadonlyMap<str
   if (NUMBERED.has(path)) return `${NUMBERED.get(path)} ${all.findIndex((each) => isSame(each.get(path), value)) + 1}`;
 
   switch (path) {
-    case 'consistency':
-      return String(value).toUpperCase();
     case 'nodes':
       return countText(value as number, 'node');
     case 'n':
     case 'r':
     case 'w':
       return `${path.toUpperCase()} = ${value}`;
+    case 'design':
     case 'conflicts':
     case 'replication':
     case 'placement':

@@ -7,6 +7,7 @@ import {
   LAB,
   type LabEvent,
   type QuorumOptions,
+  type Settings,
   type SiblingSummary,
   type ValueSummary,
 } from '../events/event';
@@ -41,4 +42,11 @@ export function siblingsText(siblings: readonly SiblingSummary[]): string {
 export function quorumOptionsText(quorum: QuorumOptions = {}): string {
   const levels = Object.entries(quorum).map(([option, level]) => `${option.toUpperCase()}=${level}`);
   return levels.length === 0 ? '' : ` (${levels.join(', ')})`;
+}
+
+/** Names a design by what its quorums do. Without hinted handoff, `ap` uses no fallbacks, so its quorums are strict. */
+export function designName({ consistency, hintedHandoff }: Pick<Settings, 'consistency' | 'hintedHandoff'>): string {
+  if (consistency === 'cp') return 'linearizable';
+  if (consistency === 'ca') return 'all replicas';
+  return hintedHandoff ? 'sloppy quorum' : 'strict quorum';
 }

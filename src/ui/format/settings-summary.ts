@@ -1,15 +1,10 @@
 // Short summaries of cluster settings.
 import type { Settings } from '../../trace/events/event';
+import { designName } from '../../trace/text/shared-text';
 import { countText } from './numbers';
-
-const MODES = { ap: 'AP sloppy', cp: 'CP strict', ca: 'CA' } as const;
-
-/** Without hinted handoff, `ap` uses no fallbacks, which makes it the textbook strict quorum. */
-const modeText = ({ consistency, hintedHandoff }: Settings): string =>
-  consistency === 'ap' && !hintedHandoff ? 'AP no hints' : MODES[consistency];
 
 export const summarizeSettings = (s: Settings) => ({
   quorum: `N${s.n} R${s.r} W${s.w}`,
-  mode: s.consistency === 'ap' && s.replication === 'primary-secondary' ? s.replication : modeText(s),
+  mode: s.consistency === 'ap' && s.replication === 'primary-secondary' ? s.replication : designName(s),
   nodes: countText(s.nodes.length, 'node'),
 });

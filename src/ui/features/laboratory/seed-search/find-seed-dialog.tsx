@@ -26,13 +26,14 @@ const GOAL_TEXT: Readonly<Record<Anomaly, GoalText>> = {
     clause: 'a read is stale',
     description: 'The read misses a previously acknowledged write.',
     name: 'A stale read',
-    notFound: 'With CP, or R + W > N and no fallbacks, every read sees the last acknowledged write.',
+    notFound:
+      'In a linearizable store, or with R + W > N and no fallbacks, every read sees the last acknowledged write.',
   },
   siblings: {
     clause: 'siblings appear',
     description: 'Two clients write the same key concurrently.',
     name: 'Siblings',
-    notFound: 'CP and last-write-wins keep one value.',
+    notFound: 'A linearizable store and last-write-wins keep one value.',
   },
   'lost-write': {
     clause: 'a write is lost to last-write-wins',
@@ -44,7 +45,7 @@ const GOAL_TEXT: Readonly<Record<Anomaly, GoalText>> = {
     clause: 'a request is rejected',
     description: 'Too few replicas respond to reach a quorum.',
     name: 'A rejected request',
-    notFound: 'Rejections are more likely with higher R and W, or with CP.',
+    notFound: 'Rejections are more likely with higher R and W, or without fallbacks.',
   },
   'broken-promise': {
     clause: 'a guarantee of these settings is violated',

@@ -36,7 +36,7 @@ const PRESETS: Readonly<Record<string, ConfigInput>> = {
   'One region': {},
   'Two regions': TWO_REGIONS,
   'Three regions': THREE_REGIONS,
-  'Strict quorum (CP)': { consistency: 'cp' },
+  Linearizable: { consistency: 'cp' },
 };
 
 const validateSeed = (typed: string): string | undefined =>

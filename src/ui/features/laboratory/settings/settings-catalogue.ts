@@ -68,9 +68,9 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
         },
       ),
       choiceSetting('consistency', 'Consistency', 'What happens when replicas cannot be reached.', {
-        ap: 'Sloppy quorum: fallbacks store hints, and both sides of a partition stay available.',
-        cp: 'Strict quorum, linearizable per key: R and W are at least a majority, and the minority side rejects requests.',
-        ca: 'Every replica must respond (R = W = N), so one unreachable node makes its keys unavailable.',
+        ap: 'Sloppy quorum: fallbacks store hints, and both sides of a partition stay available. Without hinted handoff, it is a strict quorum.',
+        cp: 'Linearizable per key: R and W are at least a majority, and the minority side rejects requests.',
+        ca: 'All replicas must respond (R = W = N), so one unreachable node makes its keys unavailable.',
       }),
       choiceSetting('replication', 'Replication', 'Which nodes accept writes.', {
         'peer-to-peer': 'Any node in the preference list can coordinate a write.',

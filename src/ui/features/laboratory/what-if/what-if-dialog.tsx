@@ -9,6 +9,7 @@ import type { NodeId } from '../../../../base/ids';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { checkSettings } from '../../../../lab/settings/validate-settings';
 import type { Settings } from '../../../../trace/events/event';
+import { designName } from '../../../../trace/text/shared-text';
 import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -194,7 +195,9 @@ function NodeChip({ node, isDown, side, others, onMove, onKill }: NodeChipProps)
   );
 }
 
-type QuorumSettings = Pick<Settings, 'n' | 'r' | 'w' | 'consistency' | 'replicasPerDc'>;
+type QuorumSettings = Pick<Settings, 'n' | 'r' | 'w' | 'consistency' | 'hintedHandoff' | 'replicasPerDc'>;
+
+const MODES = ['ap', 'cp', 'ca'] as const;
 
 const MAX_REPLICAS = 9;
 
@@ -206,7 +209,7 @@ interface QuorumFieldsProps {
 }
 
 function QuorumFields({ value, max, onChange }: QuorumFieldsProps) {
-  const { n, r, w, consistency } = value;
+  const { n, r, w, consistency, hintedHandoff } = value;
   const maxN = Math.max(n, Math.min(max, MAX_REPLICAS));
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
@@ -226,11 +229,7 @@ function QuorumFields({ value, max, onChange }: QuorumFieldsProps) {
         label="Consistency"
         value={consistency}
         onChange={(next) => onChange({ ...value, consistency: next })}
-        options={[
-          { value: 'ap', label: 'AP', title: 'Sloppy quorum: both sides of a partition stay available' },
-          { value: 'cp', label: 'CP', title: 'Only the side with a majority of replicas is available' },
-          { value: 'ca', label: 'CA', title: 'All replicas must respond' },
-        ]}
+        options={MODES.map((mode) => ({ value: mode, label: designName({ consistency: mode, hintedHandoff }) }))}
       />
     </div>
   );
