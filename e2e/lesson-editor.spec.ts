@@ -83,9 +83,19 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await field(other, 'Text of step 2').fill('Changed {again}.');
   await button(other, 'Delete step 2').click();
   await expect(steps(other).last()).toContainText('The get finds no value.');
+  await expect(steps(other).last()).toContainText('Then: The get of cart by phone returns pen.');
+  await expect(button(other, 'Share or embed')).toBeDisabled();
   await button(other, 'Delete step 1').click();
   await button(other, 'Undo').click();
   await button(other, 'Undo').click();
+
+  await steps(other).nth(1).getByRole('button', { name: 'Correct put' }).click();
+  await field(other, 'Value').fill('{cup}');
+  await button(other, 'Apply').click();
+  await expect(steps(other).last()).toContainText('Now: The get of cart by phone returns {cup}.');
+  await expect(button(other, 'Share or embed')).toBeDisabled();
+  await button(other, 'Confirm answer B').click();
+  await expect(button(other, 'Share or embed')).toBeEnabled();
 
   await button(other, 'Add actions').click();
   await expect(button(other, 'Back to the editor')).toBeVisible();

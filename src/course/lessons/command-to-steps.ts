@@ -93,7 +93,7 @@ function contextOptions(client: string | undefined, context: GivenContext): obje
 }
 
 /** Doubles braces so that a lesson does not read them as placeholders. */
-function escapeBraces<Given extends Json>(given: Given): Json {
+export function escapeBraces<Given extends Json>(given: Given): Json {
   if (typeof given === 'string') return escapeTemplate(given);
   if (Array.isArray(given)) return given.map(escapeBraces);
   if (typeof given !== 'object' || given === null) return given;

@@ -4,10 +4,11 @@ import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import { problemOptionsSchema } from '../problems/problem-options';
 import type { Action } from './lesson-actions';
+import { stepResultSchema } from './step-result';
 import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
 export const LESSON_FORMAT = 'ringside-lesson';
-export const LESSON_VERSION = 6;
+export const LESSON_VERSION = 7;
 export const MAX_STEPS = 50;
 export const MAX_ANSWERS = 5;
 
@@ -78,6 +79,8 @@ const askSchema = exactObject('field', {
   because: boundedTextSchema(400).optional(),
   /** Label of the button that plays the step. */
   go: boundedTextSchema(40).optional(),
+  /** The step's result when the author ticked the answer. If the step now has another, the lesson is wrong. */
+  result: stepResultSchema.optional(),
   /** Replaces the step's `show` until the question is answered. */
   show: showSchema.optional(),
 });
@@ -121,8 +124,8 @@ const stepSchema = exactObject('field', {
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
   version: z.literal(
-    [1, 2, 3, 4, 5, LESSON_VERSION],
-    'must be the number 1, 2, 3, 4, 5 or 6: this Ringside reads no other version',
+    [1, 2, 3, 4, 5, 6, LESSON_VERSION],
+    'must be the number 1, 2, 3, 4, 5, 6 or 7: this Ringside reads no other version',
   ),
   name,
   title: boundedTextSchema(80),

@@ -62,6 +62,8 @@ export function validateLesson(
     if (newest !== undefined && written.version < 5) rejectInStep([], `${newest} needs lesson version 5`);
     const latest = version6Field(step);
     if (latest !== undefined && written.version < 6) rejectInStep([], `${latest} needs lesson version 6`);
+    const inVersion7 = version7Field(step);
+    if (inVersion7 !== undefined && written.version < 7) rejectInStep([], `${inVersion7} needs lesson version 7`);
     if ((step.scene ?? step.act ?? step.task) !== undefined && written.beside.length > 0)
       rejectInStep([], 'a lesson with comparison clusters (beside) cannot have scene, act or task');
 
@@ -121,6 +123,10 @@ function version6Field(step: ParsedStep): string | undefined {
   if (step.show?.stage === 'traffic' || step.show?.stage === 'designs') return step.show.stage;
   if (step.ask !== undefined && step.ask.because === undefined) return 'a question without because';
   return [...step.setup, ...step.do].some((action) => 'advance' in Object(action)) ? 'advance' : undefined;
+}
+
+function version7Field({ ask }: ParsedStep): string | undefined {
+  return ask?.result === undefined ? undefined : 'a question with result';
 }
 
 function checkProblem(problem: LessonProblem, reject: RejectAt): void {

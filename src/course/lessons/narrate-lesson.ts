@@ -18,7 +18,7 @@ import { narrateCaptions } from './narrate-captions';
 import { type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
-import { describeHints, describeResponses } from './step-responses';
+import { describeHints, describeResponses, resultChangeText, type StepResult, stepResultOf } from './step-result';
 import type { Move } from './task-schema';
 import { splitTermLinks, type TextSpan } from './term-links';
 
@@ -49,6 +49,7 @@ export interface NarratedStep {
   readonly problem: LessonStep['problem'];
   readonly captions: readonly TimedCaption[];
   readonly show: NarratedShow | undefined;
+  readonly result: StepResult;
   /** What the step's last requests return, for the author. */
   readonly responses: readonly string[];
   /** How many hints the step hands off and leaves waiting, for the author. */
@@ -209,6 +210,9 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
   };
   for (const claim of confirm) wrong.push(...checkClaim(claim, scope));
   const question = ask && narrateQuestion(ask, scope, render, wrong);
+  const result = stepResultOf(scope);
+  const change = ask?.result && resultChangeText(ask.result, result);
+  if (change !== undefined) wrong.push(change);
   const task = played.step.task && narrateTask(played.step.task, played, scope, render);
   if (task !== undefined && !task.verdict?.isMet)
     wrong.push(`the moves do not meet the goal: ${task.verdict?.text ?? '“when” is false'}`);
@@ -227,8 +231,9 @@ function narrateStep(played: PlayedStep, scope: FormulaScope, hasLinks: boolean)
     problem: played.step.problem,
     captions: scope.beside.size > 0 ? [] : narrateCaptions(captions, shown, scope, render),
     show: shown,
-    responses: describeResponses(scope),
-    hints: describeHints(scope),
+    result,
+    responses: describeResponses(result),
+    hints: describeHints(result),
     wrong,
   };
 }

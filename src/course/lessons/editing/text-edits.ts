@@ -51,7 +51,9 @@ export const EMPTY_QUESTION: Question = { question: '', answers: [EMPTY_ANSWER, 
 export const hasConditions = ({ answers }: Question): boolean =>
   answers.some((answer) => answer.if !== 'true' && answer.if !== 'false');
 
+/** Forgets the recorded result, so that the editor records the current one. */
 export const withRightAnswer = (ask: Question, right: number): Question => ({
   ...ask,
+  result: undefined,
   answers: ask.answers.map((answer, i) => ({ ...answer, if: String(i === right) })),
 });

@@ -7,7 +7,8 @@ import { Input, TextArea } from '../../../components/fields';
 
 export const Mistakes = createContext<readonly Mistake[]>([]);
 
-const EDITED_FIELD = /^(title|about|takeaway|try|steps\.\d+\.(say|more|ask\.(question|because|answers(\.\d+\.\w+)?)))$/;
+const EDITED_FIELD =
+  /^(title|about|takeaway|try|steps\.\d+\.(say|more|ask\.(question|because|result|answers(\.\d+\.\w+)?)))$/;
 
 /** A mistake in a field that the editor does not show appears at its step, or else under the lesson. */
 const placeOf = ({ field }: Mistake): string =>

@@ -12,7 +12,7 @@ import { MAX_ANSWERS } from '../../../../course/lessons/lesson-schema';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
-import { addField, DraftField, MistakeAt } from './draft-field';
+import { addField, DraftField, MistakeAt, useMistakeAt } from './draft-field';
 
 interface DraftQuestionProps {
   readonly field: string;
@@ -27,6 +27,7 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
   const { answers } = ask;
   const [wantsWhys, setWantsWhys] = useState(false);
   const showsWhys = wantsWhys || answers.some(({ why }) => why !== undefined);
+  const hasResultChanged = useMistakeAt(`${field}.result`) !== undefined;
   const isComputed = hasConditions(ask);
   const right = isComputed ? confirmed : answers.findIndex((answer) => answer.if === 'true');
 
@@ -42,6 +43,7 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
           if (name === 'why') setWantsWhys(true); // keeps the field while it is empty
           onChange({
             ...ask,
+            ...(name === 'if' && { result: undefined }), // a condition is checked against the run instead
             answers: answers.with(i, { ...answer, [name]: name === 'why' ? text || undefined : text }),
           });
         }}
@@ -96,6 +98,12 @@ export function DraftQuestion({ field, ask, confirmed, offersConditions, onChang
       />
       {answers.map(renderAnswer)}
       <MistakeAt place={`${field}.answers`} />
+      <MistakeAt place={`${field}.result`} />
+      {hasResultChanged && (
+        <Button size="small" onClick={() => onChange({ ...ask, result: undefined }, 'Confirmed the answer.')}>
+          Confirm answer {answerLetter(right ?? 0)}
+        </Button>
+      )}
       <DraftField
         isLong
         field={`${field}.because`}

@@ -11,8 +11,10 @@ import {
   withNewActions,
 } from '../../../../course/lessons/editing/draft';
 import { withoutUnsentSelections } from '../../../../course/lessons/editing/step-edits';
+import { withRecordedResults } from '../../../../course/lessons/editing/ticked-answers';
 import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
+import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { countText } from '../../../format/numbers';
 
@@ -53,6 +55,13 @@ export function changeLesson(change: (lesson: LessonFile) => LessonFile, what?: 
   const before = draft.lesson;
   const edits = what === undefined ? [] : [...undoable, { what, before }].slice(-MAX_UNDOABLE);
   setDraft({ ...draft, lesson: change(before), isEdited: true }, edits);
+}
+
+/** Records the results of newly ticked answers. That is not an edit, so it neither adds to nor clears the undo list. */
+export function recordResults(lesson: LessonFile, played: readonly NarratedStep[]): void {
+  const { draft, undoable } = useDraft.getState();
+  const recorded = withRecordedResults(lesson, played);
+  if (draft?.lesson === lesson && recorded !== lesson) setDraft({ ...draft, lesson: recorded }, undoable);
 }
 
 export function undoEdit(): void {

@@ -1,6 +1,6 @@
 // The form that edits a draft lesson. Only a lesson without mistakes can be previewed or shared.
 
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Draft, textDigest, withSource } from '../../../../course/lessons/editing/draft';
 import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
 import type { Run } from '../../../../lab/runs/run-file';
@@ -14,7 +14,7 @@ import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog'
 import { lessonLink } from '../../laboratory/sharing/run-names-and-links';
 import { DraftField, MistakeAt, Mistakes } from './draft-field';
 import { DraftStep, textStepButton } from './draft-step';
-import { changeLesson, setDraft, undoEdit, useDraft } from './draft-store';
+import { changeLesson, recordResults, setDraft, undoEdit, useDraft } from './draft-store';
 import { useRecordingRun } from './recording-strip';
 import { type DraftCheck, useDraftCheck } from './use-draft-check';
 
@@ -31,6 +31,7 @@ export function LessonEditor({ draft, header, onClose }: LessonEditorProps) {
   const run = check.rehearsal?.run;
   const form = useRef<HTMLDivElement>(null);
   const [isSharing, setSharing] = useState(false);
+  useEffect(() => recordResults(lesson, check.rehearsal?.steps ?? []), [lesson, check.rehearsal]);
 
   if (isSharing && check.isValid)
     return (

@@ -1,11 +1,13 @@
-// Lists what a draft step does, and lets the teacher split it between two actions.
+// Lists what a draft step does, and lets the teacher correct an action or split the step before it.
 
-import { useState } from 'react';
+import { useRef, useState } from 'react';
+import { actionFields, withActionFields } from '../../../../course/lessons/editing/action-edits';
 import { isPassive, splitStep, waitMsOf } from '../../../../course/lessons/editing/step-edits';
 import { usesFormulas } from '../../../../course/lessons/editing/text-edits';
 import type { StepFile } from '../../../../course/lessons/lesson-schema';
 import { Button } from '../../../components/button';
-import { editButton } from './draft-store';
+import { ActionForm } from './action-form';
+import { editButton, setStep } from './draft-store';
 
 const FOLDED_COUNT = 6;
 const UNFOLDED_COUNT = 200;
@@ -29,25 +31,62 @@ export function StepActions({ steps, step, index }: StepActionsProps) {
       {actions.length === 0 && (task ?? step.problem) === undefined && (
         <p>{waitMsOf(step) === 0 ? 'Text only' : 'Time passes'}</p>
       )}
-      {actions.slice(0, limit).map(([at, action]) => {
-        const split = splitStep(steps, index, at);
-        return (
-          <p key={at} className="flex gap-2">
-            <span className="truncate font-mono text-ink">{actionText(action, usesFormulas(step))}</span>
-            {split !== undefined && (
-              <Button look="link" className="shrink-0" {...editButton(split, `Split step ${index + 1}.`)}>
-                Split before this
-              </Button>
-            )}
-          </p>
-        );
-      })}
+      {actions.slice(0, limit).map(([at]) => (
+        <ActionRow key={at} {...{ steps, step, index, at }} />
+      ))}
       {actions.length > limit && (
         <Button look="link" onClick={() => setLimit(limit + UNFOLDED_COUNT)}>
           and {actions.length - limit} more
         </Button>
       )}
     </div>
+  );
+}
+
+function ActionRow({ steps, step, index, at }: StepActionsProps & { readonly at: number }) {
+  const action = step.do?.[at];
+  const text = actionText(action, usesFormulas(step));
+  const fields = actionFields(action);
+  const split = splitStep(steps, index, at);
+  /** The text of the action whose form is open, so that the form closes if a move puts another action here. */
+  const [edited, setEdited] = useState<string>();
+  const opener = useRef<HTMLButtonElement>(null);
+
+  const closeForm = () => {
+    setEdited(undefined);
+    opener.current?.focus();
+  };
+
+  return (
+    <>
+      <p className="flex min-h-6 items-start gap-2">
+        <span className="truncate font-mono text-ink">{text}</span>
+        {fields !== undefined && (
+          <Button
+            ref={opener}
+            look="link"
+            className="shrink-0"
+            aria-label={`Correct ${text}`}
+            aria-expanded={edited === text}
+            onClick={() => setEdited(edited === text ? undefined : text)}
+          >
+            Correct
+          </Button>
+        )}
+        {split !== undefined && (
+          <Button look="link" className="shrink-0" {...editButton(split, `Split step ${index + 1}.`)}>
+            Split before this
+          </Button>
+        )}
+      </p>
+      {fields !== undefined && edited === text && (
+        <ActionForm
+          fields={fields}
+          onApply={(changed) => setStep(index, withActionFields(step, at, changed), 'Corrected the action.')}
+          onClose={closeForm}
+        />
+      )}
+    </>
   );
 }
 

@@ -4,7 +4,8 @@ import { useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import { findMistakes } from '../../../../course/lessons/editing/mistakes';
 import { hasConditions, usesFormulas } from '../../../../course/lessons/editing/text-edits';
-import type { LessonFile } from '../../../../course/lessons/lesson-schema';
+import { changedResults } from '../../../../course/lessons/editing/ticked-answers';
+import { LESSON_VERSION, type LessonFile, type StepFile } from '../../../../course/lessons/lesson-schema';
 import { startNarrator } from '../../../../course/lessons/narration-client';
 import type { Mistake, Rehearsal } from '../../../../course/lessons/rehearsal';
 import { mapStepTexts } from '../../../../course/lessons/step-texts';
@@ -44,7 +45,7 @@ export function useDraftCheck(lesson: LessonFile): DraftCheck {
   const rehearsal = played?.text === text ? played.rehearsal : undefined;
   // A rehearsal that could not read the lesson only repeats a mistake in a field.
   const inRun = rehearsal?.mistakes.filter(({ field }) => field !== '' || inFields.length === 0) ?? [];
-  const mistakes = [...inFields, ...inRun];
+  const mistakes = [...inFields, ...inRun, ...changedResults(lesson, rehearsal?.steps ?? [])];
   return { mistakes, rehearsal, isValid: rehearsal !== undefined && mistakes.length === 0 };
 }
 
@@ -56,13 +57,22 @@ const failedRehearsal = (thrown: unknown): Rehearsal => ({
 
 /** Blanks what cannot affect the run, so that typing does not play it again and an empty field does not stop it. */
 function withoutPlainTexts({ literal, takeaway: _, ...lesson }: LessonFile): LessonFile {
-  const steps = lesson.steps.map((step) => {
-    if (usesFormulas(step)) return step;
+  const steps = lesson.steps.map((step): StepFile => {
+    const question = step.ask && { ...step.ask, result: undefined }; // `changedResults` checks it
+    if (usesFormulas(step)) return { ...step, ask: question };
 
-    const ask = step.ask && hasConditions(step.ask) ? step.ask : undefined;
+    const ask = question && hasConditions(question) ? question : undefined;
     return mapStepTexts({ ...step, ask, more: undefined }, () => '…');
   });
   if (steps.length === 0) steps.push({ say: '…' });
 
-  return { ...lesson, name: 'draft', title: '…', about: '…', try: literal ? undefined : lesson.try, steps };
+  return {
+    ...lesson,
+    version: LESSON_VERSION,
+    name: 'draft',
+    title: '…',
+    about: '…',
+    try: literal ? undefined : lesson.try,
+    steps,
+  };
 }
