@@ -60,6 +60,8 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
   }
   await page.getByRole('listitem', { name: SIBLINGS }).getByLabel('Points').fill('7');
 
+  await page.getByLabel('No points if a task is skipped').uncheck();
+
   const handoff = page.getByRole('listitem', { name: 'Hinted handoff' });
   await handoff.getByLabel('N', { exact: true }).fill('5');
   await pressAtBottomOfScreen(page, 'Create link and file');

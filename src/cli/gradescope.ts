@@ -92,7 +92,7 @@ async function gradescopeResults(
       name: title,
       score: points,
       max_score: maxPoints,
-      status: status === 'solved' ? 'passed' : 'failed',
+      status: status === 'solved' || (status === 'skipped' && points > 0) ? 'passed' : 'failed',
       output: reason,
       ...(isWithheld(roster.assignment.items[i], marked) && { visibility: 'after_published' }),
     })),

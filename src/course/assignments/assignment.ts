@@ -13,6 +13,7 @@ import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
 import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
+import { choicesSchema, designTaskSchema, validateDesignTask } from '../design/design-task';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { validateLesson } from '../lessons/lesson';
@@ -36,8 +37,11 @@ const problemSettings = {
   answers: z.enum(['shown', 'withheld']).optional(),
 };
 
+/** Whether the lesson earns its points only if the student solves its tasks. Needs version 4. */
+const requireTasks = z.boolean().optional();
+
 export const itemSchema = z.discriminatedUnion('kind', [
-  exactObject('field', { kind: z.literal('lesson'), ...common }),
+  exactObject('field', { kind: z.literal('lesson'), ...common, requireTasks }),
   exactObject('field', { kind: z.literal('code'), ...common }),
   exactObject('field', {
     kind: z.literal('exercise'),
@@ -67,12 +71,20 @@ export const itemSchema = z.discriminatedUnion('kind', [
     kind: z.literal('own-lesson'),
     ...common,
     lesson: z.looseObject({ name: z.string(), title: z.string() }),
+    requireTasks,
+  }),
+  exactObject('field', {
+    kind: z.literal('design'),
+    ...common,
+    task: designTaskSchema,
+    /** A design that passes. Only the teacher's file has it. */
+    solution: choicesSchema.optional(),
   }),
 ]);
 
 export const assignmentSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal([1, 2, 3], 'is not supported: this Ringside reads versions 1 to 3'),
+  version: z.literal([1, 2, 3, 4], 'is not supported: this Ringside reads versions 1 to 4'),
   id: slug,
   title: z.string().trim().min(1, 'must not be empty').max(120),
   hints: z.enum(['all', 'all-but-last', 'none']).default('all'),
@@ -84,6 +96,8 @@ export type Item = Assignment['items'][number];
 /** An item that the student solves by sending commands to a cluster. */
 export type TaskItem = Extract<Item, { kind: 'exercise' | 'custom' }>;
 export type ProblemItem = Extract<Item, { kind: 'problem' }>;
+export type LessonItem = Extract<Item, { kind: 'lesson' | 'own-lesson' }>;
+export type DesignItem = Extract<Item, { kind: 'design' }>;
 
 type Entries = readonly { readonly name: string; readonly title: string }[];
 export const CATALOGUE: Readonly<Record<'exercise' | 'code' | 'lesson', Entries>> = {
@@ -124,6 +138,8 @@ export function itemTitle(item: Item): string {
       return item.definition.title;
     case 'own-lesson':
       return `Lesson: ${item.lesson.title}`;
+    case 'design':
+      return `Design: ${item.task.title}`;
     case 'problem': {
       const number = /-(\d+)$/.exec(item.name)?.[1];
       return `Problem: ${getProblemKind(item.problem).title}${number === undefined ? '' : ` (${number})`}`;
@@ -164,6 +180,7 @@ export function parseAssignment(text: string): Assignment {
 function checkContents(item: Item): void {
   try {
     if (item.kind === 'own-lesson') validateLesson(item.lesson);
+    if (item.kind === 'design') validateDesignTask(item.task);
     if (item.kind === 'problem') problemFrom(getProblemVersion(item.problem, item.version), { ...item, seed: 1 });
   } catch (cause) {
     throw new LabError('bad-assignment', `Invalid assignment: item '${item.name}': ${thrownMessage(cause)}`, { cause });
@@ -171,6 +188,9 @@ function checkContents(item: Item): void {
 }
 
 function lowestVersion(items: readonly Item[]): Assignment['version'] {
+  if (items.some((item) => item.kind === 'design' || ('requireTasks' in item && item.requireTasks !== undefined)))
+    return 4;
+
   const fields = items.flatMap((item) => Object.entries(item));
   if (fields.some(([name, value]) => name in problemSettings && value !== undefined)) return 3;
   return items.some(({ kind }) => kind === 'problem' || kind === 'own-lesson') ? 2 : 1;
@@ -193,7 +213,7 @@ export function assignmentLink(assignment: Assignment): string {
   } catch (cause) {
     throw new LabError(
       'long-link',
-      'This assignment is too large for a link. Shorten its custom exercises or lessons, or split it.',
+      'This assignment is too large for a link. Shorten its custom exercises, design tasks or lessons, or split it.',
       { cause },
     );
   }

@@ -56,6 +56,8 @@ export interface ProblemGrade {
   readonly reason: string;
   /** May exceed the number of `tries`, because not every try is recorded. */
   readonly tryCount: number;
+  /** Infinite if there is no limit. */
+  readonly allowedTries: number;
   readonly tries: readonly MarkedTry[];
   readonly counted: MarkedTry | undefined;
 }
@@ -66,16 +68,17 @@ export function gradeProblem(assigned: AssignedProblem, given: unknown): Problem
   const tries = committedTries(work).map((each) => markTry(assigned, each));
   const tryCount = Math.max(work.attempt?.round ?? 0, ...tries.map(({ round }) => round + 1));
   const counted = bestOf(tries);
+  const history = { tryCount, allowedTries: allowedTries(assigned.item), tries, counted };
 
   if (counted === undefined) {
     const reason =
       tries[0]?.rejection ?? ((work.attempt ?? work.solution) ? 'Not answered.' : 'The answer is damaged.');
-    return { score: 0, reason, tryCount, tries, counted };
+    return { score: 0, reason, ...history };
   }
 
   const { score, mistake } = counted.marking;
   const reason = mistake === undefined ? '' : `${counted.problem.parts[mistake.part]?.label}: ${mistake.text}`;
-  return { score, reason, tryCount, tries, counted };
+  return { score, reason, ...history };
 }
 
 /** Committed answers stay, so neither a second tab nor an older file allows another try with the same numbers. */

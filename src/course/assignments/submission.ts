@@ -21,7 +21,7 @@ const submissionSchema = exactObject('field', {
   savedAtMs: z.number(),
   /** The assignment's link, used to reopen it when the work is restored. The grader ignores it. */
   link: z.string(),
-  /** The student's work, by `itemKey`. A finished lesson has an empty solution. */
+  /** The student's work, by `itemKey`. A finished lesson's solution says whether its `task` was solved. */
   work: z.record(
     z.string(),
     exactObject('field', { solution: answer, attempt: answer, hints: z.int().min(0).optional() }),

@@ -1,13 +1,16 @@
 // Rejects an assignment unless a known solution solves each of its exercises.
+import { runDesign } from '../../analysis/comparison/run-design';
 import { assertUnreachable } from '../../base/assert';
 import { labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
+import { countDesigns, designsToTry } from '../design/design-task';
+import { judgeDesign } from '../design/judge-design';
 import type { StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS, prepareGrading } from '../grading/grading';
 import { referenceAttempt, solvabilityProblem } from '../grading/solvability';
 import { requireTask } from '../grading/task';
-import { type Assignment, type Item, itemTitle, studentTaskLink, type TaskItem } from './assignment';
+import { type Assignment, type DesignItem, type Item, itemTitle, studentTaskLink, type TaskItem } from './assignment';
 
 const SAMPLED_VARIANTS = 20;
 
@@ -27,21 +30,22 @@ export function knownSolutionFor(assignment: Assignment, item: TaskItem, student
 }
 
 /**
- * Rejects with LabError `bad-assignment` if an exercise is unsolvable. Skips unmodified built-in exercises, which the
- * test suite covers.
+ * Rejects with LabError `bad-assignment` if an exercise or a design task is unsolvable. Skips unmodified built-in
+ * exercises, which the test suite covers.
  */
 export async function verifyAssignment(assignment: Assignment): Promise<void> {
   for (const item of assignment.items.filter(needsReplay)) {
     await prepareGrading();
-    const problem = findItemProblem(assignment, item);
+    const problem = item.kind === 'design' ? await findDesignProblem(item) : findItemProblem(assignment, item);
     if (problem !== undefined)
       throw new LabError('bad-assignment', `“${itemTitle(item)}” cannot be assigned. ${problem}`);
   }
 }
 
-function needsReplay(item: Item): item is TaskItem {
+function needsReplay(item: Item): item is TaskItem | DesignItem {
   switch (item.kind) {
     case 'custom':
+    case 'design':
       return true;
     case 'exercise':
       return item.settings !== undefined || item.allow !== undefined;
@@ -53,6 +57,15 @@ function needsReplay(item: Item): item is TaskItem {
     default:
       return assertUnreachable(item);
   }
+}
+
+async function findDesignProblem({ task, solution }: DesignItem): Promise<string | undefined> {
+  const designs = designsToTry(task);
+  for (const choices of solution === undefined ? designs : [solution, ...designs])
+    if ((await judgeDesign(task, choices, runDesign)).isPassed) return undefined;
+
+  const tried = designs.length < countDesigns(task) ? `a sample of ${designs.length}` : `its ${designs.length}`;
+  return `None of ${tried} designs meets every limit. Relax a limit, or allow other settings.`;
 }
 
 function findItemProblem(assignment: Assignment, item: TaskItem): string | undefined {

@@ -30,14 +30,14 @@ export interface Variant {
 export function createVariant(original: Exercise, settings: Settings, seed: string): Variant | undefined {
   const { variation, given } = original;
   if (variation === undefined) return undefined;
-  if (
-    settings.nodes.length > NODE_NAMES.length ||
-    settings.nodes.some(({ capacity, rack, dc, tokens }) => capacity > 1 || (rack ?? dc ?? tokens) !== undefined)
-  )
+
+  const obstacle = variantObstacle(settings);
+  if (obstacle !== undefined)
     throw new LabError(
       'bad-task',
-      `Exercise variants support at most ${NODE_NAMES.length} nodes and no datacenters, racks or capacities. Simplify the cluster or turn variants off.`,
+      `A cluster with ${obstacle} cannot have exercise variants. Simplify the cluster or turn variants off.`,
     );
+
   const random = randomStream(0, `${seed} ${original.name}`);
   const ids = random.sample(NODE_NAMES, settings.nodes.length).map(nodeId);
   const nodes = ids.toSorted().map((id) => ({ id, capacity: 1, rack: undefined }));
@@ -80,6 +80,15 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     goalOf,
   };
   return { exercise, key, translate };
+}
+
+/** Names the setting that renaming the nodes would not preserve. */
+function variantObstacle({ nodes }: Settings): string | undefined {
+  if (nodes.length > NODE_NAMES.length) return `more than ${NODE_NAMES.length} nodes`;
+  if (nodes.some(({ tokens }) => tokens !== undefined)) return 'chosen tokens';
+  if (nodes.some(({ dc }) => dc !== undefined)) return 'datacenters';
+  if (nodes.some(({ rack }) => rack !== undefined)) return 'racks';
+  return nodes.some(({ capacity }) => capacity > 1) ? 'node capacities' : undefined;
 }
 
 function ringWalkForKey(settings: Settings, key: string): readonly NodeId[] {

@@ -6,6 +6,7 @@ import { didYouMean } from '../../base/text/did-you-mean';
 import { preferenceListOf, type Ring, ringOf } from '../../lab/settings/ring-queries';
 import { ownedShares } from '../../protocol/ring/ring';
 import type { LabEvent } from '../../trace/events/event';
+import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { scoreDay } from '../design/busiest-day';
 import { type Expression, isEventKind, isViewName } from './expression';
@@ -34,7 +35,9 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
       );
     case 'MemberExpression': {
       const { object, property, computed } = expression;
-      return getMember(evaluateOperand(object), computed ? evaluateOperand(property) : identifierName(property));
+      const name = computed ? evaluateOperand(property) : identifierName(property);
+      if (identifierName(object) === 'traffic') return getTrafficMember(String(name), scope);
+      return getMember(evaluateOperand(object), name);
     }
     case 'CallExpression':
       return evaluateCall(identifierName(expression.callee), expression.arguments, scope, event);
@@ -171,6 +174,22 @@ function requestResultFields(name: string, view: RequestView | undefined): objec
     stale: missed !== undefined,
     tookUs: answeredAt === undefined ? undefined : answeredAt - startedAt,
   };
+}
+
+/** `traffic` has the fields of its view, and the figures of a comparison over the whole scene so far. */
+function getTrafficMember(name: string, scope: FormulaScope): unknown {
+  const { traffic } = viewAtEnd(scope);
+  if (Object.hasOwn(traffic, name)) return getMember(traffic, name);
+
+  const value = getMember({ ...traffic, ...figuresSoFar(scope) }, name);
+  if (value === null) throw new LabError('bad-claim', `this run has not measured traffic.${name}`);
+  return value;
+}
+
+function figuresSoFar(scope: FormulaScope): Figures {
+  const messages = { request: 0, repair: 0 };
+  for (const event of scope.trace.events({ kind: 'MessageSent', to: scope.to })) countMessage(messages, event);
+  return figuresOf(viewAtEnd(scope), messages);
 }
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'];

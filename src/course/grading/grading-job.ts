@@ -1,4 +1,5 @@
 // Grades one result file by replaying it. Jobs and their outcomes are plain data, so they can be posted to workers.
+import { runDesign } from '../../analysis/comparison/run-design';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
 import { formatOf } from '../../base/text/parse-file';
@@ -8,6 +9,8 @@ import { gradeCode } from '../coding/check';
 import { parseCodeResult } from '../coding/code-result';
 import { buildCodingRun } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
+import { type Choices, choicesText, type DesignTask } from '../design/design-task';
+import { judgeDesign, limitResultText, verdictText } from '../design/judge-design';
 import { buildAttemptRun, checkAttemptLimits, countCommands, passesWithSeed } from './attempt';
 import { canStillPass, GRADED_SEEDS, type Grade, gradeAcrossSeeds, isPassed } from './grading';
 import { parseResultFile, type Result } from './result-file';
@@ -18,13 +21,15 @@ const SAMPLED_SEEDS = 10;
 const SEEDS = Array.from({ length: GRADED_SEEDS }, (_, i) => i + 1);
 
 export interface GradingJob {
-  /** The text of a result file. */
+  /** The text of a result file, or of `designJobText`. */
   readonly text: string;
   /**
    * Determines a random sample of the grading seeds, so students must not be able to predict it. A file that claims a
    * pass is accepted if it passes on that sample. If undefined, all seeds are replayed.
    */
   readonly sampleKey?: string | undefined;
+  /** A flag rather than the text's format, which an uploaded file could imitate. */
+  readonly isDesign?: boolean;
 }
 
 export interface Outcome {
@@ -51,8 +56,21 @@ export interface Outcome {
 /** Returns the outcomes in the order of the jobs. */
 export type JobRunner = (jobs: readonly GradingJob[]) => Promise<readonly Outcome[]>;
 
+interface DesignJob {
+  readonly task: DesignTask;
+  readonly choices: Choices;
+}
+
+/** Only the grader writes this text, so `task` is the teacher's. Equal designs have equal texts, and run once. */
+export function designJobText(task: DesignTask, given: Choices): string {
+  const choices = Object.fromEntries(task.settings.map(({ label }) => [label, given[label]]));
+  return JSON.stringify({ task, choices });
+}
+
 /** An invalid result file gives a 'failed' outcome instead of throwing. */
-export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome> {
+export async function gradeJob({ text, sampleKey, isDesign }: GradingJob): Promise<Outcome> {
+  if (isDesign) return gradeDesign(JSON.parse(text));
+
   let grading: Promise<Outcome>;
   try {
     grading =
@@ -63,6 +81,18 @@ export async function gradeJob({ text, sampleKey }: GradingJob): Promise<Outcome
     return { status: 'failed', reason: thrownMessage(thrown) };
   }
   return await grading;
+}
+
+/** The reason gives the design and each of its figures, for a pass too, so that every report can answer an appeal. */
+async function gradeDesign({ task, choices }: DesignJob): Promise<Outcome> {
+  try {
+    const verdict = await judgeDesign(task, choices, runDesign);
+    const lines = [`${choicesText(task, choices)}.`, verdictText(verdict), ...verdict.limits.map(limitResultText)];
+    return { status: verdict.isPassed ? 'solved' : 'failed', reason: lines.join(' '), seed: verdict.seeds.at(-1) };
+  } catch (thrown) {
+    if (!(thrown instanceof LabError)) throw thrown;
+    return { status: 'failed', reason: thrown.message };
+  }
 }
 
 /** Rebuilds the run that a result file records. Coding exercises ignore `seed`. Throws LabError `bad-result`. */

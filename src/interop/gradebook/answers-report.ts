@@ -6,9 +6,10 @@ import { figureText } from '../../course/problems/figure-text';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from './gradebook';
 import { scoreText } from './reports';
 
-export function tryHeading({ tryCount, counted }: ProblemGrade, marked: MarkedTry): string {
+export function tryHeading({ tryCount, allowedTries, counted }: ProblemGrade, marked: MarkedTry): string {
   const { round, formerId, rejection } = marked;
-  const place = `Try ${round + 1} of ${tryCount}${formerId === undefined ? '' : `, under the id ${formerId}`}`;
+  const total = Number.isFinite(allowedTries) && round < allowedTries ? allowedTries : tryCount;
+  const place = `Try ${round + 1} of ${total}${formerId === undefined ? '' : `, under the id ${formerId}`}`;
 
   if (rejection !== undefined) return `${place} (not counted). ${rejection}`;
   return marked === counted ? `${place} (counted)` : place;

@@ -1,8 +1,10 @@
 // Tests grading unmodified Canvas and Moodle downloads, and filling in their grade sheets.
+import { readFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { utf8 } from '../../base/bytes';
+import { fixturePath } from '../../base/testing/fixtures';
 import { assignmentText, type Item, parseAssignment } from '../../course/assignments/assignment';
 import { submissionText } from '../../course/assignments/submission';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../../course/assignments/testing/simulated-students';
@@ -38,6 +40,64 @@ function fill(text: string, gradebook: Gradebook, column?: string) {
   const sheet = parseSheet(utf8(text));
   return fillSheet(sheet, findGradeColumn(sheet, 'Quorums', column), gradebook);
 }
+
+describe('a lesson with a task', () => {
+  const older = parseAssignment(readFileSync(fixturePath('teaching/skip-earns-points.json'), 'utf8'));
+  const strict = { ...older, items: older.items.map((item) => ({ ...item, requireTasks: true })) };
+
+  it.each<[{ task?: string }, unknown, unknown]>([
+    [{ task: 'solved' }, ['solved', 4], ['solved', 4]],
+    [{ task: 'skipped' }, ['skipped', 4], ['skipped', 0]],
+    [{}, ['solved', 4], ['skipped', 0]],
+  ])('with the answer %j gets %j, and %j if tasks are required', async (solution, ...expected) => {
+    const file = submissionText(older, { name: 'Ann', id: 'a' }, { 'own-lesson/tail-lab': { solution } }, 1);
+    const books = [await grade({ 'a.json': file }, older), await grade({ 'a.json': file }, strict)];
+
+    expect(books.map(({ students: [ann] }) => [ann?.items[0]?.status, ann?.points])).toEqual(expected);
+    expect(classSummary(books[0] as Gradebook)[0]?.text.includes('1 skipped')).toBe(solution.task === 'skipped');
+  });
+});
+
+it('a design is replayed with the teacher’s task, whatever the submission claims', { tags: 'long' }, async () => {
+  const options = [1, 3].map((w) => ({ label: String(w), config: { w } }));
+  const steps = [{ kill: 'n3' }, { startLoad: { perSecond: 20, durationMs: 500, failover: true } }, { runFor: 3000 }];
+  const task = {
+    title: 'Crash',
+    brief: '',
+    settings: [{ label: 'W', options }],
+    limits: [{ figure: 'failed', max: 0 }],
+    seeds: 2,
+    scenario: { config: { nodes: 3 }, steps },
+  };
+  const assignment = assignmentOf({ kind: 'design', name: 'a', points: 5, task });
+  const handIn = (id: string, choices: unknown) =>
+    submissionText(assignment, { name: id, id }, { 'design/a': { solution: { choices } } }, 1);
+
+  const files = {
+    'a.json': handIn('a', { W: '1' }),
+    'b.json': handIn('b', { W: '3' }),
+    'c.json': handIn('c', { W: '0' }),
+    'd.json': handIn('d', 7),
+  };
+  const gradebook = await grade(files, assignment);
+  expect(gradebook.students.map(({ points }) => points)).toEqual([5, 0, 0, 0]);
+  expect(answersText(gradebook)).toMatch(
+    /W: 3\. This design breaks 1 of 1 limits on seed 1\. No failed requests: not met, \d+ of \d+/,
+  );
+});
+
+it('a try is numbered among those that were allowed', async () => {
+  const assignment = assignmentOf({
+    kind: 'problem',
+    name: 'a',
+    points: 1,
+    problem: 'quorum-sizes',
+    version: 1,
+    tries: 2,
+  });
+  const gradebook = await grade({ 'a.json': solvedSubmission(assignment, 'Ann', 'a') }, assignment);
+  expect(answersText(gradebook)).toContain('Try 1 of 2 (counted)');
+});
 
 describe('problems', () => {
   const generated = { kind: 'problem', name: 'a', points: 4, problem: 'quorum-sizes', version: 1 } as const;

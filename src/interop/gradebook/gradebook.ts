@@ -13,9 +13,11 @@ import {
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
+import { gradeLesson } from '../../course/assignments/lesson-grade';
 import { gradeProblem, type ProblemGrade } from '../../course/assignments/problem-tries';
 import { resultFileFromAnswer, workOnItem } from '../../course/assignments/submission';
-import type { JobRunner, Outcome } from '../../course/grading/grading-job';
+import { type Choices, choicesSchema } from '../../course/design/design-task';
+import { designJobText, type JobRunner, type Outcome } from '../../course/grading/grading-job';
 import { truncatedNameList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
 import { type Participant, participantKey, sharesNoNameWord } from './participant';
@@ -24,13 +26,15 @@ import { type Roster, supersededFile, type Upload } from './roster';
 export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 'timingHash'> {
   readonly key: string;
   readonly title: string;
-  readonly status: Outcome['status'] | 'missing';
+  readonly status: Outcome['status'] | 'missing' | 'skipped';
   readonly points: number;
   readonly maxPoints: number;
   /** The text of the result file that was replayed for this item. */
   readonly result: string | undefined;
   /** The student's tries, if the item is a problem. */
   readonly marked?: ProblemGrade;
+  /** The student's settings, if the item is a design task. */
+  readonly choices?: Choices;
 }
 
 export interface StudentGrade {
@@ -71,12 +75,18 @@ export async function gradeClass(
     })),
   );
 
-  const texts = [...new Set(pending.flat().flatMap(({ items }) => items.flatMap(({ result }) => result ?? [])))].sort();
+  const allItems = pending.flat().flatMap(({ items }) => items);
+  const texts = [...new Set(allItems.flatMap(({ result }) => result ?? []))].sort();
+  const designs = new Set(allItems.flatMap(({ result, choices }) => (choices === undefined ? [] : result)));
   // Only a sample of seeds is replayed. A hash of all submissions picks it, so it is reproducible but unpredictable.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
   const isSampled = !allSeeds && roster.students.length > 1;
   const outcomes = await runJobs(
-    texts.map((text, i) => ({ text, sampleKey: isSampled ? `${i} ${classHash}` : undefined })),
+    texts.map((text, i) => ({
+      text,
+      sampleKey: isSampled ? `${i} ${classHash}` : undefined,
+      isDesign: designs.has(text),
+    })),
   );
   const byText = new Map<string | undefined, Outcome | undefined>(texts.map((text, i) => [text, outcomes[i]]));
 
@@ -120,7 +130,11 @@ function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: 
   switch (item.kind) {
     case 'lesson':
     case 'own-lesson':
-      return { ...base, status: 'solved' };
+      return { ...base, ...gradeLesson(item, answer) };
+    case 'design': {
+      const choices = choicesSchema.safeParse(answer.choices).data ?? {};
+      return { ...base, status: 'ungraded', result: designJobText(item.task, choices), choices };
+    }
     case 'problem': {
       const marked = gradeProblem({ assignment, item, studentId }, { solution, attempt });
       const { score, reason } = marked;

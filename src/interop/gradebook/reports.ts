@@ -60,7 +60,13 @@ export const classSummary = ({ assignment, students }: Gradebook) =>
         students.filter(({ items }) => items[i]?.status === status).length;
       const solved = count('solved');
       const ungraded = count('ungraded') + students.filter(({ items }) => items.length === 0).length;
-      const text = `${solved} solved, ${count('failed')} failed, ${count('missing')} not done${ungraded > 0 ? `, ${ungraded} not graded` : ''}`;
+      const text = [
+        `${solved} solved`,
+        ...(count('skipped') > 0 ? [`${count('skipped')} skipped a task`] : []),
+        `${count('failed')} failed`,
+        `${count('missing')} not done`,
+        ...(ungraded > 0 ? [`${ungraded} not graded`] : []),
+      ].join(', ');
       return { key: itemKey(item), title: itemTitle(item), solved, text };
     })
     .sort((a, b) => a.solved - b.solved);

@@ -4,7 +4,9 @@ import type { NarratedStep } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
 import type { Move } from '../../course/lessons/task-schema';
 import type { Run } from '../../lab/runs/run-file';
+import { assignedLessonName } from '../state/course-progress';
 import { type Scene, sceneOf } from '../state/lesson-scene';
+import { parseBackRoute } from '../state/routes';
 
 /** `asking`: waiting for a prediction or a first move. `playing`: animating the step. `finished`: at the end of the step. */
 export type Phase = 'asking' | 'playing' | 'finished';
@@ -50,6 +52,14 @@ export interface ActiveLesson {
 
 /** Tests the URL hash rather than the name, because a custom lesson may reuse a built-in lesson's name. */
 export const isBuiltInLesson = ({ hash }: Pick<ActiveLesson, 'hash'>): boolean => hash.startsWith('#lesson=');
+
+/** The name under which the learner's progress is saved. Undefined for a teacher's lesson outside an assignment. */
+export function progressNameOf(lesson: Pick<ActiveLesson, 'hash' | 'story'>): string | undefined {
+  if (isBuiltInLesson(lesson)) return lesson.story.name;
+
+  const back = parseBackRoute(lesson.hash);
+  return back?.to === 'assignment' ? assignedLessonName(back.hash, lesson.story.name) : undefined;
+}
 
 /** Returns the URL hash for the lesson's current step. Only built-in lessons have the step number in their URL. */
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>

@@ -7,12 +7,11 @@ import { currentHash, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { writeStored } from '../browser/local-storage';
 import { showError, toast } from '../browser/toast';
-import { assignedLessonName, markLessonDone, markTask, recordPrediction } from '../state/course-progress';
+import { markLessonDone, markTask, recordPrediction } from '../state/course-progress';
 import { showScene } from '../state/lesson-scene';
-import { parseBackRoute } from '../state/routes';
 import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
-import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, isBuiltInLesson } from './active-lesson';
+import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, progressNameOf } from './active-lesson';
 import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
 import { loadLesson } from './load-lesson';
 import { settleLoad } from './loads';
@@ -168,7 +167,6 @@ function saveAttempts(lesson: ActiveLesson): void {
 }
 
 function saveCompletion(lesson: ActiveLesson): void {
-  const back = parseBackRoute(lesson.hash);
-  if (isBuiltInLesson(lesson)) markLessonDone(lesson.story.name);
-  else if (back?.to === 'assignment') markLessonDone(assignedLessonName(back.hash, lesson.story.name));
+  const name = progressNameOf(lesson);
+  if (name !== undefined) markLessonDone(name);
 }

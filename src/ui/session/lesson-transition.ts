@@ -16,6 +16,7 @@ import {
   isBuiltInLesson,
   isLessonFinished,
   mustAnswer,
+  progressNameOf,
   stepRoute,
 } from './active-lesson';
 import type { ChangeResult, Effect, LearnerAction, LessonInput, Transition } from './messages';
@@ -354,7 +355,8 @@ export class LessonTransition {
     }
 
     const { lesson } = this;
-    if (isBuiltInLesson(lesson)) this.effects.push({ kind: 'SaveTask', name: lesson.story.name, result: 'skipped' });
+    const name = progressNameOf(lesson);
+    if (name !== undefined) this.effects.push({ kind: 'SaveTask', name, result: 'skipped' });
     this.enterStep(lesson.step + 1);
   }
 
@@ -362,9 +364,9 @@ export class LessonTransition {
     this.setAttempt({ ...attempt, wasMet: true, metWith: attempt.moves });
 
     const { lesson } = this;
-    if (!this.isShown || !isBuiltInLesson(lesson) || this.step?.task?.isChecked === false) return;
+    const name = progressNameOf(lesson);
+    if (!this.isShown || name === undefined || this.step?.task?.isChecked === false) return;
 
-    const { name } = lesson.story;
     if (attempt.wasShown) this.effects.push({ kind: 'SaveTask', name, result: 'skipped' });
     else if (hasSolvedEveryTask(lesson)) this.effects.push({ kind: 'SaveTask', name, result: 'solved' });
 

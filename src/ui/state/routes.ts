@@ -18,6 +18,8 @@ export const experimentRoute = (name: string): string => `${COMPARE_ROUTE}/${nam
 export const LAST_COMPARISON_ROUTE = experimentRoute('last');
 /** A design of that comparison, open in the laboratory. */
 export const DESIGN_ROUTE = '#design';
+/** A design that comes from a design task has that task as its back route. */
+export const isDesignRoute = (hash = ''): boolean => hash.split('&', 1)[0] === DESIGN_ROUTE;
 export const isCompareRoute = (hash: string): boolean => /^#compare($|[/=%])/.test(hash);
 export const lessonRoute = (name: string): string => `#lesson=${name}`;
 export const chapterRoute = (number: number): string => `#chapter=${number}`;
@@ -30,6 +32,8 @@ export const problemRoute = (kind: string, fields: Readonly<Record<string, strin
 export const stageRoute = (stage: Stage): string => `#stage=${stage}`;
 /** The address of an assignment that the student has started in this browser. */
 export const assignmentRoute = (id: string): string => `#assignment/${id}`;
+export const designTaskRoute = (assignmentId: string, item: string): string =>
+  `${assignmentRoute(assignmentId)}/${item}`;
 
 /** Adds the address of the problem, assignment or other lesson to which a lesson returns. */
 export const withBackRoute = (hash: string, back: string): string =>

@@ -45,7 +45,8 @@ export function resultWithJitter(work: StudentWork, seed: string): string {
  */
 export function solvedSubmission(assignment: Assignment, name: string, id: string, timing = id): string {
   const solve = (item: Item): Answer => {
-    if (item.kind === 'lesson' || item.kind === 'own-lesson') return {};
+    if (item.kind === 'lesson' || item.kind === 'own-lesson') return { task: 'solved' };
+    if (item.kind === 'design') return { choices: item.solution };
     if (item.kind === 'problem') {
       const assigned = { assignment, item, studentId: id };
       const answers = answerKey(problemOfRound(assigned, 0));

@@ -14,7 +14,7 @@ import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
-import { DEBUG_CONFLICT_ROUTE, DESIGN_ROUTE, LAST_COMPARISON_ROUTE } from '../../state/routes';
+import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
 import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -75,6 +75,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { playFromStart, backToNow } = useActions();
   const isPlayingRerun = useIsPlayingRerun();
   const { id, name, fork, isSame, skippedCommands } = run;
+  const task = parseBackRoute(run.route ?? '')?.hash;
 
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
@@ -105,9 +106,9 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
           Play from the beginning
         </Button>
       )}
-      {run.route === DESIGN_ROUTE ? (
-        <Button look="primary" className={SECOND_LINE} onClick={() => navigate(LAST_COMPARISON_ROUTE)}>
-          Back to the comparison
+      {isDesignRoute(run.route) ? (
+        <Button look="primary" className={SECOND_LINE} onClick={() => navigate(task ?? LAST_COMPARISON_ROUTE)}>
+          Back to the {task === undefined ? 'comparison' : 'task'}
         </Button>
       ) : (
         <Button className={SECOND_LINE} onClick={showMainRun}>

@@ -16,6 +16,7 @@ import { MenuItem } from '../../../components/menu-item';
 import { autoPause, autoResume, isAutoPaused } from '../../../state/auto-pause';
 import { CLUSTER_ROUTE, experimentRoute } from '../../../state/routes';
 import { labOf, MAIN_RUN, useRuns } from '../../../state/runs';
+import { startDesignTask } from '../../teaching/design-tasks/task-source';
 import { compareFile, comparisonOfRun, openComparison, useComparison } from './comparison-source';
 import { ComparisonView } from './comparison-view';
 import { openInLaboratory } from './open-design';
@@ -40,6 +41,9 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
         </a>
         <h1 className="font-semibold max-sm:sr-only">Compare designs</h1>
         <ScenarioMenu />
+        <Button className="max-md:hidden" onClick={() => comparison && startDesignTask(comparison)}>
+          Set as homework…
+        </Button>
         <Button onClick={() => setSharing(true)}>Share</Button>
         <a href={CLUSTER_ROUTE} className="font-medium whitespace-nowrap text-ink-2 hover:text-ink">
           Back<span className="max-sm:sr-only"> to my cluster</span>

@@ -41,10 +41,12 @@ export function openComparison(comparison: Comparison): void {
 }
 
 /** Opens the text of a comparison, a script or a run. Throws a LabError. */
-export function compareFile(text: string): void {
+export const compareFile = (text: string): void => openComparison(comparisonOfFile(text));
+
+export function comparisonOfFile(text: string): Comparison {
   const { value, where } = parseJsonFile(text, 'bad-comparison', 'Invalid file');
   const isComparison = typeof value === 'object' && value !== null && 'scenario' in value;
-  openComparison(isComparison ? validateComparison(value, where) : comparisonOf(validateScenario(value, where)));
+  return isComparison ? validateComparison(value, where) : comparisonOf(validateScenario(value, where));
 }
 
 /** Puts a contrasting design beside the scenario's own. */

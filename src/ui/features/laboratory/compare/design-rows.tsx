@@ -16,7 +16,7 @@ import type { Results } from './use-results';
 
 export interface PictureProps {
   readonly summary: Summary;
-  readonly results: Results;
+  readonly results: Pick<Results, 'rows' | 'status'>;
   readonly actionsOf?: (design: number) => ReactNode;
   readonly onOpen?: (design: number, target: Target) => void;
 }
@@ -28,7 +28,7 @@ const FIGURES =
 
 export function DesignRows({ summary, results, plot, actionsOf, onOpen }: PictureProps & Pick<Comparison, 'plot'>) {
   const { designs, metrics } = summary;
-  const drawn = useShallow(({ rows }: Results) => rows.map((row) => row.drawn))(results);
+  const drawn = useShallow(({ rows }: PictureProps['results']) => rows.map((row) => row.drawn))(results);
   const plots = useMemo(() => plotsOf(drawn), [drawn]);
   const layout = useMemo(
     (): RowLayout => ({

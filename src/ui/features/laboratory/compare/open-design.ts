@@ -8,7 +8,7 @@ import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import { kindOfMark } from '../../../../trace/traffic/outcomes';
 import type { TrafficMark } from '../../../../trace/views/views';
 import { navigate } from '../../../browser/address';
-import { DESIGN_ROUTE } from '../../../state/routes';
+import { DESIGN_ROUTE, isDesignRoute } from '../../../state/routes';
 import { closeRun, openRun, setRunRoute, useRuns } from '../../../state/runs';
 import { openSharedRun } from '../sharing/shared-view-state';
 
@@ -50,9 +50,9 @@ export function runShowing({ run, facts, outcomes }: Measurement, name: string, 
 }
 
 /** Replaces the design that was opened last, unless the user has given it commands. Rejects with a LabError. */
-export async function openInLaboratory(run: Run): Promise<void> {
+export async function openInLaboratory(run: Run, address = DESIGN_ROUTE): Promise<void> {
   for (const { id, route, lab, source } of useRuns.getState().runs) {
-    if (route !== DESIGN_ROUTE) continue;
+    if (!isDesignRoute(route)) continue;
     if (lab.commandLog().length <= source.commands.length) closeRun(id);
     else setRunRoute(id, '');
   }
@@ -61,6 +61,6 @@ export async function openInLaboratory(run: Run): Promise<void> {
   if (!isOpen) return;
 
   // The address changes only now, in a new history entry, so that Back returns to the comparison.
-  setRunRoute(useRuns.getState().shown, DESIGN_ROUTE);
-  navigate(DESIGN_ROUTE);
+  setRunRoute(useRuns.getState().shown, address);
+  navigate(address);
 }

@@ -1,7 +1,7 @@
 // A student's page for an assignment: their name and id, their progress, and the submission file to hand in.
 
 import { Circle, CircleCheck } from 'lucide-react';
-import { type FormEvent, useCallback, useEffect, useState } from 'react';
+import { type FormEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { assertUnreachable } from '../../../../base/assert';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
@@ -17,26 +17,39 @@ import {
   studentTaskLink,
   sumPoints,
 } from '../../../../course/assignments/assignment';
+import { gradeLesson } from '../../../../course/assignments/lesson-grade';
 import { gradeProblem } from '../../../../course/assignments/problem-tries';
 import { type Student, submissionText, type Work } from '../../../../course/assignments/submission';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { redirect } from '../../../browser/address';
 import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
+import { lazyComponent } from '../../../browser/lazy-component';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
 import { syncProgressAcrossTabs } from '../../../state/course-progress';
 import { findEnrolment } from '../../../state/enrolments';
-import { assignmentRoute, codingRoute, lessonRoute, problemRoute, withBackRoute } from '../../../state/routes';
+import {
+  assignmentRoute,
+  codingRoute,
+  designTaskRoute,
+  lessonRoute,
+  problemRoute,
+  withBackRoute,
+} from '../../../state/routes';
 import { requestPersistence } from '../../../state/work-store';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
 
+const DesignTaskPage = lazyComponent(
+  async () => (await import('../../course/designs/design-task-page')).DesignTaskPage,
+);
+
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
-  const link = hash.startsWith(prefix) ? findEnrolment(hash.slice(prefix.length))?.link : hash;
+  const link = hash.startsWith(prefix) ? findEnrolment(hash.split('/')[1] ?? '')?.link : hash;
   if (link === undefined)
     return {
       error: 'This assignment was not started in this browser. Open your teacher’s link, or restore your file.',
@@ -48,7 +61,23 @@ function findAssignmentForHash(hash: string): { readonly assignment?: Assignment
   }
 }
 
+/** Returns undefined unless `hash` is the address of a design task in an assignment that the student has started. */
+function findDesignTask(hash: string) {
+  const { assignment } = findAssignmentForHash(hash);
+  const studentId = assignment && findEnrolment(assignment.id)?.student.id;
+  if (assignment === undefined || studentId === undefined) return undefined;
+
+  const designs = assignment.items.filter((item) => item.kind === 'design');
+  const item = designs.find(({ name }) => hash === designTaskRoute(assignment.id, name));
+  return item && { assignment, item, studentId };
+}
+
 export function AssignmentPage({ hash }: { readonly hash: string }) {
+  const assigned = useMemo(() => findDesignTask(hash), [hash]);
+  return assigned === undefined ? <AssignmentOverview hash={hash} /> : <DesignTaskPage assigned={assigned} />;
+}
+
+function AssignmentOverview({ hash }: { readonly hash: string }) {
   const [{ assignment, error }, setOpened] = useState(() => findAssignmentForHash(hash));
   const [student, setStudent] = useState(() => assignment && findEnrolment(assignment.id)?.student);
   const [isEditing, setEditing] = useState(student === undefined);
@@ -138,6 +167,8 @@ function itemRoute(assignment: Assignment, item: Item, { id }: Student): string 
       return withBackRoute(`${codingRoute(item.name)}${hintParameter(assignment)}`, back);
     case 'problem':
       return problemRoute(item.problem, { 'part-of': assignment.id, item: item.name });
+    case 'design':
+      return designTaskRoute(assignment.id, item.name);
     case 'exercise':
     case 'custom':
       return `#${studentTaskLink(assignment, item, id)}`;
@@ -150,6 +181,12 @@ function itemRoute(assignment: Assignment, item: Item, { id }: Student): string 
 function itemProgress(assignment: Assignment, item: Item, student: Student, work: Work) {
   const { attempt, solution } = work[itemKey(item)] ?? {};
   if (solution === undefined) return { points: 0, isDone: false, prefix: attempt === undefined ? '' : 'Started · ' };
+  if (item.kind === 'lesson' || item.kind === 'own-lesson') {
+    const { status, points } = gradeLesson(item, solution);
+    if (status === 'skipped' && item.requireTasks)
+      return { points, isDone: false, prefix: 'Task skipped. Solve it yourself for ' };
+    if (status === 'skipped') return { points, isDone: true, prefix: 'Done, task skipped · ' };
+  }
   if (item.kind !== 'problem') return { points: item.points, isDone: true, prefix: 'Done · ' };
   if (withholdsPoints(item)) return { points: 0, isDone: true, isUnmarked: true, prefix: 'Answered · ' };
 

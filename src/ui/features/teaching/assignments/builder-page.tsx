@@ -14,10 +14,14 @@ import {
   type Item,
   itemKey,
   itemTitle,
+  type LessonItem,
   parseAssignment,
   sumPoints,
 } from '../../../../course/assignments/assignment';
+import { hasTasks } from '../../../../course/assignments/lesson-grade';
 import { getExercise } from '../../../../course/content/exercises';
+import { choicesText } from '../../../../course/design/design-task';
+import { limitText } from '../../../../course/design/limits';
 import { settingsOf } from '../../../../course/grading/task';
 import { parseLesson } from '../../../../course/lessons/lesson';
 import { pageUrl } from '../../../browser/address';
@@ -29,6 +33,8 @@ import { IconButton } from '../../../components/icon-button';
 import { GRADING_ROUTE } from '../../../state/routes';
 import { LinkField } from '../../laboratory/sharing/link-field';
 import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
+import { DesignTaskDialog } from '../design-tasks/design-task-dialog';
+import { clearTaskSource, useTaskSource } from '../design-tasks/task-source';
 import { AssignmentWorksheet } from './assignment-worksheet';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
@@ -42,13 +48,18 @@ const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint
 const openAssignmentFile = (files: Iterable<File>): void =>
   void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
 
+const newLessonItem = (item: LessonItem): LessonItem => (hasTasks(item) ? { ...item, requireTasks: true } : item);
+
 /** Replaces an earlier version of the same lesson. */
 function addLessonFile(text: string): void {
   const { name, title } = parseLesson(text).lesson;
   const { items } = useDraft.getState();
   const earlier = items.find((item) => item.kind === 'own-lesson' && item.name === name);
   const lesson = { ...(tryParseJson(text) as object), name, title };
-  const item: Item = { kind: 'own-lesson', name, points: earlier?.points ?? 1, lesson };
+  const item: Item =
+    earlier?.kind === 'own-lesson'
+      ? { ...earlier, lesson }
+      : newLessonItem({ kind: 'own-lesson', name, points: 1, lesson });
   changeDraft({ items: earlier === undefined ? [...items, item] : items.with(items.indexOf(earlier), item) });
 }
 
@@ -56,8 +67,15 @@ export function BuilderPage() {
   const draft = useDraft();
   const { title, hints, items } = draft;
   const [isWriting, setWriting] = useState(false);
+  const [isDesigning, setDesigning] = useState(false);
+  const taskSource = useTaskSource();
   const [isPrinting, setPrinting] = useState(false);
   const hasProblems = items.some(({ kind }) => kind === 'problem');
+
+  const closeDesignTask = () => {
+    setDesigning(false);
+    clearTaskSource();
+  };
 
   if (isPrinting) return <AssignmentWorksheet assignment={draft} onBack={() => setPrinting(false)} />;
 
@@ -110,6 +128,7 @@ export function BuilderPage() {
           </p>
         )}
         <div className="flex flex-wrap gap-2">
+          <Button onClick={() => setDesigning(true)}>Add a design task…</Button>
           <Button onClick={() => setWriting(true)}>Write your own exercise…</Button>
           <FileButton label="Add a lesson file" onFiles={(files) => void openTextFile(files, addLessonFile)} />
           {hasProblems && <Button onClick={() => setPrinting(true)}>Print the problems…</Button>}
@@ -117,6 +136,13 @@ export function BuilderPage() {
       </section>
       <PublishPanel key={JSON.stringify(draft)} draft={draft} />
       {isWriting && <CustomExerciseDialog onClose={() => setWriting(false)} />}
+      {(isDesigning || taskSource !== undefined) && (
+        <DesignTaskDialog
+          source={taskSource}
+          onSave={(saved) => addItem({ kind: 'design', name: randomId(), points: 1, ...saved })}
+          onClose={closeDesignTask}
+        />
+      )}
     </PageFrame>
   );
 }
@@ -125,6 +151,8 @@ export function BuilderPage() {
 function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; readonly label: string }) {
   const { items } = useDraft();
   const keys = items.map(currentItemKey);
+  const add = (name: string) =>
+    addItem(kind === 'lesson' ? newLessonItem({ kind, name, points: 1 }) : { kind, name, points: 1 });
   return (
     <details>
       <summary className="cursor-pointer py-1 font-medium">{label}</summary>
@@ -136,7 +164,7 @@ function ItemPicker({ kind, label }: { readonly kind: keyof typeof CATALOGUE; re
             checked={keys.includes(itemKey({ kind, name: entry.name }))}
             onChange={(isOn) =>
               isOn
-                ? addItem({ kind, name: entry.name, points: 1 })
+                ? add(entry.name)
                 : changeDraft({ items: items.filter((item) => item.kind !== kind || item.name !== entry.name) })
             }
           >
@@ -160,6 +188,10 @@ function itemGradingNote(item: Item): string {
     case 'lesson':
     case 'own-lesson':
       return 'Completion is self-reported';
+    case 'design': {
+      const limits = item.task.limits.map(limitText).join(' · ');
+      return item.solution === undefined ? limits : `${limits}. One solution: ${choicesText(item.task, item.solution)}`;
+    }
     case 'code':
       return variation(false);
     case 'exercise':
@@ -190,6 +222,7 @@ const numberField = (label: string, value: number, onChange: (value: number) => 
 /** One item of the draft: its points and, for a built-in exercise, its quorum settings. */
 function ItemRow({ item, onChange }: ItemRowProps) {
   const title = itemTitle(item);
+  const [isEditing, setEditing] = useState(false);
   return (
     <li aria-label={title} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 py-2">
       <p className="min-w-60 flex-1 font-medium">
@@ -204,6 +237,22 @@ function ItemRow({ item, onChange }: ItemRowProps) {
             (value) => onChange({ ...item, settings: { ...item.settings, [name]: value } }),
           ),
         )}
+      {(item.kind === 'lesson' || item.kind === 'own-lesson') && hasTasks(item) && (
+        <Checkbox
+          checked={item.requireTasks === true}
+          onChange={(isOn) => onChange({ ...item, requireTasks: isOn || undefined })}
+        >
+          No points if a task is skipped
+        </Checkbox>
+      )}
+      {item.kind === 'design' && <Button onClick={() => setEditing(true)}>Edit…</Button>}
+      {item.kind === 'design' && isEditing && (
+        <DesignTaskDialog
+          task={item.task}
+          onSave={(saved) => onChange({ ...item, ...saved })}
+          onClose={() => setEditing(false)}
+        />
+      )}
       {numberField('Points', item.points, (points) => onChange({ ...item, points }))}
       <IconButton icon={X} label="Remove" onClick={() => onChange(undefined)} />
       {item.kind === 'problem' && <ProblemSettings item={item} onChange={onChange} />}
@@ -226,7 +275,7 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         >
           {isBusy ? 'Replaying solutions…' : 'Create link and file'}
         </Button>
-        {isIncomplete && <p className="text-ink-2">Enter a title and choose at least one lesson or exercise.</p>}
+        {isIncomplete && <p className="text-ink-2">Enter a title and add at least one lesson, exercise or task.</p>}
         <p role="alert" className="text-warn">
           {error !== '' && <span ref={scrollIntoViewRef}>{error}</span>}
         </p>

@@ -9,16 +9,18 @@ import { getExercise } from '../../../../course/content/exercises';
 import { ACTION_LABELS } from '../../../../course/exercises/allowed-actions';
 import { ACTIONS, type Action } from '../../../../course/exercises/exercise';
 import { REUSABLE_GOALS } from '../../../../course/grading/custom-exercise';
+import { withoutReloads } from '../../../../lab/runs/branch';
 import { commandText } from '../../../../lab/runs/command-text';
 import { captureRun, hasInitialDiskData, parseRun, type Run } from '../../../../lab/runs/run-file';
 import { navigate } from '../../../browser/address';
 import { openTextFile } from '../../../browser/text-files';
-import { showError } from '../../../browser/toast';
+import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { CheckboxGroup, FileButton, Input, Select, TextArea } from '../../../components/fields';
 import { CLUSTER_ROUTE } from '../../../state/routes';
 import { labOf, useRuns } from '../../../state/runs';
+import { startDesignTask } from '../design-tasks/task-source';
 import { addItem, randomId, useDraft } from './draft';
 import { Field } from './page-frame';
 import { useVerification } from './use-verification';
@@ -31,6 +33,13 @@ export function CustomExerciseDialog({ onClose }: { readonly onClose: () => void
 
   const chooseRun = (chosen: Run): void => {
     const { commands, sessions = [] } = chosen;
+    if (commands.some(({ command }) => command.kind === 'Load')) {
+      toast('This run has traffic, so it becomes the scenario of a design task.');
+      onClose();
+      startDesignTask({ scenario: withoutReloads(chosen), designs: [] });
+      return;
+    }
+
     if (sessions.some((session) => session.commands.length > 0) || hasInitialDiskData(chosen))
       throw new LabError(
         'bad-run',

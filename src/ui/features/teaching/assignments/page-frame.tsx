@@ -11,14 +11,14 @@ export const LINK_CLASS = 'rounded-sm underline underline-offset-2';
 interface PageFrameProps {
   readonly title: string;
   /** Replaces the application's own handling of dropped files. */
-  readonly onDrop: (data: DataTransfer) => void;
+  readonly onDrop?: (data: DataTransfer) => void;
   readonly children: ReactNode;
 }
 
 export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   useRemovePlaceholder();
   const interceptFileDrag = (event: DragEvent): void => {
-    if (!event.dataTransfer.types.includes('Files')) return;
+    if (onDrop === undefined || !event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
     event.stopPropagation();
     if (event.type === 'drop') onDrop(event.dataTransfer);

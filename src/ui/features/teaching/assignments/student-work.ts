@@ -24,7 +24,7 @@ import {
 } from '../../../../course/assignments/submission';
 import { countCommands } from '../../../../course/grading/attempt';
 import { parseResultFile } from '../../../../course/grading/result-file';
-import { assignedLessonName, markLessonDone, useProgress } from '../../../state/course-progress';
+import { assignedLessonName, markLessonDone, markTask, useProgress } from '../../../state/course-progress';
 import { findEnrolment, saveEnrolment } from '../../../state/enrolments';
 import { assignmentRoute } from '../../../state/routes';
 import {
@@ -35,6 +35,7 @@ import {
   writeAttempt,
   writeSolution,
 } from '../../../state/work-store';
+import { addDesignWork, readDesignWork } from '../../course/designs/design-work';
 import { addProblemWork, readProblemWork } from '../../course/problems/problem-work';
 
 type ItemWork = Work[string];
@@ -51,7 +52,9 @@ async function readItemWork(assignment: Assignment, item: Item, studentId: strin
   switch (item.kind) {
     case 'lesson':
     case 'own-lesson':
-      return useProgress.getState().lessons.includes(progressName(assignment, item)) ? { solution: {} } : {};
+      return readLessonWork(progressName(assignment, item));
+    case 'design':
+      return readDesignWork({ assignment, item, studentId });
     case 'code':
       return readCodeWork(item.name);
     case 'problem':
@@ -66,6 +69,13 @@ async function readItemWork(assignment: Assignment, item: Item, studentId: strin
 
 const progressName = ({ id }: Assignment, item: Item): string =>
   item.kind === 'own-lesson' ? assignedLessonName(assignmentRoute(id), item.lesson.name) : currentItemName(item);
+
+/** A solved task counts at once, even if the student leaves before the lesson's last step. */
+function readLessonWork(name: string): ItemWork {
+  const { lessons, tasks } = useProgress.getState();
+  if (tasks[name] === 'solved') return { solution: { task: 'solved' } };
+  return lessons.includes(name) ? { solution: { task: tasks[name] } } : {};
+}
 
 async function readCodeWork(name: string): Promise<ItemWork> {
   const code = await readSavedCode(name);
@@ -91,7 +101,8 @@ export const workHashes = (work: Work): readonly string[] =>
   Object.entries(work).flatMap(([key, { solution, attempt }]) => {
     if (solution === undefined && attempt === undefined) return [];
     const answers = [solution, attempt].map(
-      (answer) => answer && [answer.choice, answer.commands, answer.source ?? answer.answers],
+      (answer) =>
+        answer && [answer.choice, answer.commands, answer.source ?? answer.answers ?? answer.choices ?? answer.task],
     );
     return hexOf(sha256Of(utf8(JSON.stringify([key, answers])))).slice(0, 16);
   });
@@ -158,7 +169,14 @@ export async function restoreSubmission(
 }
 
 /** Blanks the fields that a teacher can change without invalidating a student's work. */
-const ADJUSTABLE = { points: undefined, tries: undefined, answers: undefined, wording: undefined, anyOrder: undefined };
+const ADJUSTABLE = {
+  points: undefined,
+  requireTasks: undefined,
+  tries: undefined,
+  answers: undefined,
+  wording: undefined,
+  anyOrder: undefined,
+};
 
 const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: currentItemName(item), ...ADJUSTABLE });
 
@@ -179,7 +197,10 @@ async function storeWork(
     switch (item.kind) {
       case 'lesson':
       case 'own-lesson':
-        if (itemWork.solution !== undefined) markLessonDone(progressName(to, item));
+        storeLesson(progressName(to, item), itemWork);
+        break;
+      case 'design':
+        await addDesignWork({ assignment: to, item, studentId }, itemWork);
         break;
       case 'code':
         await storeCode(item.name, itemWork);
@@ -195,6 +216,11 @@ async function storeWork(
         assertUnreachable(item);
     }
   }
+}
+
+function storeLesson(name: string, { solution }: ItemWork): void {
+  if (solution !== undefined) markLessonDone(name);
+  if (solution?.task === 'solved' || solution?.task === 'skipped') markTask(name, solution.task);
 }
 
 async function storeTask(

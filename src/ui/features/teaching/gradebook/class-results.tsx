@@ -1,7 +1,8 @@
 // Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
 
 import { useState } from 'react';
-import { type Assignment, sumPoints } from '../../../../course/assignments/assignment';
+import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
+import { type Choices, type DesignTask, designOf, validateDesignTask } from '../../../../course/design/design-task';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
 import { answersText } from '../../../../interop/gradebook/answers-report';
 import {
@@ -17,6 +18,7 @@ import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
+import { openComparison } from '../../laboratory/compare/comparison-source';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
 import { MarkedTries } from './marked-tries';
 
@@ -44,7 +46,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
       <section aria-label="Students" className={PANEL_CLASS}>
         <div className="flex flex-wrap items-center justify-between gap-2">
           <h2 className={`${HEADING_CLASS} mr-auto`}>Students: {students.length}</h2>
-          {assignment.items.some(({ kind }) => kind === 'problem') && (
+          {assignment.items.some(({ kind }) => kind === 'problem' || kind === 'design') && (
             <Button onClick={() => saveTextFile(answersText(gradebook), `${assignment.title} answers`, 'txt')}>
               Save answers as text
             </Button>
@@ -89,6 +91,35 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
   });
 }
 
+/** Opens the design in Compare, on the seed that decided its grade. */
+function showStudentDesign(student: StudentGrade, task: DesignTask, choices: Choices, seed: number): void {
+  const scenario = validateDesignTask(task);
+  const design = { ...designOf(task, scenario, choices), name: `Seed ${seed}` };
+  openComparison({
+    title: `The design of ${studentLabel(student)}`.slice(0, 200),
+    scenario: { ...scenario, seed },
+    designs: [design],
+  });
+}
+
+function DesignLink({
+  student,
+  item,
+  grade,
+}: {
+  readonly student: StudentGrade;
+  readonly item: Item | undefined;
+  readonly grade: ItemGrade;
+}) {
+  const { choices, seed } = grade;
+  if (item?.kind !== 'design' || choices === undefined || seed === undefined) return null;
+  return (
+    <Button look="link" onClick={() => showStudentDesign(student, item.task, choices, seed)}>
+      Open in Compare
+    </Button>
+  );
+}
+
 /** One student's points. The row expands to show warnings, feedback, answers and links to the student's runs. */
 function StudentRow({ student, assignment }: { readonly student: StudentGrade; readonly assignment: Assignment }) {
   const { name, id, participant, points, items, flags, problem, file } = student;
@@ -114,7 +145,7 @@ function StudentRow({ student, assignment }: { readonly student: StudentGrade; r
             {text}
           </li>
         ))}
-        {items.map((item) => (
+        {items.map((item, i) => (
           <li key={item.key}>
             {scoreText(item)} <span className="text-ink-2">{item.reason}</span>{' '}
             {item.held !== undefined && (
@@ -122,10 +153,11 @@ function StudentRow({ student, assignment }: { readonly student: StudentGrade; r
                 Open run
               </Button>
             )}
+            <DesignLink student={student} item={assignment.items[i]} grade={item} />
             {isOpen && item.marked !== undefined && <MarkedTries grade={item.marked} />}
           </li>
         ))}
-        {items.some(({ marked }) => marked !== undefined) && (
+        {items.some(({ marked, choices }) => (marked ?? choices) !== undefined) && (
           <li>
             <Button look="link" onClick={saveAnswers}>
               Save this student’s answers

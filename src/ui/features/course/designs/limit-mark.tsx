@@ -1,0 +1,15 @@
+// A tick or a cross for a limit, which a screen reader names.
+import { Check, X } from 'lucide-react';
+
+export function LimitMark({ isMet }: { readonly isMet: boolean }) {
+  const Icon = isMet ? Check : X;
+  return (
+    <Icon
+      role="img"
+      aria-label={isMet ? 'Met:' : 'Not met:'}
+      size="1.15em"
+      strokeWidth={3}
+      className={`inline shrink-0 align-[-0.2em] ${isMet ? 'text-ok' : 'text-bad'}`}
+    />
+  );
+}

@@ -1,0 +1,210 @@
+// Writes a design task: the teacher picks a scenario, the settings that students may change, and the limits.
+import { useState } from 'react';
+import {
+  type Comparison,
+  type Scenario,
+  scenarioToJson,
+  validateScenario,
+} from '../../../../analysis/comparison/comparison';
+import { LabError } from '../../../../base/lab-error';
+import type { DesignItem } from '../../../../course/assignments/assignment';
+import {
+  countDesigns,
+  DEFAULT_TASK_SEEDS,
+  type DesignTask,
+  designTaskSchema,
+  MAX_BRIEF_CHARACTERS,
+  MAX_TASK_SEEDS,
+  MAX_TRIED_DESIGNS,
+} from '../../../../course/design/design-task';
+import { draftBrief, readyScenarios, withDrainedEnd } from '../../../../course/design/task-scenarios';
+import { scrollIntoViewRef } from '../../../browser/reveal';
+import { openTextFile } from '../../../browser/text-files';
+import { showError } from '../../../browser/toast';
+import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
+import { FileButton, Input, Labelled, Select, TextArea } from '../../../components/fields';
+import { useRuns } from '../../../state/runs';
+import { comparisonOfFile, comparisonOfRun } from '../../laboratory/compare/comparison-source';
+import { LimitFields } from './limit-fields';
+import { initialSettings } from './offered-settings';
+import { SettingFields } from './setting-fields';
+import { SurveyTable, surveyStatus } from './survey-results';
+import { useSurvey } from './use-survey';
+
+type Saved = Pick<DesignItem, 'task' | 'solution'>;
+
+interface DesignTaskDialogProps {
+  /** The task to edit, or the comparison that a new one starts from. Without either, the teacher picks a scenario. */
+  readonly task?: DesignTask | undefined;
+  readonly source?: Comparison | undefined;
+  readonly onSave: (saved: Saved) => void;
+  readonly onClose: () => void;
+}
+
+export function DesignTaskDialog({ task, source, onSave, onClose }: DesignTaskDialogProps) {
+  const [initial, setInitial] = useState(() => task ?? (source && newTask(source)));
+  const save = (saved: Saved) => {
+    onSave(saved);
+    onClose();
+  };
+
+  if (initial !== undefined) return <TaskForm initial={initial} isNew={!task} onSave={save} onClose={onClose} />;
+  return <ScenarioPicker onPick={(picked) => setInitial(newTask(picked))} onClose={onClose} />;
+}
+
+function newTask(source: Comparison): DesignTask {
+  const { title = 'Design a store for this traffic', about, scenario } = source;
+  return {
+    title: title.slice(0, 80),
+    brief: about ?? draftBrief(scenario),
+    settings: initialSettings(source),
+    limits: [
+      { figure: 'p99Ms', max: 200 },
+      { figure: 'lostWrites', max: 0 },
+      { figure: 'failed', max: 5, percent: true },
+    ],
+    seeds: DEFAULT_TASK_SEEDS,
+    scenario: Object(scenarioToJson(withDrainedEnd(scenario))),
+  };
+}
+
+function ScenarioPicker({
+  onPick,
+  onClose,
+}: {
+  readonly onPick: (source: Comparison) => void;
+  readonly onClose: () => void;
+}) {
+  const [scenarios] = useState(readyScenarios);
+  const pick = (scenario: Scenario, about?: string, title?: string) => onPick({ scenario, designs: [], about, title });
+
+  const pickCurrentRun = async () => {
+    const comparison = await comparisonOfRun(useRuns.getState().shown);
+    if (comparison === undefined)
+      throw new LabError('bad-run', 'Your cluster has had no request. Start traffic there, add faults, and come back.');
+    pick(comparison.scenario);
+  };
+  const pickFile = (text: string) => {
+    const comparison = comparisonOfFile(text);
+    if (comparison.title === undefined) pick(comparison.scenario, comparison.about);
+    else onPick(comparison);
+  };
+
+  return (
+    <DialogFrame
+      wide
+      title="Choose the scenario"
+      description="Every student’s design gets the same requests and faults."
+      onClose={onClose}
+      footer={
+        <>
+          <Button onClick={() => void pickCurrentRun().catch(showError)}>Use the current run</Button>
+          <FileButton
+            label="Open a run, script or comparison"
+            onFiles={(files) => void openTextFile(files, pickFile)}
+          />
+        </>
+      }
+    >
+      <ul className="space-y-1.5">
+        {scenarios.map(({ title, brief, scenario }) => (
+          <li key={title}>
+            <button
+              type="button"
+              className="w-full rounded-lg border border-line px-3 py-2 text-left hover:bg-raised"
+              onClick={() => pick(scenario, brief, title)}
+            >
+              <span className="block font-medium">{title}</span> <span className="text-ink-2">{brief}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </DialogFrame>
+  );
+}
+
+interface TaskFormProps extends Pick<DesignTaskDialogProps, 'onSave' | 'onClose'> {
+  readonly initial: DesignTask;
+  readonly isNew: boolean;
+}
+
+const SEED_COUNTS = Array.from({ length: MAX_TASK_SEEDS }, (_, i) => String(i + 1));
+
+function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
+  const [task, setTask] = useState(initial);
+  const [source] = useState((): Comparison => ({ scenario: validateScenario(initial.scenario), designs: [] }));
+  const { survey, start, stop } = useSurvey(task);
+  const change = (fields: Partial<DesignTask>) => setTask({ ...task, ...fields });
+
+  const parsed = designTaskSchema.safeParse(task);
+  const status = parsed.success
+    ? survey && surveyStatus({ task, survey })
+    : { isWarning: true, text: mistakeText(task) };
+  const solution = survey?.verdicts.find(({ isPassed }) => isPassed)?.choices;
+
+  // One button that changes its action, so that it keeps the focus.
+  const count = countDesigns(task);
+  const label = count > MAX_TRIED_DESIGNS ? `Try ${MAX_TRIED_DESIGNS} of the ${count} designs` : 'Try the designs';
+  let action = { label, run: (): void => void start() };
+  if (survey?.status === 'running') action = { label: 'Stop', run: stop };
+  else if (solution !== undefined && parsed.success)
+    action = { label: isNew ? 'Add the task' : 'Save the task', run: () => onSave({ task: parsed.data, solution }) };
+
+  return (
+    <DialogFrame
+      wide
+      title="Design task"
+      description="Students choose the settings. They pass if the scenario then stays within every limit."
+      onClose={onClose}
+      footer={
+        <>
+          <p role="status" className={`min-w-48 flex-1 ${status?.isWarning ? 'text-warn' : ''}`}>
+            {status?.text}
+          </p>
+          {survey?.status === 'running' && (
+            <progress aria-label="Tried designs" value={survey.verdicts.length / survey.total} className="h-1.5 w-24" />
+          )}
+          <Button look="primary" disabled={!parsed.success} onClick={action.run}>
+            {action.label}
+          </Button>
+        </>
+      }
+    >
+      <div className="space-y-4">
+        <Labelled label="Task title">
+          <Input className="h-8 font-sans" maxLength={80} value={task.title} onChange={(title) => change({ title })} />
+        </Labelled>
+        <Labelled label="The scenario, as students read it">
+          <TextArea
+            className="field-sizing-content block py-1.5 font-sans"
+            maxLength={MAX_BRIEF_CHARACTERS}
+            value={task.brief}
+            onChange={(brief) => change({ brief })}
+          />
+        </Labelled>
+        <SettingFields source={source} settings={task.settings} onChange={(settings) => change({ settings })} />
+        <LimitFields limits={task.limits} onChange={(limits) => change({ limits })} />
+        <Labelled label="Seeds on which a design must pass. Each has other delays and requests.">
+          <Select
+            className="h-8 max-w-20"
+            value={task.seeds}
+            options={SEED_COUNTS}
+            onChange={(seeds) => change({ seeds: Number(seeds) })}
+          />
+        </Labelled>
+        {survey !== undefined && survey.verdicts.length > 0 && (
+          <div ref={scrollIntoViewRef} className="min-h-72">
+            <SurveyTable task={task} survey={survey} />
+          </div>
+        )}
+      </div>
+    </DialogFrame>
+  );
+}
+
+function mistakeText({ title, settings, limits }: DesignTask): string {
+  if (title.trim() === '') return 'Enter a title.';
+  if (settings.length === 0) return 'Add a setting that students may change.';
+  return limits.length === 0 ? 'Add a limit.' : 'Correct the marked setting or limit.';
+}

@@ -1,0 +1,14 @@
+// Passes a comparison, or a run with traffic, to the assignment builder as the start of a design task.
+import { create } from 'zustand';
+import type { Comparison } from '../../../../analysis/comparison/comparison';
+import { navigate } from '../../../browser/address';
+import { BUILDER_ROUTE } from '../../../state/routes';
+
+export const useTaskSource = create<Comparison | undefined>()(() => undefined);
+
+export function startDesignTask(comparison: Comparison): void {
+  useTaskSource.setState(comparison, true);
+  navigate(BUILDER_ROUTE);
+}
+
+export const clearTaskSource = (): void => useTaskSource.setState(undefined, true);
