@@ -5,6 +5,7 @@ import { labTime, type NodeId } from '../base/ids';
 import { probe } from '../base/probe';
 import type { RandomStream } from '../base/random';
 import { MAX_TRACED_KEYS_AT_START } from '../base/trace-limits';
+import { newFallbackSearch } from './coordinator/fallback-search-state';
 import type { Core } from './core';
 import type { RecoveredHint } from './handoff/hint-events';
 import { HintIndex } from './handoff/hint-index';
@@ -245,6 +246,7 @@ function newCore(
     coordinated: new Map(),
     forwarded: new Map(),
     seenForwards: new Set(),
+    fallbackSearch: newFallbackSearch(),
     service: newServiceQueue(),
     antiEntropy: newAntiEntropyState(),
     tombstones: new TombstoneIndex(),

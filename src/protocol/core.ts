@@ -4,6 +4,7 @@ import { assert } from '../base/assert';
 import type { LabTime, NodeId, RequestId } from '../base/ids';
 import type { RandomStream } from '../base/random';
 import type { CoordinatedRequest } from './coordinator/coordinated-request';
+import type { FallbackSearch } from './coordinator/fallback-search-state';
 import type { ForwardedWrite } from './coordinator/forwarded-write';
 import type { ProtocolEvent } from './events';
 import type { FullDisk } from './full-disk-state';
@@ -96,6 +97,8 @@ export interface Core {
   readonly forwarded: Map<RequestId, ForwardedWrite>;
   /** Coordinator: the IDs of writes recently forwarded to this node, to detect duplicate messages. Bounded. */
   readonly seenForwards: Set<RequestId>;
+  /** Coordinator: the search for reachable fallbacks on a small side of a partition. */
+  readonly fallbackSearch: FallbackSearch;
 
   /** Service: the operations that wait for this node. Always empty without `serviceRate`. */
   readonly service: ServiceQueue;

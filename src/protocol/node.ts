@@ -4,6 +4,7 @@ import { assertUnreachable } from '../base/assert';
 import { type LabTime, type NodeId, type RequestId, usFromMs } from '../base/ids';
 import type { Reason } from '../base/reasons';
 import { onClientRequest } from './coordinator/client';
+import { onAnswerPing, onPing } from './coordinator/fallback-search';
 import { onAcceptWrite, onCoordinateWrite, onReportWrite } from './coordinator/forward';
 import {
   onExtendTimeout,
@@ -302,6 +303,12 @@ function onBackgroundMessage(core: Core, from: NodeId, message: Exclude<Message,
       break;
     case 'AnswerSuspicion':
       onAnswerSuspicion(core, from, message);
+      break;
+    case 'Ping':
+      onPing(core, from);
+      break;
+    case 'AnswerPing':
+      onAnswerPing(core, from);
       break;
     default:
       assertUnreachable(message);

@@ -7,6 +7,7 @@ import { twoWayLinks } from './generate-faults';
 import { missedDelete, unfinishedWrites } from './register-scenarios';
 import { lastSurvivor, rivalClaimants, splitRecovery, truncatedClaimant } from './ring-scenarios';
 import { joinSteps, requestStep, type Scenario, stepAt, tolerantClusterSettings } from './scenario-script';
+import { smallSide } from './small-side-scenario';
 
 /** A minority of nodes fails permanently, before or during other ring changes, and is then removed or replaced. */
 const deadNodes: Scenario = {
@@ -252,6 +253,7 @@ export const SCENARIOS = {
   'rival-claimants': rivalClaimants,
   'missed-delete': missedDelete,
   'unfinished-writes': unfinishedWrites,
+  'small-side': smallSide,
 };
 
 export type ScenarioName = keyof typeof SCENARIOS;

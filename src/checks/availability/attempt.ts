@@ -1,4 +1,5 @@
 // The path of one request through the cluster: its coordinator, and the nodes that rejected it or timed out.
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { versionText } from '../../protocol/ring/configuration';
 import type { EventOf, LabEvent } from '../../trace/events/event';
@@ -19,6 +20,10 @@ export interface Attempt {
   /** The nodes that did not accept the forwarded write in time. */
   readonly silentCoordinators: NodeId[];
   readonly timedOut: NodeId[];
+  /** When each of the `silentCoordinators` timed out. */
+  readonly forwardTimeoutsAt: number[];
+  /** By coordinator: when its replicas timed out. */
+  readonly replicaTimeoutsAt: Map<string, number[]>;
   readonly rejections: Map<NodeId, Rejection>;
   /** How long the request waited in each node's queue (rule 47). */
   readonly queuedUs: Map<string, number>;
@@ -33,6 +38,8 @@ export const beginAttempt = (received: ReceivedEvent, entry: NodeId, history: Cl
   forwardedAt: received.at,
   silentCoordinators: [],
   timedOut: [],
+  forwardTimeoutsAt: [],
+  replicaTimeoutsAt: new Map(),
   rejections: new Map(),
   queuedUs: new Map(),
 });
@@ -51,6 +58,7 @@ export function advanceAttempt(attempt: Attempt, event: LabEvent, history: Clust
       break;
     case 'CoordinatorSilent':
       attempt.silentCoordinators.push(event.asked);
+      attempt.forwardTimeoutsAt.push(event.at);
       if (event.next !== undefined) setCoordinator(event.next);
       break;
     case 'CoordinationStarted':
@@ -60,6 +68,7 @@ export function advanceAttempt(attempt: Attempt, event: LabEvent, history: Clust
       break;
     case 'ReplicaTimedOut':
       if (event.node === attempt.coordinator) attempt.timedOut.push(event.replica);
+      getOrInsert(attempt.replicaTimeoutsAt, event.node, () => []).push(event.at);
       break;
     case 'ReplicaRefused':
       attempt.rejections.set(event.replica, event.because);

@@ -49,6 +49,8 @@ export class ClusterHistory {
   readonly #adoptions: ReadonlyMap<string, readonly LabEvent[]>;
   /** By observer and peer: the latest period in which the peer was suspected or marked down. */
   readonly #suspicions = new Map<string, Map<NodeId, Period>>();
+  /** By node: when it last sent pings to find fallbacks. */
+  readonly #pingedAt = new Map<string, number>();
 
   constructor(run: Run) {
     this.#run = run;
@@ -101,6 +103,9 @@ export class ClusterHistory {
         break;
       case 'MessageRetimed':
         this.#tamperedAt.set(linkName(event.from, event.to), at);
+        break;
+      case 'PingsSent':
+        this.#pingedAt.set(node, at);
         break;
       case 'RingAdopted':
         this.#rings.set(node, event);
@@ -176,6 +181,16 @@ export class ClusterHistory {
       defaultLink(settings, datacenters.get(from), datacenters.get(to)),
     );
     return Math.max(...links.map(({ loss, latency }) => (loss > 0 ? Number.POSITIVE_INFINITY : latency.maxMs)));
+  }
+
+  hasPinged(node: NodeId, since: number): boolean {
+    return (this.#pingedAt.get(node) ?? Number.NEGATIVE_INFINITY) >= since;
+  }
+
+  /** Counts the peers that the observer suspected or had marked down throughout. */
+  countSuspected(observer: NodeId, since: number): number {
+    const periods = [...(this.#suspicions.get(observer)?.values() ?? [])];
+    return periods.filter(({ from, until }) => from < since && until === Number.POSITIVE_INFINITY).length;
   }
 
   /** If the observer suspected the peer or had it marked down at any time, returns when that began. */

@@ -7,6 +7,7 @@ import type { Run } from '../trace-model/run';
 import type { Attempt } from './attempt';
 import type { ClusterHistory } from './cluster-history';
 import { findQuorum, preferenceLists } from './reachable-quorum';
+import { hadTimeToSearch, mustTrySuspected, searchResultSince } from './required-search';
 
 /** Failures about which the guarantee says nothing. */
 const UNSERVABLE = {
@@ -81,12 +82,14 @@ function isEntryMember({ run, received, entry, entryRing }: Failure): boolean {
 }
 
 /** True if the entry node forwarded the write to a node that it knew to be abandoned or down. */
-function wasMisrouted({ run, history, answered, entry, entryRing, coordinator, forwardedAt }: Failure): boolean {
+function wasMisrouted(failure: Failure): boolean {
+  const { run, history, received, answered, entry, entryRing, coordinator, forwardedAt } = failure;
   const suspectedFrom = history.suspectedFrom(entry, coordinator, answered.at) ?? forwardedAt;
   // A ring change can reset a node's view of a member without an event.
   const isKnownDown = entryRing === undefined && suspectedFrom < forwardedAt;
+  const isLastResort = history.hasPinged(entry, searchResultSince(run, received));
 
-  return isKnownDown || isAbandoned(run, entryRing, coordinator);
+  return (isKnownDown && !isLastResort) || isAbandoned(run, entryRing, coordinator);
 }
 
 const isAbandoned = ({ settings }: Run, ring: AdoptedRing | undefined, node: NodeId): boolean =>
@@ -140,7 +143,7 @@ function coordinatorException(failure: Failure): Exception | undefined {
 }
 
 function replicaException(failure: Failure): Exception | undefined {
-  const { run, received, entry } = failure;
+  const { run, history, received, entry } = failure;
   const sender = lacksCoordinator(failure) ? entry : failure.coordinator;
   const ring = lacksCoordinator(failure) ? failure.entryRing : failure.coordinatorRing;
 
@@ -151,9 +154,13 @@ function replicaException(failure: Failure): Exception | undefined {
   if (!hasQuorum()) return ringsDiffer(failure, sender) ? 'ring-change' : 'partial-partition';
 
   const unreachable = current.filter((node) => !usable.has(node)).length;
+  const mayTrustGossip =
+    lacksCoordinator(failure) || !mustTrySuspected(run, received, current, history.countSuspected(sender, received.at));
   for (const node of usable) {
     const exception =
-      responseException(failure, sender, node) ?? suspicionException(failure, sender, node, unreachable);
+      responseException(failure, sender, node) ??
+      pingException(failure, sender, node) ??
+      (mayTrustGossip ? suspicionException(failure, sender, node, unreachable) : undefined);
     if (exception === undefined) continue;
 
     usable.delete(node);
@@ -163,7 +170,8 @@ function replicaException(failure: Failure): Exception | undefined {
   const overloaded = [...failure.rejections].flatMap(([node, because]) => (because === 'overloaded' ? node : []));
   if (!hasQuorum(overloaded)) return 'overload';
 
-  return ranOutOfTime(failure) ? deadlineException(failure, sender, usable) : undefined;
+  if (!ranOutOfTime(failure) || hadTimeToSearch(run, failure, current, failure.answered.at)) return undefined;
+  return deadlineException(failure, sender, usable);
 }
 
 /** Returns why a working node was allowed to reject the request or respond late, if it did. */
@@ -177,6 +185,16 @@ function responseException(failure: Failure, sender: NodeId, node: NodeId): Exce
 
   if (isSlowOrLossy(failure, sender, node, failure.received.at)) return 'slow-or-lossy';
   return isContended(failure, sender, node) ? 'overload' : undefined;
+}
+
+/** Returns why the sender's search for fallbacks was allowed to miss a working node, if it searched (rule 48). */
+function pingException(failure: Failure, sender: NodeId, node: NodeId): Exception | undefined {
+  const { run, history, received } = failure;
+  const since = searchResultSince(run, received);
+  if (node === sender || !history.hasPinged(sender, since)) return undefined;
+
+  if (!history.wereConnected(sender, node, since)) return 'recovery';
+  return history.slowestRoundTripMs(sender, node, since) >= run.settings.replicaTimeoutMs ? 'slow-or-lossy' : undefined;
 }
 
 /** Returns why the sender was allowed to suspect a working node, if it did. A suspicion that lasts is no excuse. */

@@ -27,7 +27,7 @@ export interface Batch {
 
 /**
  * The purpose of a message. `request` (client traffic) and `upkeep` (anti-entropy, transfers, purges) count as pending
- * work. `gossip` and `question` (suspicion checks) do not, because they can go on forever. The `auto` speed slows down
+ * work. `gossip` and `question` (suspicion checks, pings) do not, because they can go on forever. The `auto` speed slows down
  * for `request` and `question` messages.
  */
 export type MessageClass = 'request' | 'upkeep' | 'question' | 'gossip';
@@ -77,6 +77,8 @@ export const MESSAGE_CLASS: Readonly<Record<MessageKind, MessageClass>> = {
   Gossip: 'gossip',
   AskSuspicion: 'question',
   AnswerSuspicion: 'question',
+  Ping: 'question',
+  AnswerPing: 'question',
 };
 
 export const countsAsPendingWork = (type: MessageKind): boolean =>

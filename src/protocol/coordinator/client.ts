@@ -16,6 +16,7 @@ import { shedLoad } from '../service/service-queue';
 import { summarise } from '../value';
 import { EMPTY_CLOCK } from '../versions/clock';
 import type { ClientWrite } from './client-write';
+import { isSearching } from './fallback-search';
 import { routeWrite } from './forward';
 import { mayCoordinate, planReadAll, planRequest, unreachableQuorumReason } from './plan';
 import { coordinateRead } from './read';
@@ -98,10 +99,14 @@ function chooseCoordinator(core: Core, plan: RequestPlan, quorum: RequestQuorum 
   if (plan.preference.includes(core.self) && canCoordinate) return core.self;
   const candidates = plan.targets.filter(({ node }) => mayCoordinate(core, node, quorum));
   const others = candidates.filter(({ node }) => node !== core.self);
-  const homeReplicas = others.filter(({ standsInFor }) => standsInFor === undefined);
+  // During a search, the plan includes suspected nodes that have answered. They are a last resort as coordinators.
+  const homeReplicas = others.filter(
+    ({ node, standsInFor }) => standsInFor === undefined && (isHealthy(core, node) || !isSearching(core)),
+  );
   const homeReplica = homeReplicas.find(({ node }) => isInLocalDatacenter(core, node)) ?? homeReplicas[0];
   const fallback = isDiskFull(core) ? others[0] : undefined;
-  return (homeReplica ?? fallback ?? candidates[0])?.node;
+  const own = isSearching(core) && canCoordinate ? { node: core.self } : undefined;
+  return (homeReplica ?? fallback ?? own ?? candidates[0])?.node;
 }
 
 function noCoordinatorReason(core: Core, plan: RequestPlan, quorum: RequestQuorum | undefined): Reason | undefined {

@@ -58,8 +58,8 @@ export interface CoordinatedRequest {
   phase: Phase;
   /** The replicas contacted in the current phase. */
   slots: ReplicaSlot[];
-  /** Home replicas skipped at the start because they were suspected or down. */
-  readonly skipped: readonly ReplicaState[];
+  /** Home replicas that have no slot because they were suspected or down. */
+  skipped: readonly ReplicaState[];
   /** True for a read that waits for every contacted node instead of a quorum. */
   readonly all: boolean;
   /** The forwarding node, which receives the result; undefined if the client contacted this node. */
@@ -85,6 +85,7 @@ export interface CoordinatedRequest {
 export const isAcknowledged = ({ state }: ReplicaSlot): boolean => state === 'acknowledged';
 export const isOverloaded = ({ rejection }: ReplicaSlot): boolean => rejection === 'overloaded';
 export const isWaiting = ({ state }: ReplicaSlot): boolean => state === 'waiting';
+export const mayCountTowardsQuorum = (slot: ReplicaSlot): boolean => isAcknowledged(slot) || isWaiting(slot);
 
 /** Returns the home replica that a target represents: the node itself or, for a fallback, the hint's owner. */
 export const homeReplicaOfTarget = ({ node, standsInFor }: Target): NodeId => standsInFor ?? node;

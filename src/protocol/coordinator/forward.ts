@@ -9,7 +9,7 @@ import { probe } from '../../base/probe';
 import { reasonFor } from '../../base/reasons';
 import { type Core, reply, send, setTimer, trace } from '../core';
 import { isDiskFull } from '../full-disk';
-import { isInLocalDatacenter } from '../membership/current-ring';
+import { datacenterOf, isInLocalDatacenter } from '../membership/current-ring';
 import { isHealthy } from '../membership/health';
 import type { ClientReply } from '../outputs';
 import { isSloppy } from '../quorum-kind';
@@ -20,6 +20,7 @@ import { shedLoad } from '../service/service-queue';
 import { emptyReply, responseEvent } from './client-response';
 import type { ClientWrite } from './client-write';
 import { homeReplicaOfTarget } from './coordinated-request';
+import { chooseReachable, isResponder, isSearching, recordPeerResponse, recordPeerTimeout } from './fallback-search';
 import type { ForwardedWrite } from './forwarded-write';
 import { mayCoordinate, planRequest } from './plan';
 import { markUnknownIfMaybeStored, rejectRequest } from './rejection';
@@ -132,6 +133,7 @@ function rememberForward(core: Core, request: RequestId): void {
 }
 
 export function onAcceptWrite(core: Core, from: NodeId, { request }: AcceptWrite): void {
+  recordPeerResponse(core);
   const write = core.forwarded.get(request);
   if (write?.forwardedTo.at(-1) === from) write.accepted = true;
   else if (write !== undefined) probe('accepted-too-late');
@@ -141,6 +143,8 @@ export function onAcceptWrite(core: Core, from: NodeId, { request }: AcceptWrite
 export function onAcceptTimeout(core: Core, write: ForwardedWrite, unresponsive: NodeId): void {
   if (write.accepted || write.response !== undefined || write.forwardedTo.at(-1) !== unresponsive) return;
   const { request } = write.clientWrite;
+  recordPeerTimeout(core, unresponsive, write.forwardedAt, nodesThatMayHaveStored(write).length);
+
   const next = nextCoordinator(core, write);
   const mayReforward = mayReforwardIfSilent(core);
   const instead = mayReforward ? next : undefined;
@@ -156,12 +160,30 @@ function nextCoordinator(
 ): NodeId | undefined {
   const isSelfAndUnable = (node: NodeId): boolean =>
     node === core.self && (isDiskFull(core) || isAwaitingRebuild(core));
-  const isCandidate = (node: NodeId): boolean =>
-    !forwardedTo.includes(node) && isHealthy(core, node) && !isSelfAndUnable(node) && mayCoordinate(core, node, quorum);
+  const isEligible = (node: NodeId): boolean =>
+    !forwardedTo.includes(node) && !isSelfAndUnable(node) && mayCoordinate(core, node, quorum);
+  const isCandidate = (node: NodeId): boolean => isEligible(node) && isHealthy(core, node);
+
   const walk = core.ring.walk(core.ring.tokenOf(key));
+  const reachable = isSearching(core) ? reachableCoordinator(core, walk, isEligible) : undefined;
+  if (reachable !== undefined) return reachable;
+
   const homeReplicas = walk.slice(0, core.settings.n);
   const local = homeReplicas.find((node) => isInLocalDatacenter(core, node) && isCandidate(node));
   return local ?? (isSloppy(core.settings) ? walk : homeReplicas).find(isCandidate);
+}
+
+/** During a search, prefers a local home replica that has answered, then this node, which knows whom it can reach. */
+function reachableCoordinator(
+  core: Core,
+  walk: readonly NodeId[],
+  isEligible: (node: NodeId) => boolean,
+): NodeId | undefined {
+  const local = walk.filter((node) => isInLocalDatacenter(core, node) && isEligible(node));
+  const homeReplica = walk.slice(0, core.settings.n).find((node) => local.includes(node) && isResponder(core, node));
+  if (homeReplica !== undefined) return homeReplica;
+
+  return local.includes(core.self) ? core.self : chooseReachable(core, datacenterOf(core, core.self), local, true);
 }
 
 function reforward(core: Core, write: ForwardedWrite, to: NodeId): void {

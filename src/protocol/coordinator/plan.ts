@@ -7,7 +7,8 @@ import { datacenterOf, isInLocalDatacenter } from '../membership/current-ring';
 import { isFencedOff, isHealthy } from '../membership/health';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { countsOnlyHomeReplicas, type RequestQuorum } from '../quorum-levels';
-import { newOwnerTargets, planAllHealthy, planTargets, type RequestPlan } from '../ring/preference';
+import { countReachable, newOwnerTargets, planAllHealthy, planTargets, type RequestPlan } from '../ring/preference';
+import { chooseReachable, isResponder, isSearching, searchIfManySuspected } from './fallback-search';
 import { type KeyCondition, unmetConditions } from './quorum-conditions';
 
 export function planRequest(core: Core, key: string): RequestPlan {
@@ -19,14 +20,59 @@ export function planRequest(core: Core, key: string): RequestPlan {
   if (nextRing === undefined && homeReplicas.every((node) => isHealthy(core, node)))
     return planAllHealthy(homeReplicas);
   const next = nextRing?.preference(token, settings.n);
+  const searching = isSearching(core);
   return planTargets(
-    ring.walk(token),
+    searching ? withRespondersFirst(core, ring.walk(token)) : ring.walk(token),
     settings.n,
-    (node) => isHealthy(core, node),
+    (node) => isHealthy(core, node) || (searching && isResponder(core, node)),
     isSloppy(settings),
     ring.datacenters,
     next === undefined ? undefined : { preference: next, mustAgree: isStrict(settings) },
   );
+}
+
+/** Reorders the fallbacks of an extended preference list: this node, the nodes that answered its search, the rest. */
+function withRespondersFirst(core: Core, walk: readonly NodeId[]): readonly NodeId[] {
+  const { n } = core.settings;
+  const fallbacks = walk.slice(n);
+  const own = fallbacks.filter((node) => node === core.self);
+  const responders = fallbacks.filter((node) => isResponder(core, node));
+
+  return [...new Set([...walk.slice(0, n), ...own, ...responders, ...fallbacks])];
+}
+
+/**
+ * Adds suspected fallbacks to a plan that has too few healthy nodes for its quorum. A node that suspects most of the
+ * cluster gets little gossip, so it may well suspect the few peers that it can reach (rule 48).
+ */
+export function withLastResorts(
+  core: Core,
+  key: string,
+  plan: RequestPlan,
+  needed: number,
+  quorum: RequestQuorum | undefined,
+): RequestPlan {
+  if (plan.skipped.every(({ fallback }) => fallback !== undefined) || core.overrides?.plan !== undefined) return plan;
+  if (countReachable(plan) >= needed && unreachableQuorumReason(core, plan, quorum) === undefined) return plan;
+
+  searchIfManySuspected(core, 0);
+  if (!isSearching(core)) return plan;
+
+  const fallbacks = core.ring.walk(core.ring.tokenOf(key)).slice(core.settings.n);
+  const targets = [...plan.targets];
+  const skipped = plan.skipped.map((replica) => {
+    if (replica.fallback !== undefined) return replica;
+
+    const dc = datacenterOf(core, replica.node);
+    const unused = fallbacks.filter(
+      (node) => datacenterOf(core, node) === dc && !targets.some((target) => target.node === node),
+    );
+    const fallback = chooseReachable(core, dc, unused, true);
+    if (fallback !== undefined) targets.push({ node: fallback, standsInFor: replica.node });
+    return { ...replica, fallback };
+  });
+
+  return { ...plan, targets, skipped };
 }
 
 /** The maximum number of nodes that an `all` read contacts, taken from the start of the extended preference list. */

@@ -6,8 +6,7 @@ import { isMetricsOnly } from '../../base/load-request-ids';
 import { probe } from '../../base/probe';
 import type { Reason } from '../../base/reasons';
 import { type Core, reply, send, setTimer, trace } from '../core';
-import { datacenterOf, writeUsesOutdatedRing } from '../membership/current-ring';
-import { isHealthy } from '../membership/health';
+import { writeUsesOutdatedRing } from '../membership/current-ring';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
 import { mergeAfterPurges } from '../repair/purge-record';
@@ -24,9 +23,9 @@ import {
   homeReplicaOfTarget,
   isAcknowledged,
   isNewOwner,
-  isOverloaded,
   isPastTimeout,
   isWaiting,
+  mayCountTowardsQuorum,
   quorumFailureReason,
   type ReplicaSlot,
   replicaStates,
@@ -34,6 +33,7 @@ import {
 import { mergeForResponse } from './merged-response';
 import type { Operation, Outcome, RejectionCause } from './outcome';
 import { conditionsWithEligibleReplicas } from './plan';
+import { chooseReplacement } from './replacement';
 
 /** Opens a request and traces the nodes that it contacts and skips. */
 export function openRequest(
@@ -261,20 +261,6 @@ export function onReplicaRejection(
   return true;
 }
 
-function chooseReplacement(core: Core, request: CoordinatedRequest, slot: ReplicaSlot): NodeId | undefined {
-  if (isOverloaded(slot)) return undefined; // a fallback would spread the overload (rule 47)
-
-  const owner = homeReplicaOfTarget(slot);
-  const covered = request.slots.some(
-    (one) => homeReplicaOfTarget(one) === owner && (one.state === 'waiting' || one.state === 'acknowledged'),
-  );
-  if (covered) probe('owner-covered');
-  if (covered || isNewOwner(request, slot) || (request.op === 'get' && request.answered)) return undefined;
-  const candidate = nextFallback(core, request, datacenterOf(core, owner));
-  if (candidate === undefined && isSloppy(core.settings)) probe('replacement-exhausted');
-  return candidate;
-}
-
 function sendToReplacement(
   core: Core,
   request: CoordinatedRequest,
@@ -283,25 +269,13 @@ function sendToReplacement(
 ): void {
   if (replacement === undefined) return;
 
-  request.slots = request.slots.filter(({ node }) => node !== replacement); // a new owner has a slot already
-  sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor: homeReplicaOfTarget(slot) }));
-}
+  // A last resort may already have a slot, or be a home replica that was skipped.
+  request.slots = request.slots.filter(({ node }) => node !== replacement);
+  request.skipped = request.skipped.filter(({ node }) => node !== replacement);
 
-// The coordinator of a read takes its turn like any other fallback. That of a write already has a slot.
-function nextFallback(core: Core, request: CoordinatedRequest, dc: string | undefined): NodeId | undefined {
-  if (!isSloppy(core.settings) || isPastTimeout(core, request)) return undefined;
-
-  const fallbacks = request.extendedPreference.slice(core.settings.n);
-  const firstNotIn = (slots: readonly ReplicaSlot[]): NodeId | undefined => {
-    const used = new Set(slots.map((slot) => slot.node));
-    return fallbacks.find((node) => !used.has(node) && isHealthy(core, node) && datacenterOf(core, node) === dc);
-  };
-
-  const unused = firstNotIn(request.slots);
-  if (unused !== undefined || request.answered) return unused;
-
-  // A new owner's replica does not count towards a sloppy quorum, so the last resort is to give it a hint as well.
-  return firstNotIn(request.slots.filter((slot) => !(isNewOwner(request, slot) && mayCountTowardsQuorum(slot))));
+  const owner = homeReplicaOfTarget(slot);
+  const standsInFor = owner === replacement ? undefined : owner;
+  sendToReplica(core, request, openSlot(core, request, { node: replacement, standsInFor }));
 }
 
 /** Returns the outcome once the quorum is reached or has become unreachable, else undefined. */
@@ -310,8 +284,6 @@ export function quorumOutcome(request: CoordinatedRequest): Outcome | undefined 
   if (countTowardsQuorum(request, mayCountTowardsQuorum) >= request.needed) return undefined;
   return request.op === 'get' || request.phase === 'learn' ? 'failed' : 'unknown';
 }
-
-const mayCountTowardsQuorum = (slot: ReplicaSlot): boolean => isAcknowledged(slot) || isWaiting(slot);
 
 /** Responds to the client, or to the node that forwarded the request. */
 export function respondToRequest(core: Core, request: CoordinatedRequest, outcome: Outcome, reason?: Reason): void {

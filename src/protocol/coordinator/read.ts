@@ -12,7 +12,7 @@ import { readReplicaAndHints } from '../replica/replica';
 import { countReachable, newOwnerTargets, type RequestPlan } from '../ring/preference';
 import { serveInTurn } from '../service/service-queue';
 import { type CoordinatedRequest, isWaiting } from './coordinated-request';
-import { unreachableQuorumReason } from './plan';
+import { unreachableQuorumReason, withLastResorts } from './plan';
 import {
   closeRequest,
   mergeResponses,
@@ -30,10 +30,11 @@ export function coordinateRead(
   core: Core,
   request: RequestId,
   key: string,
-  plan: RequestPlan,
+  healthyPlan: RequestPlan,
   quorum: RequestQuorum | undefined,
 ): void {
   const needed = quorumSizeFor(core.settings, 'get', quorum);
+  const plan = withLastResorts(core, key, healthyPlan, needed, quorum);
   const rejected: RejectedRequest = { request, op: 'get', key, mayBeAt: [], origin: undefined };
   const unreachable = unreachableQuorumReason(core, plan, quorum);
   if (unreachable !== undefined || countReachable(plan) < needed) {

@@ -6,6 +6,7 @@ import type { Core } from '../core';
 import { adoptRingIfNewer } from '../membership/ring-adoption';
 import { isOwnerWithoutData } from '../repair/amnesia';
 import { type CoordinatedRequest, isWaiting } from './coordinated-request';
+import { recordPeerResponse } from './fallback-search';
 import { onAcceptTimeout, onForwardRejected, onForwardTimeout } from './forward';
 import {
   advanceStorePhase,
@@ -30,6 +31,8 @@ import type {
 
 // Ignores responses that arrive after the request has closed or moved to its next phase.
 export function onReplicaResponse(core: Core, from: NodeId, response: AcknowledgePut | ReturnReplica): void {
+  recordPeerResponse(core);
+
   const { kind, request: id } = response;
   const request = core.coordinated.get(id);
   if (request === undefined || isReadPhase(request) !== (kind === 'ReturnReplica')) {
@@ -46,12 +49,8 @@ export function onReplicaResponse(core: Core, from: NodeId, response: Acknowledg
   advanceRequest(core, request);
 }
 
-const isForReplacedSlot = (
-  { newOwners, slots }: CoordinatedRequest,
-  from: NodeId,
-  { hintFor }: AcknowledgePut,
-): boolean =>
-  newOwners.includes(from) && slots.some(({ node, standsInFor }) => node === from && standsInFor !== hintFor);
+const isForReplacedSlot = ({ slots }: CoordinatedRequest, from: NodeId, { hintFor }: AcknowledgePut): boolean =>
+  slots.some(({ node, standsInFor }) => node === from && standsInFor !== hintFor);
 
 /** Tries the next node at once after a rejection for a hint limit or a full disk. */
 export function onRefuseWrite(core: Core, from: NodeId, { kind, request: id }: RefuseHint | RefuseWrite): void {

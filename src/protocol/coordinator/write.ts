@@ -21,8 +21,9 @@ import { mergeClocks } from '../versions/clock';
 import type { VersionCreation, VersionSet } from '../versions/version-set';
 import type { ClientWrite } from './client-write';
 import type { CoordinatedRequest } from './coordinated-request';
+import { isResponder, isSearching } from './fallback-search';
 import { type LocalReplica, readLocalReplica } from './local-replica';
-import { unreachableQuorumReason } from './plan';
+import { unreachableQuorumReason, withLastResorts } from './plan';
 import {
   advanceStorePhase,
   closeRequest,
@@ -53,9 +54,10 @@ interface OpenWrite {
 }
 
 /** Coordinates a write on this node, which always stores the write itself, as a home replica or as a fallback. */
-export function coordinateWrite(core: Core, clientWrite: ClientWrite, plan: RequestPlan): void {
+export function coordinateWrite(core: Core, clientWrite: ClientWrite, healthyPlan: RequestPlan): void {
   const { request, op, key, origin, quorum } = clientWrite;
   const needed = quorumSizeFor(core.settings, op, quorum);
+  const plan = withLastResorts(core, key, healthyPlan, needed, quorum);
   const own = plan.targets.find((target) => target.node === core.self) ?? selfAsFallback(core, plan);
   const remote = plan.targets.filter((target) => target.node !== core.self);
   const chosen = { ...plan, targets: [own, ...remote] };
@@ -202,10 +204,10 @@ function respondWithFailure(core: Core, { clientWrite, open }: OpenWrite, becaus
 // forward a write here although this node's own plan does not include itself.
 function selfAsFallback(core: Core, plan: RequestPlan): Target {
   probe('unexpected-fallback-coordinator');
-  return {
-    node: core.self,
-    standsInFor: plan.preference.find((node) => isInLocalDatacenter(core, node)) ?? plan.preference[0],
-  };
+  const local = plan.preference.filter((node) => isInLocalDatacenter(core, node));
+  const unreachable = isSearching(core) ? local.find((node) => !isResponder(core, node)) : undefined;
+
+  return { node: core.self, standsInFor: unreachable ?? local[0] ?? plan.preference[0] };
 }
 
 function storeNewVersion(core: Core, clientWrite: ClientWrite, replica: LocalReplica, created: VersionCreation): void {

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import type { RingVersion } from '../ring/configuration';
 
-export type GossipMessage = Gossip | AskSuspicion | AnswerSuspicion;
+export type GossipMessage = Gossip | AskSuspicion | AnswerSuspicion | Ping | AnswerPing;
 
 /** The sender's membership table (rule 22), including the nodes it has marked down (rule 23). */
 export interface Gossip {
@@ -18,6 +18,15 @@ export interface GossipRow {
   readonly heartbeat: number;
   /** True if the sender has marked this incarnation down. */
   readonly down: boolean;
+}
+
+/** Asks whether the receiver is reachable, in a search for fallbacks (rule 48). */
+interface Ping {
+  readonly kind: 'Ping';
+}
+
+interface AnswerPing {
+  readonly kind: 'AnswerPing';
 }
 
 export interface AskSuspicion {

@@ -32,5 +32,7 @@ export type MembershipEvent =
       readonly was: 'suspected' | 'down';
     }
   | { readonly kind: 'SuspicionRefuted'; readonly incarnation: number; readonly heardFrom: NodeId }
+  /** One wave of a search for reachable fallbacks (rule 48). `responders` of the `pinged` nodes have answered before. */
+  | { readonly kind: 'PingsSent'; readonly pinged: number; readonly remaining: number; readonly responders: number }
   | { readonly kind: 'SelfDoubted'; readonly lastHeardAt: number }
   | { readonly kind: 'SelfDoubtEnded'; readonly heardFrom: NodeId };

@@ -81,6 +81,7 @@ const CLASSES: { readonly [Kind in LabEvent['kind']]: Entry } = {
   VerdictLearned: ['failure', 'plain'],
   NodeSeenUp: ['failure', 'plain'],
   SuspicionRefuted: ['failure', 'plain'],
+  PingsSent: ['failure', 'plain'],
   SelfDoubted: ['failure', 'warning'],
   SelfDoubtEnded: ['failure', 'plain'],
   RingChangeProposed: ['ring', 'plain'],

@@ -376,7 +376,8 @@ function withFailedReplica(
 ): RequestView {
   const replicas = withReplica(view.replicas, node, { ...failure, replacedBy: replacement });
   if (replacement === undefined) return { ...view, replicas };
-  const standsInFor = view.replicas.find((replica) => replica.node === node)?.standsInFor ?? node;
+  const owner = view.replicas.find((replica) => replica.node === node)?.standsInFor ?? node;
+  const standsInFor = owner === replacement ? undefined : owner; // a skipped home replica may take its place back
   const waiting = waitingReplica({ node: replacement, standsInFor }, []);
   return { ...view, replicas: withReplica(replicas, replacement, waiting) };
 }

@@ -77,6 +77,7 @@ export function describeEvent(event: LabEvent): string {
     case 'VerdictLearned':
     case 'NodeSeenUp':
     case 'SuspicionRefuted':
+    case 'PingsSent':
     case 'SelfDoubted':
     case 'SelfDoubtEnded':
       return describeMembershipEvent(event);

@@ -28,6 +28,8 @@ export function describeMembershipEvent(event: Extract<LabEvent, MembershipEvent
       return `${who} sees ${event.of} up again (incarnation ${event.incarnation}); it was ${event.was}`;
     case 'SuspicionRefuted':
       return `${who} heard from ${event.heardFrom} that it is suspected and refutes it with incarnation ${event.incarnation}`;
+    case 'PingsSent':
+      return `${who} searches for reachable fallbacks with pings: ${event.pinged} sent, ${event.remaining} still to send, ${event.responders} answered so far`;
     case 'SelfDoubted':
       return `${who} considers itself isolated: it has heard from no peer since ${labTimeText(event.lastHeardAt)}`;
     case 'SelfDoubtEnded':

@@ -46,6 +46,8 @@ export const MESSAGE_NAMES: Readonly<Record<MessageKind, string>> = {
   Gossip: 'gossip',
   AskSuspicion: 'suspicion query',
   AnswerSuspicion: 'suspicion response',
+  Ping: 'ping',
+  AnswerPing: 'ping response',
 };
 
 /** Causes of message loss, as clauses that follow "because". */

@@ -45,5 +45,10 @@ export const GOSSIP_EXAMPLES: readonly Example[] = [
     { kind: 'SelfDoubted', lastHeardAt: 1_250_000 },
     'n5 considers itself isolated: it has heard from no peer since 1.3 s',
   ],
+  [
+    'n5',
+    { kind: 'PingsSent', pinged: 257, remaining: 711, responders: 1 },
+    'n5 searches for reachable fallbacks with pings: 257 sent, 711 still to send, 1 answered so far',
+  ],
   ['n5', { kind: 'SelfDoubtEnded', heardFrom: node('n1') }, 'n5 heard from n1 and no longer considers itself isolated'],
 ];

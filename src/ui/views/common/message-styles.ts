@@ -65,6 +65,8 @@ export const MESSAGE_STYLES: Readonly<Record<MessageKind, MessageStyle>> = {
   Gossip: { shape: 'dot', muted: true },
   AskSuspicion: { shape: 'question', muted: false },
   AnswerSuspicion: { shape: 'reply', muted: false },
+  Ping: { shape: 'question', muted: true },
+  AnswerPing: { shape: 'reply', muted: false },
 };
 
 /** Background traffic is grey, an acknowledgement is green, a rejection is red, and any other message is blue. */
