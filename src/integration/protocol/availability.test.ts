@@ -81,7 +81,9 @@ it.each([10, 21])('the last two of %i nodes accept a write before gossip notices
   await lab.partition([[`n${size - 1}`, `n${size}`]]);
 
   expect(await lab.put('k', 'v', { via: `n${size}` })).toMatchObject({ outcome: 'ok', coordinator: `n${size}` });
-  expect(eventsOf(lab, 'CoordinatorSilent').at(-1)?.accepted).toBe(size === 10);
+  // Of ten nodes, the peer accepts too late to finish. Of 21, the ninth timeout starts a search (rule 48).
+  expect(eventsOf(lab, 'CoordinatorSilent').at(-1)?.accepted).toBe(size === 10 ? true : undefined);
+  expect(eventsOf(lab, 'PingsSent')).toHaveLength(size === 10 ? 0 : 1);
   expect(violationsOf(lab)).toEqual([]);
   await lab.close();
 });
