@@ -1,7 +1,41 @@
-// Returns the default link settings: `link` within a datacenter, `interDcLink` between datacenters (rule 43).
+// The configured settings of a link: `link` within a datacenter, and `interDcLink` between datacenters, overridden for
+// a pair of them by `dcLinks` (rule 43).
 
-export const defaultLink = <Link>(
-  { link, interDcLink = link }: { readonly link: Link; readonly interDcLink?: Link | undefined },
-  fromDc: string | undefined,
-  toDc: string | undefined,
-): Link => (fromDc === toDc ? link : interDcLink);
+interface Link {
+  readonly latency: { readonly minMs: number; readonly maxMs: number };
+  readonly loss: number;
+  readonly duplicate: number;
+}
+
+type DcLink = { readonly between: readonly [string, string] } & {
+  readonly [Name in keyof Link]?: Link[Name] | undefined;
+};
+
+interface Topology {
+  readonly link: Link;
+  readonly interDcLink?: Link | undefined;
+  readonly dcLinks?: readonly DcLink[] | undefined;
+  readonly replicasPerDc?: Readonly<Record<string, number>> | undefined;
+}
+
+export function defaultLink(topology: Topology, fromDc: string | undefined, toDc: string | undefined): Link {
+  const { link, interDcLink = link, dcLinks } = topology;
+  if (fromDc === toDc) return link;
+
+  const own = dcLinks?.find(({ between }) => between.every((dc) => dc === fromDc || dc === toDc));
+  return own === undefined ? interDcLink : withOverrides(interDcLink, own);
+}
+
+/** Returns every link setting that is in use. `interDcLink` is not, if `dcLinks` covers all pairs. */
+export function configuredLinks({ link, interDcLink = link, dcLinks = [], replicasPerDc = {} }: Topology): Link[] {
+  const datacenters = Object.keys(replicasPerDc).length;
+  const coversAllPairs = dcLinks.length > 0 && dcLinks.length === (datacenters * (datacenters - 1)) / 2;
+
+  return [link, ...(coversAllPairs ? [] : [interDcLink]), ...dcLinks.map((own) => withOverrides(interDcLink, own))];
+}
+
+const withOverrides = (base: Link, own: DcLink): Link => ({
+  latency: own.latency ?? base.latency,
+  loss: own.loss ?? base.loss,
+  duplicate: own.duplicate ?? base.duplicate,
+});

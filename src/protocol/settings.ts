@@ -3,12 +3,13 @@
 import { z } from 'zod';
 import { assert } from '../base/assert';
 import { dcField } from '../base/dc-field';
+import { configuredLinks } from '../base/default-link';
 import { type NodeId, nodeId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import { describeReason } from '../base/reasons';
 import { exactObject, issueText } from '../base/text/exact-object';
 import { type PathLocator, pathText } from '../base/text/locator';
-import { dcAssignmentError, dcShortageError } from './datacenter-rules';
+import { dcAssignmentError, dcLinkErrors, dcShortageError } from './datacenter-rules';
 import { tokenError, tokensField, withTokens } from './ring/chosen-tokens';
 import { mergeCallSchema, mergeFunctionSchema, mergeImportsSchema } from './versions/merge-function-source';
 
@@ -47,6 +48,25 @@ const interDcLinkSchema = exactObject('setting', {
   ...linkSchema.shape,
   latency: latencySchema.default(INTER_DC_LATENCY),
 });
+
+/** Every pair of 16 datacenters fits. */
+const MAX_DC_LINKS = 120;
+const fixedLatencySchema = z
+  .number()
+  .min(0.001, 'must be at least 0.001 ms')
+  .transform((ms) => ({ minMs: ms, maxMs: ms }));
+const dcLinkSchema = exactObject('setting', {
+  between: z.tuple([z.string(), z.string()], 'must name two datacenters, such as ["us", "eu"]').readonly(),
+  latency: z
+    .union([fixedLatencySchema, latencySchema], 'must be a number of milliseconds, or {"minMs": 40, "maxMs": 45}')
+    .optional(),
+  loss: probabilitySchema('loss').optional(),
+  duplicate: probabilitySchema('duplicate').optional(),
+});
+const dcLinksSchema = z
+  .array(dcLinkSchema, 'must be a list such as [{"between": ["us", "eu"], "latency": 40}]')
+  .max(MAX_DC_LINKS, `must have at most ${MAX_DC_LINKS} entries: interDcLink covers the other pairs`)
+  .readonly();
 
 const replicasPerDcSchema = z
   .record(
@@ -170,6 +190,7 @@ const settingsSchema = exactObject('setting', {
     .optional(),
   keyTokens: z.record(z.string(), tokenSchema, 'must map keys to tokens, such as {"lamp": 41}').optional(),
   replicasPerDc: replicasPerDcSchema.optional(),
+  dcLinks: dcLinksSchema.optional(),
   interDcLink: interDcLinkSchema.optional(),
 });
 
@@ -307,13 +328,24 @@ function withAllTokens(s: Omit<Settings, 'nodes'>, given: readonly NodeSettings[
   return nodes;
 }
 
-/** The longest time that an idle replica takes to respond: two network hops and three disk accesses. */
-const maxRoundTripMs = ({ link, interDcLink, disk }: Settings): number =>
-  2 * Math.max(link.latency.maxMs, interDcLink?.latency.maxMs ?? 0) + 3 * disk.maxMs;
+/** An idle replica must be able to respond within the timeout, over the slowest link. */
+function replicaTimeoutErrors(s: Settings): string[] {
+  const slowestMs = Math.max(...configuredLinks(s).map(({ latency }) => latency.maxMs));
+  const roundTripMs = 2 * slowestMs + 3 * s.disk.maxMs;
+  if (s.replicaTimeoutMs > roundTripMs) return [];
+
+  const pair = s.dcLinks?.find(({ latency }) => latency?.maxMs === slowestMs)?.between.join(' and ');
+  const setting = pair === undefined ? 'interDcLink' : 'dcLinks';
+  const where = pair === undefined ? '' : ` between ${pair}`;
+  const advice = slowestMs === s.link.latency.maxMs ? 'raise it' : `raise it, or lower the latency in ${setting}`;
+
+  return [
+    `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip${where} can take ${roundTripMs} ms (two network hops and three disk accesses): ${advice}`,
+  ];
+}
 
 function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
   const count = s.nodes.length;
-  const roundTripMs = maxRoundTripMs(s);
   const names = s.nodes.map((node) => node.id);
   return [
     ...(s.n > count ? [`n is ${s.n} but there are only ${count} nodes: lower n or add nodes`] : []),
@@ -331,13 +363,10 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
     ...conflictSettingErrors(s),
     ...mergeCodeErrors(s),
     ...datacenterErrors(s),
+    ...dcLinkErrors(s.replicasPerDc, s.dcLinks),
     ...customFunctionErrors(s),
     ...serviceRateErrors(s),
-    ...(s.replicaTimeoutMs <= roundTripMs
-      ? [
-          `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip can take ${roundTripMs} ms (two network hops and three disk accesses): raise it`,
-        ]
-      : []),
+    ...replicaTimeoutErrors(s),
     ...(s.requestTimeoutMs < s.replicaTimeoutMs ? ['requestTimeoutMs must be at least replicaTimeoutMs'] : []),
     ...(s.suspectAfterMs <= s.gossipIntervalMs ? ['suspectAfterMs must be more than gossipIntervalMs'] : []),
   ];

@@ -36,6 +36,23 @@ export function generateDatacenters(
   };
 }
 
+/** For half of the clusters with datacenters, gives some pairs their own link, at most as slow as `interDcLink`. */
+export function generateDcLinks(random: RandomStream, { replicasPerDc = {}, interDcLink }: Settings): SettingsInput {
+  if (interDcLink === undefined || random.chance(0.5)) return {};
+
+  const names = Object.keys(replicasPerDc);
+  const pairs = names.flatMap((a, i) => names.slice(0, i).map((b) => [a, b] as const));
+  const dcLinks = random.sample(pairs, Math.max(1, random.integer(0, pairs.length))).map((between) => {
+    // The smallest factor can make a link faster than those within a datacenter, which shortens the lookahead.
+    const factor = pick(random, [0.02, 0.25, 0.5, 1]);
+    const { minMs, maxMs } = interDcLink.latency;
+    const latency = { minMs: Math.max(0.1, minMs * factor), maxMs: Math.max(0.1, maxMs * factor) };
+    return { between, latency, ...(random.chance(0.2) ? { duplicate: 0.05 } : {}) };
+  });
+
+  return { dcLinks };
+}
+
 /** Kills or isolates whole datacenters for random periods. */
 export function generateDatacenterFaults(context: GeneratorContext): PlanStep[] {
   const { random, settings } = context;

@@ -7,7 +7,7 @@ import { type Settings, type SettingsInput, settingsFrom } from '../protocol/set
 import { generateFeatures } from './features';
 import { generateBackups } from './generate-backups';
 import { generateConfig } from './generate-config';
-import { generateDatacenterFaults, generateDatacenters } from './generate-datacenters';
+import { generateDatacenterFaults, generateDatacenters, generateDcLinks } from './generate-datacenters';
 import { contextAt, type GeneratorContext, generateConnectionFaults, generateFaults } from './generate-faults';
 import { generateLongPartitions, generateShortHintWindow } from './generate-long-partitions';
 import { generatePurges, generateShortGrace } from './generate-purges';
@@ -102,7 +102,8 @@ function randomPlan(seed: number, { operations, config: given, quorums = false, 
   const shortWindows = generateShortHintWindow(partitionRandom, settingsFrom(generated));
   const purgeRandom = randomStream(seed, 'swarm purges');
   const shortGrace = generateShortGrace(purgeRandom, settingsFrom(generated), given);
-  const hashed = { ...generated, ...shortWindows, ...shortGrace, ...given };
+  const dcLinks = generateDcLinks(randomStream(seed, 'swarm dc links'), settingsFrom(generated));
+  const hashed = { ...generated, ...dcLinks, ...shortWindows, ...shortGrace, ...given };
   const config = tokens ? { ...hashed, ...generateChosenTokens(randomStream(seed, 'swarm tokens'), hashed) } : hashed;
   const settings = settingsFrom(config);
 

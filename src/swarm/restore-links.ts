@@ -10,9 +10,13 @@ export function linkResetCommands(
   datacenters = datacentersOf(settings.nodes),
 ): Command[] {
   const defaultSettingsOf = ({ from, to }: Link) => defaultLink(settings, datacenters.get(from), datacenters.get(to));
-  return [...new Set([settings.link, ...links.map(defaultSettingsOf)])].map((link) => ({
+  const distinct = new Map(
+    [settings.link, ...links.map(defaultSettingsOf)].map((link) => [JSON.stringify(link), link]),
+  );
+
+  return [...distinct].map(([text, link]) => ({
     kind: 'SetLink',
-    links: links.filter((one) => defaultSettingsOf(one) === link),
+    links: links.filter((one) => JSON.stringify(defaultSettingsOf(one)) === text),
     settings: link,
   }));
 }

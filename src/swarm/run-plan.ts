@@ -2,6 +2,7 @@
 
 import { getOrInsert } from '../base/collections';
 import { dcField } from '../base/dc-field';
+import { configuredLinks } from '../base/default-link';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '../base/ids';
 import { expectSync } from '../base/maybe-promise';
 import { describeReason } from '../base/reasons';
@@ -226,8 +227,8 @@ class PlanRun implements PlanOutcome {
       if (this.settings.antiEntropy) this.#waitForConvergence();
       if (!Number.isFinite(healedAt) || faultFreeSince(this.events, this.settings) <= readAt) break;
     }
-    const { link, interDcLink } = this.settings;
-    const fault = link.loss > 0 || interDcLink?.loss ? undefined : activeFaultsReason(this.events, this.settings);
+    const isLossy = configuredLinks(this.settings).some(({ loss }) => loss > 0);
+    const fault = isLossy ? undefined : activeFaultsReason(this.events, this.settings);
     if (fault !== undefined)
       this.findings.push(newFinding('liveness', this.now, `the checks still see a fault after healing: ${fault}`));
   }

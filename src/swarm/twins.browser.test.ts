@@ -39,10 +39,11 @@ describe('a swarm run has the same trace on Web Workers and in process', () => {
     expect(onWorkers.done).toBeGreaterThan(OPERATIONS / 2);
   });
 
-  it('with per-request quorums, datacenter faults and a joining node', async () => {
+  it('with per-request quorums, dcLinks, datacenter faults and a joining node', async () => {
     const nodes = ['east', 'east', 'east', 'west', 'west'].map((dc, i) => ({ id: `n${i + 1}`, dc }));
     const timeouts = { replicaTimeoutMs: 200, requestTimeoutMs: 800 };
-    const config = { nodes, replicasPerDc: { east: 2, west: 1 }, consistency: 'ap', ...timeouts } as const;
+    const dcLinks = [{ between: ['west', 'east'], latency: { minMs: 0.1, maxMs: 60 } }] as const;
+    const config = { nodes, replicasPerDc: { east: 2, west: 1 }, dcLinks, consistency: 'ap', ...timeouts } as const;
     const onWorkers = await play('workers', 29, { config, quorums: true });
     expect(onWorkers).toEqual(await play('in-process', 29, { config, quorums: true }));
     for (const text of ['local_quorum', 'each_quorum', '"pw"', 'NodeAdded'])

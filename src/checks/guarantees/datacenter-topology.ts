@@ -1,5 +1,6 @@
 // Checks that replicas, fallbacks, coordinators and link latencies respect datacenters (rules 41 to 44). Must hold at
 // all times.
+import { defaultLink } from '../../base/default-link';
 import { type RequestId, usFromMs } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
@@ -60,9 +61,8 @@ const fallbackProblem = (run: Run, fallback: string | undefined, replica: string
     : undefined;
 
 function latencyProblem(run: Run, { at, due, id, node, to, copyOf }: EventOf<'MessageSent'>): string | undefined {
-  const link = crossesDatacenters(run, node, to) ? run.settings.interDcLink : run.settings.link;
-  if (link === undefined || copyOf !== undefined || !haveKnownDatacenters(run, [node, to])) return undefined;
-  const { minMs, maxMs } = link.latency;
+  if (copyOf !== undefined || !haveKnownDatacenters(run, [node, to])) return undefined;
+  const { minMs, maxMs } = defaultLink(run.settings, run.datacenters.get(node), run.datacenters.get(to)).latency;
   if (due - at >= usFromMs(minMs) && due - at <= usFromMs(maxMs)) return undefined;
   return `message ${id} takes ${(due - at) / 1000} ms on a link of ${minMs}–${maxMs} ms`;
 }

@@ -15,7 +15,16 @@ const plain: LinkSettings = { latency: { minMs: 5, maxMs: 15 }, loss: 0, duplica
 
 function networkOf(defaults: LinkSettings, more: Partial<NetworkOptions> = {}) {
   const events: NetworkEvent[] = [];
-  const options = { self: n1, seed: 1, session: 1, start: 1, defaults, links: [], lastNumbers: [], ...more };
+  const options = {
+    self: n1,
+    seed: 1,
+    session: 1,
+    start: 1,
+    defaultLinkTo: () => defaults,
+    links: [],
+    lastNumbers: [],
+    ...more,
+  };
   const network = new NetworkModel(options, (event) => events.push(event));
   const send = (to = n2, now = 0): Envelope[] => {
     const outbox: Envelope[] = [];

@@ -1,9 +1,13 @@
 // Simulates the network on the sending side. Each directed link has its own seeded random stream for loss, duplication
 // and latency, so traffic on one link never affects another. Receivers know only which of their incoming links are cut.
 import { assert } from '../../base/assert';
+import { getOrInsert } from '../../base/collections';
+import { defaultLink } from '../../base/default-link';
 import { addTime, type LabTime, type MessageId, messageId, type NodeId } from '../../base/ids';
 import { type RandomStream, randomStream } from '../../base/random';
 import type { Message } from '../../protocol/messages';
+import { type Datacenters, datacentersOf } from '../../protocol/ring/datacenters';
+import type { Settings } from '../../protocol/settings';
 import { type Envelope, keyOf, requestOf } from '../wire/envelope';
 import type { NetworkEvent } from '../wire/lab-event';
 import { type LinkChange, type LinkSettings, type LinkState, maxLatencyUs, minLatencyUs } from '../wire/link';
@@ -14,8 +18,8 @@ export interface NetworkOptions {
   readonly session: number;
   /** How many times the node has started. A restart keeps message numbering but uses new random streams. */
   readonly start: number;
-  readonly defaults: LinkSettings;
-  /** Links to or from this node that differ from `defaults`. */
+  readonly defaultLinkTo: (to: NodeId) => LinkSettings;
+  /** Links to or from this node that differ from their defaults. */
   readonly links: readonly LinkChange[];
   /** The sequence number of the last message sent to each destination. */
   readonly lastNumbers: readonly (readonly [NodeId, number])[];
@@ -34,6 +38,19 @@ interface OutgoingLink {
 }
 
 type Trace = (event: NetworkEvent) => void;
+
+/** By list of nodes. All nodes in one thread share the list, so a large cluster builds its map once. */
+const datacenterMaps = new WeakMap<Settings['nodes'], Datacenters>();
+
+/** Returns the defaults of a node's links. The conductor lists those of added nodes that cross datacenters. */
+export function configuredLinksFrom(settings: Settings, self: NodeId): NetworkOptions['defaultLinkTo'] {
+  const datacenters = getOrInsert(datacenterMaps, settings.nodes, () => datacentersOf(settings.nodes));
+
+  return (to) =>
+    datacenters.has(self) && datacenters.has(to)
+      ? defaultLink(settings, datacenters.get(self), datacenters.get(to))
+      : settings.link;
+}
 
 export class NetworkModel {
   readonly #options: NetworkOptions;
@@ -101,9 +118,10 @@ export class NetworkModel {
   #linkTo(to: NodeId): OutgoingLink {
     let link = this.#outgoing.get(to);
     if (link === undefined) {
-      const { seed, session, self, start, defaults } = this.#options;
+      const { seed, session, self, start, defaultLinkTo } = this.#options;
       const random = randomStream(seed, `session ${session} start ${start} link ${self}>${to}`);
-      link = { state: { settings: defaults, cut: false }, lastNumber: 0, prefix: `${self}>${to}#`, random };
+      const state = { settings: defaultLinkTo(to), cut: false };
+      link = { state, lastNumber: 0, prefix: `${self}>${to}#`, random };
       this.#outgoing.set(to, link);
     }
     return link;

@@ -40,7 +40,7 @@ import { loadMergeCompiler, loadOverrides } from './custom-function/load';
 import { EventQueue, type QueuedEvent } from './event-queue';
 import { inspectNode } from './inspect-node';
 import { LoadClients } from './load-clients';
-import { NetworkModel } from './network-model';
+import { configuredLinksFrom, NetworkModel } from './network-model';
 import { NodeStorage, type OpenEngine } from './node-storage';
 import { Outboxes } from './outboxes';
 import { TraceFilter } from './trace-filter';
@@ -91,7 +91,8 @@ export class NodeHost {
     this.#clock = spec.clock;
     this.#window = { from: spec.at, commands: spec.logged };
     const { node: self, seed, session, start, links, lastNumbers } = spec;
-    const networkOptions = { self, seed, session, start, defaults: spec.settings.link, links, lastNumbers };
+    const defaultLinkTo = configuredLinksFrom(spec.settings, self);
+    const networkOptions = { self, seed, session, start, defaultLinkTo, links, lastNumbers };
     this.#network = new NetworkModel(networkOptions, (event) => this.#trace(event));
     this.#loads = new LoadClients({
       self,

@@ -30,7 +30,7 @@ export interface StartSpec extends RingBootSpec {
   readonly window: number;
   /** Sequence number of the node's next event. */
   readonly firstSeq: number;
-  /** This node's incoming and outgoing links that differ from `settings.link`. */
+  /** This node's incoming and outgoing links that it cannot derive from `settings`. */
   readonly links: readonly LinkChange[];
   readonly disk: DiskLatency;
   readonly clock: NodeClock;

@@ -101,7 +101,6 @@ describe('replica placement across datacenters (rule 41)', () => {
     ['adds up to 2', { n: 3 }],
     ['163 ms', { interDcLink: { latency: { minMs: 80, maxMs: 80 } } }],
     ['interDcLink needs datacenters', { nodes: 3, replicasPerDc: undefined, interDcLink: {} }],
-    ['at most 128 nodes', { nodes: 129 }],
   ])('rejects invalid settings with an error that contains “%s”', (reason, change) => {
     expect(() => settingsFrom({ ...SMALL, ...change })).toThrow(reason);
   });

@@ -47,6 +47,7 @@ export const RUN_FORMAT_DEFAULTS = {
     | 'mergeImports'
     | 'replicasPerDc'
     | 'interDcLink'
+    | 'dcLinks'
     | 'customFunction'
     | 'tokenRange'
     | 'keyTokens'

@@ -30,6 +30,7 @@ const VERSIONS = {
   chosenTokens: 9,
   traffic: 10,
   mergeModules: 11,
+  dcLinks: 11,
 } as const;
 export const NEWEST_VERSION = VERSIONS.mergeModules;
 /**
@@ -227,6 +228,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   const logs = [commands, ...sessions.map((session) => session.commands)];
+  if (needsDcLinks(settings)) return VERSIONS.dcLinks;
   if (needsMergeModules(settings)) return VERSIONS.mergeModules;
   if (settings.serviceRate !== null || logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
   if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
@@ -245,6 +247,12 @@ const SHORT_MERGE_FUNCTION_LENGTH = 20_000;
 
 const needsMergeModules = ({ mergeFunction = '', mergeCall, mergeImports }: Settings): boolean =>
   (mergeCall ?? mergeImports) !== undefined || mergeFunction.length > SHORT_MERGE_FUNCTION_LENGTH;
+
+/** Before version 11, a cluster with datacenters could have only this many nodes. */
+const SMALL_DATACENTER_CLUSTER_SIZE = 128;
+
+const needsDcLinks = ({ dcLinks, replicasPerDc, nodes }: Settings): boolean =>
+  dcLinks !== undefined || (replicasPerDc !== undefined && nodes.length > SMALL_DATACENTER_CLUSTER_SIZE);
 
 const hasRecoveryState = ({ standing }: ReplaySession): boolean =>
   (standing?.recovery ?? standing?.highestTerm ?? standing?.ring?.extras) !== undefined;

@@ -250,7 +250,6 @@ const CAPACITY_ERRORS: ReadonlySet<string> = new Set<ReasonCode>([
   'too-few-partitions',
   'too-many-slots',
   'token-taken',
-  'dc-too-many-nodes',
 ]);
 
 /**

@@ -3,6 +3,7 @@
 
 import { assertUnreachable } from '../../base/assert';
 import { utf8 } from '../../base/bytes';
+import { groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import type { Settings } from '../settings';
 import { chosenPlacement, numberAt, type TokenRange, tokenAt } from './chosen-tokens';
@@ -48,6 +49,8 @@ type RingSettings = Pick<
 
 const HASH_LITERAL = /^0x[0-9a-fA-F]{16}$/;
 const TOKEN_CACHE_KEYS = 4096;
+const NO_RACKS: ReadonlyMap<NodeId, string> = new Map();
+
 /** The most node IDs in all cached extended preference lists: at most 32 MB, and enough for a few hundred nodes. */
 const WALK_CACHE_NODES = 4_000_000;
 
@@ -85,6 +88,19 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     return order;
   };
 
+  const nodesByDc = groupBy(nodes, (node) => datacenters.get(node));
+  const findHomeReplicasOfArc = (arc: number, n: number): readonly NodeId[] => {
+    if (replicasPerDc === undefined) return findHomeReplicas(owners, arc, nodes.length, n, racks);
+
+    const home = Object.entries(replicasPerDc).flatMap(([dc, replicas]) => {
+      const isInDc = (node: NodeId): boolean => datacenters.get(node) === dc;
+      return findHomeReplicas(owners, arc, nodesByDc.get(dc)?.length ?? 0, replicas, racks, isInDc);
+    });
+    if (home.length !== n) return extendedPreferenceOfArc(arc).slice(0, n);
+
+    return findHomeReplicas(owners, arc, n, n, NO_RACKS, (node) => home.includes(node)); // restores the ring order
+  };
+
   const keyTokens = new Map<string, bigint>();
   let lists: (readonly NodeId[] | undefined)[] = [];
   let lengthOfLists = 0;
@@ -95,8 +111,7 @@ export function createRing(settings: RingSettings, changes: readonly RingChange[
     }
     let list = lists[arc];
     if (list === undefined) {
-      const walk = replicasPerDc === undefined ? walks.get(arc) : extendedPreferenceOfArc(arc);
-      list = walk?.slice(0, n) ?? findHomeReplicas(owners, arc, nodes.length, n, racks);
+      list = walks.get(arc)?.slice(0, n) ?? findHomeReplicasOfArc(arc, n);
       lists[arc] = list;
     }
     return list;
@@ -168,6 +183,7 @@ function findHomeReplicas(
   nodeCount: number,
   n: number,
   racks: ReadonlyMap<NodeId, string>,
+  isEligible?: (node: NodeId) => boolean,
 ): readonly NodeId[] {
   const first: NodeId[] = [];
   const skipped: NodeId[] = [];
@@ -175,7 +191,7 @@ function findHomeReplicas(
   const taken = new Set<string>();
   for (let i = 0; i < owners.length && first.length < n && seen.size < nodeCount; i++) {
     const node = owners[(start + i) % owners.length] as NodeId;
-    if (seen.has(node)) continue;
+    if (seen.has(node) || isEligible?.(node) === false) continue;
     seen.add(node);
     const rack = racks.get(node);
     if (rack !== undefined && taken.has(rack)) skipped.push(node);

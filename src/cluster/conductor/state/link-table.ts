@@ -1,7 +1,8 @@
 // The conductor's record of every directed link. Nodes are notified of changes to their own links.
 
-import { defaultLink } from '../../../base/default-link';
+import { configuredLinks, defaultLink } from '../../../base/default-link';
 import type { NodeId } from '../../../base/ids';
+import { datacentersOf } from '../../../protocol/ring/datacenters';
 import type { NodeSettings, Settings } from '../../../protocol/settings';
 import {
   type LinkChange,
@@ -14,22 +15,28 @@ import {
 
 export class LinkTable {
   readonly #settings: Settings;
-  readonly #datacenters = new Map<NodeId, string>();
+  readonly #datacenters: Map<NodeId, string>;
+  /** The nodes that joined a datacenter later. Their peers cannot find their datacenter in the settings. */
+  readonly #added = new Set<NodeId>();
   /** Only links that have been changed from the defaults. */
   readonly #changed = new Map<string, LinkChange>();
   /** The minimum latency of any link in µs, which bounds how far nodes may run ahead of each other. */
   #lookaheadUs: number;
+  /** True if a link that may have been the fastest has been removed since the lookahead was computed. */
+  #isLookaheadStale = false;
   #cuts = 0;
 
   constructor(settings: Settings) {
     this.#settings = settings;
     this.#lookaheadUs = this.#defaultLookaheadUs();
-    for (const node of settings.nodes) this.addNode(node);
+    this.#datacenters = new Map(datacentersOf(settings.nodes));
   }
 
   /** Records the node's datacenter, which determines the defaults of its links. */
   addNode({ id, dc }: NodeSettings): void {
-    if (dc !== undefined) this.#datacenters.set(id, dc);
+    if (dc === undefined) return;
+    this.#datacenters.set(id, dc);
+    this.#added.add(id);
   }
 
   datacenterOf(node: NodeId): string | undefined {
@@ -69,11 +76,15 @@ export class LinkTable {
     );
   }
 
-  /** Returns the links to or from the node that have been changed or that cross datacenters. */
+  /**
+   * Returns the node's links that it cannot derive from the settings: those that have been changed, and those that
+   * cross datacenters and have an added node at one end.
+   */
   nonDefaultLinksOf(node: NodeId): LinkChange[] {
-    const crossing = [...this.#datacenters]
-      .filter(([, dc]) => dc !== this.datacenterOf(node))
-      .flatMap(([peer]) => [
+    const peers = this.#added.has(node) ? this.#datacenters.keys() : this.#added;
+    const crossing = [...peers]
+      .filter((peer) => this.datacenterOf(peer) !== this.datacenterOf(node))
+      .flatMap((peer) => [
         { from: node, to: peer },
         { from: peer, to: node },
       ])
@@ -87,12 +98,18 @@ export class LinkTable {
       this.#cuts -= Number(state.cut);
       this.#changed.delete(linkKey(from, to));
     }
+    this.#isLookaheadStale = true;
   }
 
   set(from: NodeId, to: NodeId, state: LinkState): LinkChange {
     const change = { from, to, state };
-    this.#cuts += Number(state.cut) - Number(this.#stateOf(from, to).cut);
+    const before = this.#stateOf(from, to);
+    this.#cuts += Number(state.cut) - Number(before.cut);
     this.#changed.set(linkKey(from, to), change);
+    // A partition changes thousands of links, but no latency.
+    if (!this.#isLookaheadStale && minLatencyUs(state.settings) === minLatencyUs(before.settings)) return change;
+
+    this.#isLookaheadStale = false;
     let lookahead = this.#defaultLookaheadUs();
     for (const one of this.#changed.values()) lookahead = Math.min(lookahead, minLatencyUs(one.state.settings));
     this.#lookaheadUs = lookahead;
@@ -108,7 +125,6 @@ export class LinkTable {
   }
 
   #defaultLookaheadUs(): number {
-    const { link, interDcLink = link } = this.#settings;
-    return Math.min(minLatencyUs(link), minLatencyUs(interDcLink));
+    return Math.min(...configuredLinks(this.#settings).map(minLatencyUs));
   }
 }

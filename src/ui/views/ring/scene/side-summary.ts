@@ -1,5 +1,7 @@
 // What one side of a partition stores for a key, and whether requests for that key would succeed there.
+
 import { RequestModel } from '../../../../analysis/what-if/request-model';
+import { configuredLinks } from '../../../../base/default-link';
 import type { NodeId } from '../../../../base/ids';
 import type { LinkSettings, Settings } from '../../../../trace/events/event';
 import { shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
@@ -67,8 +69,7 @@ function hasUnmodelledFault(view: ClusterView, settings: Settings, nodes: readon
   return (
     states.some(({ full, rebuilding }) => full !== undefined || rebuilding !== undefined) ||
     states.some(({ hintsHeld }) => hintsHeld >= settings.hintLimit) ||
-    isUnreliable(settings.link) ||
-    (settings.interDcLink !== undefined && isUnreliable(settings.interDcLink)) ||
+    configuredLinks(settings).some(isUnreliable) ||
     [...view.links.changed.values()].some(
       ({ from, to, link }) => isUnreliable(link) && nodes.includes(from) && nodes.includes(to),
     )
