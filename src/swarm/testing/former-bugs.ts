@@ -170,9 +170,9 @@ export const FORMER_BUGS: readonly Mutation[] = [
   },
   {
     name: 'never lets the coordinator of a read stand in as a fallback (rule 46)',
-    file: 'protocol/coordinator/quorum.ts',
-    from: '!used.has(node)',
-    to: 'node !== core.self && !used.has(node)',
+    file: 'protocol/coordinator/replacement.ts',
+    from: '!used.has(node) && isHealthy(core, node)',
+    to: 'node !== core.self && !used.has(node) && isHealthy(core, node)',
     kind: 'expression',
     config: { consistency: 'ap', hintedHandoff: true },
     operations: 20,
