@@ -2,7 +2,7 @@
 // checkers, trace projections, the UI and scripts do not count, because they do not exercise the store.
 import { readReport } from './counts.mjs';
 
-export const RULE_COUNT = 47;
+export const RULE_COUNT = 48;
 
 const NUMBERS = /\brules?\s+(\d+(?:\s*(?:,\s*and|,|–|-|and)\s*\d+)*)/giu;
 const RANGE = /(\d+)\s*[–-]\s*(\d+)|(\d+)/gu;
