@@ -1,5 +1,7 @@
 // What the chapters' pictures show without their text: losses, copies, clocks and the owners of keys.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -67,7 +69,18 @@ test('a lost item stays in view, and a merge marks the items that it brings back
 test('clients show their contexts, and nodes their clocks and the values that they no longer store', async ({
   page,
 }) => {
-  await page.goto('/#chapter=8/5');
+  const chapter = JSON.parse(readFileSync('src/course/content/lessons/vector-clocks.json', 'utf8'));
+  const put = (value: string, client: string, via: string) => [
+    { put: ['cart', value], client, via },
+    { whenIdle: true },
+  ];
+  const get = (client: string, via: string) => [{ get: 'cart', client, via, r: 2 }, { whenIdle: true }];
+  const setup = [
+    [put('a', 'phone', 'X'), put('b', 'phone', 'Y'), put('c', 'phone', 'X'), get('phone', 'X'), get('laptop', 'Y')],
+    [put('ink', 'phone', 'X'), put('cup', 'laptop', 'Y'), get('phone', 'X')],
+  ].flat(2);
+  const steps = [{ setup, say: 'Two siblings.', show: chapter.steps[1].show }];
+  await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...chapter, steps }))}`);
   await expect(page.locator('[data-ring-client]')).toHaveText([/sends context X:2 Y:1/, /gets context X:3 Y:2/]);
   await expect(page.locator('[data-replica=Y]')).toHaveText([/ink.*X:3 Y:1/, /cup.*X:2 Y:2/]);
 
@@ -78,6 +91,34 @@ test('clients show their contexts, and nodes their clocks and the values that th
 
   await page.goto('/#chapter=12/3');
   await expect(page.locator('[data-place=memtable] s')).toHaveText(/^[^,]+, [^,]+, [^,]+$/);
+});
+
+test('Versions opens Dynamo’s example, and says why a higher counter of one node replaces nothing', async ({
+  page,
+}) => {
+  await page.goto('/#stage=versions');
+  await button(page, 'Open Dynamo’s example, D1 to D5').click();
+  await expect(page.locator('[data-view=versions]')).toContainText('with the clock [A:3 B:1 C:1], replacing D3');
+
+  await page.evaluate(async () => {
+    await window.ringside?.play();
+    for (const value of ['pen', 'ink']) await window.ringside?.put('cart', value, { via: 'A' });
+  });
+  await expect(page.getByText('A:5 does not replace A:4: both writes went through A, but D7’s writer')).toBeVisible();
+});
+
+test('a Merkle tree is built upwards from the hashes of the keys', async ({ page }) => {
+  await page.goto('/#chapter=11/3');
+  const built = page.locator('[data-built=true]');
+  for (const count of [0, 4, 6, 7]) {
+    await button(page, 'Increase Built up to').click();
+    await expect(page.getByRole('listitem').filter({ hasText: /^[\da-f]{4}item \d+$/ })).toHaveCount(12);
+    await expect(built).toHaveCount(count);
+  }
+
+  const root = await built.first().locator('strong').textContent();
+  await button(page, 'Next').click();
+  await expect(page.locator('[data-hash="1"]')).toContainText(`n1${root}n3${root}`);
 });
 
 test('no request’s arrow crosses the name of a quorum', async ({ page }) => {
@@ -106,7 +147,7 @@ test('the version graph grows by one answer, and a retry resumes at the failed w
     await button(page, 'Check').click();
   };
 
-  await page.goto('/#chapter=8/6');
+  await page.goto('/#chapter=8/7');
   await expect(boxes).toHaveText([/D1 through B clock\?/]);
   await expect(page.getByText('Scroll down to answer')).toHaveCount(0);
   await answer('B:1');

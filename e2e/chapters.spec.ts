@@ -269,10 +269,10 @@ test('on a phone, a card keeps off its node’s links, and the deepest Merkle tr
         (await topOf(page, '[data-ring-client=customer]')) - (await topOf(page, '[data-node=n2] [data-disc]')),
     )
     .toBeGreaterThan(0);
-  const [, , tree] = stepsOf('merkle-trees');
+  const [, , built, tree] = stepsOf('merkle-trees');
   const steps = [
     {
-      setup: tree.setup,
+      setup: built.setup,
       do: [{ kill: 'n3' }, { put: ['item 8', 'Sold out.'], via: 'n1' }, { start: 'n3' }],
       say: 'Deep.',
       show: tree.show,

@@ -69,6 +69,15 @@ test('the course ends on the two designs that met their goals, even after a late
     new RegExp(`^Your cart design.*W = 1.*keep siblings.*failed requests 0 .*stale reads ${stale} `),
     new RegExp(`^Your price design.*W = 3.*failed requests ${failed} .*stale reads 0 `),
   ]);
+
+  await button(page, 'Next').click();
+  await button(page, 'Open the shop').click();
+  await button(page, 'Show the result').click();
+  const marks = page.getByRole('list', { name: 'Briefs' }).getByRole('img');
+  await expect(marks.first()).toHaveAccessibleName('Met:');
+  await expect(marks.last()).toHaveAccessibleName('Not met:');
+  await button(page, 'Next').click();
+  await expect(page.getByRole('region', { name: 'Each design' }).getByRole('row').nth(2)).toContainText('strict');
   await button(page, 'Next').click();
   await expect(page.getByText('This is the end of the course')).toBeVisible();
 });

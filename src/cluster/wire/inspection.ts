@@ -118,6 +118,8 @@ export interface MerkleComparison extends ReplicaPair {
 export interface ComparedKey {
   readonly key: string;
   readonly differs: boolean;
+  /** The key's hash in each replica's tree; `''` if the replica lacks the key. */
+  readonly hashes: readonly [string, string];
   /** Each replica's record of the key, if it has one. The whole field is undefined if a disk is unreadable. */
   readonly versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined] | undefined;
 }

@@ -7,8 +7,8 @@ import type { TraceLog } from '../../trace/log/trace-log';
 import { beatsOf } from '../../trace/story/story';
 import wholeDesign from '../content/lessons/whole-design.json';
 import { validateLesson } from '../lessons/lesson';
-import { type NarratedStep, narrateAttempt } from '../lessons/narrate-lesson';
-import type { Move } from '../lessons/task-schema';
+import { type NarratedStep, narrateAttempt, playDesign } from '../lessons/narrate-lesson';
+import { everyDesign, type Move } from '../lessons/task-schema';
 import { BUDGET, PERIODS, scoreDay } from './busiest-day';
 import { requestPath } from './request-path';
 
@@ -108,6 +108,32 @@ describe('the busiest day', () => {
         verdicts.push(task?.verdict?.isMet);
       }
       expect(verdicts).toContain(false);
+    },
+  );
+});
+
+describe('the plot of all designs', () => {
+  const BOTH = lesson.steps.findIndex(({ task }) => task?.briefs !== undefined);
+  const { task, do: actions = [] } = lesson.steps[BOTH] ?? {};
+
+  it('has the designs, the day and the goals of the two tasks', () => {
+    expect(new Set(everyDesign(task?.controls ?? []))).toEqual(new Set(DESIGNS));
+    expect(actions.filter(({ kind }) => kind !== 'let')).toEqual(
+      lesson.steps[CARTS]?.do.filter(({ kind }) => kind !== 'let'),
+    );
+    expect(task?.briefs?.map((brief) => brief.if)).toEqual(TASKS.map(([index]) => lesson.steps[index]?.task?.goal));
+  });
+
+  it.each(DESIGNS.filter((_, i) => i % 9 === 4))(
+    'ticks $quorum R$r W$w with $policy',
+    { tags: 'long' },
+    async (design) => {
+      const { met, figures } = (await playDesign(lesson, BOTH, design)) ?? {};
+      expect(met).toEqual(TASKS.map(([, flawOf]) => flawOf(design) === undefined));
+      expect([figures?.failed === 0, figures?.staleReads === 0]).toEqual([
+        design.quorum === 'sloppy',
+        design.quorum === 'strict',
+      ]);
     },
   );
 });

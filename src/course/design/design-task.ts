@@ -99,9 +99,9 @@ export function designOf({ settings }: DesignTask, scenario: Scenario, choices: 
   return { config: Object.fromEntries(changes), ...(setsQuorums && hasOwnQuorums(scenario) && { quorum: 'cluster' }) };
 }
 
-/** `R: 2, Conflicts: siblings` */
+/** `R = 2, Conflicts = siblings` */
 export const choicesText = ({ settings }: DesignTask, choices: Choices): string =>
-  settings.map(({ label }) => `${label}: ${choices[label]}`).join(', ');
+  settings.map(({ label }) => `${label} = ${choices[label]}`).join(', ');
 
 export const countDesigns = ({ settings }: Pick<DesignTask, 'settings'>): number =>
   settings.reduce((product, { options }) => product * options.length, 1);

@@ -186,7 +186,7 @@ function getTrafficMember(name: string, scope: FormulaScope): unknown {
   return value;
 }
 
-function figuresSoFar(scope: FormulaScope): Figures {
+export function figuresSoFar(scope: FormulaScope): Figures {
   const messages = { request: 0, repair: 0 };
   for (const event of scope.trace.events({ kind: 'MessageSent', to: scope.to })) countMessage(messages, event);
   return figuresOf(viewAtEnd(scope), messages);

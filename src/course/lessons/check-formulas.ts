@@ -59,10 +59,11 @@ class FormulaValidator {
     this.#checkShow(show, [...path, 'show']);
   }
 
-  #checkTask({ prompt, note, hints, goal, when, misses }: LessonTask, path: Path): void {
+  #checkTask({ prompt, note, hints, goal, when, misses, briefs = [] }: LessonTask, path: Path): void {
     this.#checkNestedTemplates({ prompt, note, hints }, path);
     if (goal !== undefined) this.#checkFormula(goal, [...path, 'goal']);
     if (when !== undefined) this.#checkFormula(when, [...path, 'when']);
+    for (const [i, brief] of briefs.entries()) this.#checkFormula(brief.if, [...path, 'briefs', i, 'if']);
     misses.forEach((miss, i) => {
       this.#checkFormula(miss.if, [...path, 'misses', i, 'if']);
       this.checkTemplate(miss.say, [...path, 'misses', i, 'say']);

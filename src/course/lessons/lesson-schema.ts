@@ -30,6 +30,8 @@ export const LESSON_STAGES = [
   'day',
   'traffic',
   'designs',
+  'design-space',
+  'merkle-build',
 ] as const;
 export type LessonStage = (typeof LESSON_STAGES)[number];
 const PANELS = ['ring', 'history', 'client', 'nodes', 'timeline', 'transfers', 'clocks'] as const;

@@ -14,7 +14,7 @@ import { lessonProblem } from './lesson-problem';
 import { type Lesson, type LessonProblem, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
 import { mergedConfig, sceneConfig } from './scene-config';
 import { mapStepTexts } from './step-texts';
-import { isActionControl, type LessonTask, type ParsedTask } from './task-schema';
+import { isActionControl, type LessonTask, MAX_PLOTTED_DESIGNS, type ParsedTask } from './task-schema';
 
 export type { Lesson, LessonStep } from './lesson-schema';
 
@@ -125,7 +125,9 @@ function version6Field(step: ParsedStep): string | undefined {
   return [...step.setup, ...step.do].some((action) => 'advance' in Object(action)) ? 'advance' : undefined;
 }
 
-function version7Field({ ask }: ParsedStep): string | undefined {
+function version7Field({ ask, show, act, task = act }: ParsedStep): string | undefined {
+  if (show?.stage === 'design-space' || show?.stage === 'merkle-build') return show.stage;
+  if (task?.briefs !== undefined) return 'briefs';
   return ask?.result === undefined ? undefined : 'a question with result';
 }
 
@@ -182,5 +184,8 @@ function readTask(task: ParsedTask, isChecked: boolean, reject: RejectAt): Lesso
     controls.some((control) => isActionControl(control) || SELF_SUBMITTING.includes(control.type))
   )
     reject(['go'], 'a task with go can have only settings, and no button, node, token, text or checkboxes control');
+  const designs = controls.reduce((product, { options }) => product * options.length, 1);
+  if (task.briefs !== undefined && (task.go === undefined || designs > MAX_PLOTTED_DESIGNS))
+    reject(['briefs'], `a task with briefs needs go, and at most ${MAX_PLOTTED_DESIGNS} combinations of settings`);
   return { ...task, controls, isChecked };
 }

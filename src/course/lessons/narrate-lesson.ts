@@ -15,7 +15,7 @@ import { interpolate } from '../formulas/template';
 import type { DiagramPart } from '../parts';
 import type { Lesson, LessonStep } from './lesson';
 import { narrateCaptions } from './narrate-captions';
-import { type NarratedTask, narrateTask, type Render } from './narrate-task';
+import { type BriefResults, type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
 import { describeHints, describeResponses, resultChangeText, type StepResult, stepResultOf } from './step-result';
@@ -112,6 +112,12 @@ export async function narrateAttempt(
     thrown instanceof LabError ? attempt : Promise.reject(thrown),
   );
   return continued.slice(1).every(({ wrong }) => wrong.length === 0) ? continued : attempt;
+}
+
+/** Plays only step `index`, with one design. Resolves to undefined unless its task has briefs. */
+export async function playDesign(lesson: Lesson, index: number, design: Move): Promise<BriefResults | undefined> {
+  const { steps } = await playScene(lesson, { last: index, moves: new Map([[index, [design]]]), where: pathText });
+  return steps.at(-1)?.task?.results;
 }
 
 interface SceneOptions {

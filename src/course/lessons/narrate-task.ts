@@ -1,8 +1,10 @@
 // Fills in the text of a step in which the learner acts, and judges the learner's moves from the trace.
 import { addTime, type LabTime } from '../../base/ids';
+import type { Figures } from '../../trace/traffic/figures';
 import { getExercise } from '../content/exercises';
 import type { GoalResult } from '../exercises/exercise';
 import { holds } from '../formulas/claims';
+import { figuresSoFar } from '../formulas/evaluate';
 import { type FormulaScope, viewAtEnd } from '../formulas/scope';
 import { type Control, isActionControl, type LessonTask, type Move } from './task-schema';
 
@@ -16,13 +18,23 @@ export interface Verdict {
   readonly text: string;
 }
 
-export interface NarratedTask extends Pick<LessonTask, 'isChecked' | 'hints' | 'solution' | 'prompt' | 'note' | 'go'> {
+/** How one design fares against a task's briefs. */
+export interface BriefResults {
+  /** Whether each brief is met, in order. */
+  readonly met: readonly boolean[];
+  readonly figures: Figures;
+}
+
+export interface NarratedTask
+  extends Pick<LessonTask, 'isChecked' | 'hints' | 'solution' | 'prompt' | 'note' | 'go' | 'briefs'> {
   readonly controls: readonly NarratedControl[];
   readonly moves: readonly Move[];
   /** Where playback starts: at the latest move if it continued the run, otherwise at the start of the step. */
   readonly playFrom: LabTime;
   /** Undefined before the first move, and while the task's `when` formula is false. */
   readonly verdict: Verdict | undefined;
+  /** Undefined unless the task has briefs and a verdict. */
+  readonly results: BriefResults | undefined;
 }
 
 /** Fills in the placeholders of `text`. `at` defaults to the scope of the whole step. */
@@ -40,6 +52,7 @@ export function narrateTask(
     isChecked: task.isChecked,
     solution: task.solution,
     go: task.go,
+    briefs: task.briefs,
     prompt: renderAtStart(task.prompt),
     note: task.note && renderAtStart(task.note),
     hints: task.hints.map(renderAtStart),
@@ -51,8 +64,12 @@ export function narrateTask(
     moves,
     playFrom,
     verdict: isJudged ? judge(task, scope, render) : undefined,
+    results: isJudged ? checkBriefs(task, scope) : undefined,
   };
 }
+
+const checkBriefs = ({ briefs }: LessonTask, scope: FormulaScope): BriefResults | undefined =>
+  briefs && { met: briefs.map((brief) => holds(brief.if, scope)), figures: figuresSoFar(scope) };
 
 function judge({ goal, exercise, misses }: LessonTask, scope: FormulaScope, render: Render): Verdict {
   const result = exercise === undefined ? undefined : checkExerciseGoal(exercise, scope);

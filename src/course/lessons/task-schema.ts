@@ -6,6 +6,9 @@ import type { Action } from './lesson-actions';
 /** The most moves in one attempt. Every move replays the earlier ones. */
 export const MAX_MOVES = 60;
 
+/** A task with briefs may allow at most this many designs, because the plot of all designs runs each of them. */
+export const MAX_PLOTTED_DESIGNS = 64;
+
 export const boundedTextSchema = (maxLength: number) => z.string().min(1, 'must not be empty').max(maxLength);
 
 const scalar = z.union([z.string().max(200), z.number(), z.boolean()]);
@@ -70,6 +73,14 @@ export const taskSchema = exactObject('field', {
     .array(exactObject('field', { if: boundedTextSchema(300), say: boundedTextSchema(400) }))
     .max(12)
     .default([]),
+  /** Requirements that are ticked or crossed after each run, whether or not the task has a goal. */
+  briefs: z
+    .array(
+      exactObject('field', { title: boundedTextSchema(20), text: boundedTextSchema(120), if: boundedTextSchema(300) }),
+    )
+    .min(1)
+    .max(3)
+    .optional(),
   hints: z.array(boundedTextSchema(300)).max(3).default([]),
   solution: z.array(moveSchema).min(1).max(MAX_MOVES),
 });
@@ -86,6 +97,14 @@ export interface LessonTask extends Omit<ParsedTask, 'controls'> {
 /** Each use of an action control continues the run. Any other control is a setting, and changing it reruns the step. */
 export const isActionControl = (control: Control): boolean =>
   control.do.length > 0 || control.type === 'crash' || control.type === 'cut';
+
+/** Returns one move for each combination of the controls' options. The last control changes fastest. */
+export const everyDesign = (controls: readonly Pick<Control, 'name' | 'options'>[]): readonly Move[] =>
+  controls.reduce<readonly Move[]>(
+    (designs, { name, options }) =>
+      designs.flatMap((design) => options.map(({ value }) => ({ ...design, [name]: value }))),
+    [{}],
+  );
 
 /** Returns a control's value after these moves. */
 export function controlValue(

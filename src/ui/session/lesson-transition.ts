@@ -370,7 +370,7 @@ export class LessonTransition {
     if (attempt.wasShown) this.effects.push({ kind: 'SaveTask', name, result: 'skipped' });
     else if (hasSolvedEveryTask(lesson)) this.effects.push({ kind: 'SaveTask', name, result: 'solved' });
 
-    const lastWork = lesson.story.steps.findLastIndex(({ ask, task, problem }) => ask ?? task ?? problem);
+    const lastWork = lesson.story.steps.findLastIndex(({ ask, task, problem }) => ask ?? problem ?? task?.isChecked);
     if (lesson.step === lastWork) this.effects.push({ kind: 'SaveCompletion', lesson });
   }
 

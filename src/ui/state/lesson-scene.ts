@@ -20,6 +20,8 @@ export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   system: 'The whole system',
   day: 'The busiest day',
   designs: 'Your designs',
+  'design-space': 'All designs',
+  'merkle-build': 'Building a Merkle tree',
 };
 
 export interface Scene extends Omit<NarratedShow, 'panels' | 'highlight'> {

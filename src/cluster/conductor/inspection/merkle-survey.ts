@@ -6,6 +6,7 @@ import { rangesOf } from '../../../protocol/ring/ranges';
 import { sharedRing } from '../../../protocol/ring/shared-ring';
 import type { Settings } from '../../../protocol/settings';
 import {
+  type ComparedKey,
   MAX_INSPECTED_NODES,
   type MerkleComparison,
   type MerkleQuery,
@@ -162,10 +163,7 @@ function* fetchSummaries(ask: AskNode, node: NodeId, keys: readonly string[]) {
   }
 }
 
-interface BucketKey {
-  readonly key: string;
-  readonly differs: boolean;
-}
+type BucketKey = Omit<ComparedKey, 'versions'>;
 
 function diffBucketKeys({ buckets: mine }: NodeTree, { buckets: theirs }: NodeTree): BucketKey[][] | undefined {
   if (mine === undefined || theirs === undefined) return undefined;
@@ -175,6 +173,7 @@ function diffBucketKeys({ buckets: mine }: NodeTree, { buckets: theirs }: NodeTr
     return [...new Set([...own.keys(), ...other.keys()])].map((key) => ({
       key,
       differs: own.get(key) !== other.get(key),
+      hashes: [own.get(key) ?? '', other.get(key) ?? ''],
     }));
   });
 }

@@ -227,7 +227,7 @@ it('uses keys with different Bloom bits in the read path lesson', () => {
 // Stored progress names a missed prediction by its lesson and step. One that moves needs `currentQuestionId`.
 it('keeps each released question at its step', () => {
   const asked = chapters.map(({ name }) => lessonNamed(name).steps.flatMap(({ ask }, i) => (ask ? i : [])));
-  const released = [[3, 4], [2, 3], [1], [3], [1, 4], [1, 4], [1, 3], [1, 3], [2], [2, 3], [1, 3], [2, 4]];
+  const released = [[3, 4], [2, 3], [1], [3], [1, 4], [1, 4], [1, 3], [1, 3], [2], [2, 3], [1, 4], [2, 4]];
   expect(asked).toEqual(released.map((steps) => expect.arrayContaining(steps)));
 });
 

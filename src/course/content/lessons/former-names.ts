@@ -37,7 +37,10 @@ export const RENAMED_LESSONS: ReadonlyMap<string, string> = new Map([
 export const currentLessonName = (name: string): string => RENAMED_LESSONS.get(name) ?? name;
 
 /** By `lesson/step`, from 0. A step that is a key here must never get another question. */
-const MOVED_QUESTIONS = new Map([['modulo-partitioning/1', 'modulo-partitioning/2']]);
+const MOVED_QUESTIONS = new Map([
+  ['modulo-partitioning/1', 'modulo-partitioning/2'],
+  ['merkle-trees/3', 'merkle-trees/4'],
+]);
 
 /** Returns the current place of a question that stored progress names. */
 export const currentQuestionId = (id: string): string => MOVED_QUESTIONS.get(id) ?? id;

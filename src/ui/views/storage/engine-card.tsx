@@ -160,9 +160,10 @@ function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
         </p>
       ) : (
         <p className="mb-1 font-semibold">
-          Memory{' '}
-          <span className="font-normal text-ink-2">
-            · Bloom filter<span data-part="numbers"> of block {block}</span>
+          Bloom filter
+          <span data-part="numbers" className="font-normal text-ink-2">
+            {' '}
+            of block {block}
           </span>
           <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
         </p>

@@ -163,7 +163,9 @@ export function EngineDiagram({ node, at, storage, picture, room, onFollow }: En
           ) : (
             <span data-part="legend"> · SSTables are sorted by record type, then key, and never modified</span>
           )}
-          {isMainDiagram && read?.steps.some(({ bloom }) => bloom) && ' · the Bloom filters are copied into memory'}
+          {isMainDiagram &&
+            read?.steps.some(({ bloom }) => bloom) &&
+            ' · a read checks cached copies of the Bloom filters'}
         </p>
         {levels.map((level) => (
           <div key={level.level} className="flex flex-col gap-2">

@@ -1,7 +1,8 @@
 // Describes a key's state at the playhead, most surprising fact first.
 import { groupBy } from '../../../base/collections';
 import { joinWithAnd } from '../../../base/text/format-list';
-
+import { covers } from '../../../trace/events/causality';
+import type { VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
@@ -56,6 +57,8 @@ export function keyHeadline(model: KeyModel): Headline {
   if (summary.siblings.length > 1) {
     const all = summary.siblings.length === 2 ? 'both' : 'all of them';
     const headline = `${KEY} has ${summary.siblings.length} siblings`;
+    const sameNode = sameCoordinatorText(summary.siblings);
+    if (sameNode !== undefined) return { headline, detail: `${sameNode} ${detail}`.trim() };
     return { headline, detail: detail || `Every replica holds ${all}, until a put with their context replaces them.` };
   }
   const lost = latestWriteLostTo(current, model);
@@ -81,6 +84,16 @@ export function keyHeadline(model: KeyModel): Headline {
   const who =
     behind.length > 3 ? `${behind.length} of ${home.length} nodes` : joinWithAnd(behind.map(({ node }) => node));
   return { headline: `${who} ${isOne ? 'has a stale replica' : 'have stale replicas'} of ${KEY}`, detail };
+}
+
+/** Explains why a higher counter of one node has not replaced a lower one. Undefined if no two siblings share a node. */
+function sameCoordinatorText(siblings: readonly VersionNode[]): string | undefined {
+  const sameNode = [...groupBy(siblings, ({ dot }) => dot.actor).values()].find(({ length }) => length > 1);
+  const [lower, higher] = sameNode?.toSorted((a, b) => a.dot.counter - b.dot.counter).slice(-2) ?? [];
+  // Without the write in the trace, its context is unknown.
+  if (lower === undefined || higher?.request === undefined || covers(higher.context, lower.dot)) return undefined;
+
+  return `${higher.id} does not replace ${lower.id}: both writes went through ${higher.coordinator}, but ${higher.label}’s writer had not read ${lower.label}.`;
 }
 
 /** Groups the replicas by what they lack: `n1 and n2 lack D4; n5 lacks D3.` */

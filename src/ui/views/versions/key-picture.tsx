@@ -14,6 +14,7 @@ import { useTheme } from '../common/use-theme';
 import { CauseList, useLastClickedCauseList } from './cause-list';
 import { explainPair, explainStaleRead } from './causes';
 import { ClockComparison } from './clock-comparison';
+import { DynamoExampleButton } from './dynamo-example';
 import { KeyEvents } from './key-events';
 import type { KeyModel } from './key-model';
 import { PreferenceList } from './preference-list';
@@ -115,6 +116,7 @@ function KeyVersionsPanels({ followed: { model, wholeValueOf }, unit, isWide, is
       <SiblingList model={model} />
       <KeyEvents keyView={model.key} />
       <PreferenceList model={model} />
+      <DynamoExampleButton />
     </div>
   );
 

@@ -13,6 +13,7 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { CauseList, useLastClickedCauseList } from './cause-list';
+import { DynamoExampleButton } from './dynamo-example';
 import { KEY, keyHeadline } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
@@ -30,7 +31,9 @@ export function VersionsView() {
       headline="No key has been written yet"
       detail="Put a key to see its versions and which replicas hold them."
       action={action}
-    />
+    >
+      <DynamoExampleButton />
+    </ViewFrame>
   );
 }
 
@@ -76,6 +79,7 @@ function KeyVersions({ name }: { readonly name: string }) {
         ) : (
           <div data-part="details">
             <PreferenceList model={model} />
+            <DynamoExampleButton />
           </div>
         ))}
     </ViewFrame>

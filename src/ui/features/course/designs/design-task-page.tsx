@@ -1,9 +1,15 @@
 // A student's page for a design task: they choose settings, run them, and see which limits the design meets.
 import { Circle } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
-import { isSame } from '../../../../analysis/comparison/designs';
+import { baseSettingsOf, isSame } from '../../../../analysis/comparison/designs';
 import { summarise } from '../../../../analysis/comparison/report';
-import { type Choices, choicesText, type Limit } from '../../../../course/design/design-task';
+import {
+  type Choices,
+  choicesText,
+  type DesignTask,
+  type Limit,
+  validateDesignTask,
+} from '../../../../course/design/design-task';
 import { verdictText } from '../../../../course/design/judge-design';
 import { type LimitResult, limitText, metricOf } from '../../../../course/design/limits';
 import { labTimeText } from '../../../../trace/text/units';
@@ -12,6 +18,7 @@ import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Labelled, Select } from '../../../components/fields';
 import { countText } from '../../../format/numbers';
+import { summarizeSettings } from '../../../format/settings-summary';
 import { markTitle } from '../../../format/traffic-marks';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
 import { DesignRows } from '../../laboratory/compare/design-rows';
@@ -35,7 +42,7 @@ export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign
   const choices = Object.fromEntries(
     task.settings.map(({ label, options }) => {
       const chosen = options.find((option) => option.label === (edits[label] ?? work.attempt?.choices[label]));
-      return [label, (chosen ?? options[0])?.label ?? ''];
+      return [label, chosen?.label ?? ''];
     }),
   );
   // A result belongs to the settings that ran, so it goes when one of them changes.
@@ -48,6 +55,7 @@ export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign
   return (
     <PageFrame title={task.title}>
       <p className="text-[0.9375rem] whitespace-pre-line">{task.brief}</p>
+      <p className="text-ink-2">{fixedSettingsText(task)}</p>
       <form onSubmit={submit} className={PANEL_CLASS}>
         <h2 className={HEADING_CLASS}>Choose settings that meet every limit</h2>
         <div className="flex flex-wrap items-end gap-3">
@@ -56,8 +64,9 @@ export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign
               <Select
                 aria-label={label}
                 className="h-8 min-w-24 font-sans"
+                required
                 value={choices[label]}
-                options={options.map((option) => option.label)}
+                options={[['', 'Choose…'], ...options.map((option) => option.label)]}
                 onChange={(chosen) => setEdits({ ...choices, [label]: chosen })}
               />
             </Labelled>
@@ -88,6 +97,24 @@ export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign
       {shown?.last !== undefined && <RunPicture last={shown.last} />}
     </PageFrame>
   );
+}
+
+/** Lists the main settings that the student cannot change. */
+function fixedSettingsText(task: DesignTask): string {
+  const settings = baseSettingsOf(validateDesignTask(task));
+  const { nodes, mode } = summarizeSettings(settings);
+  const chosen = task.settings.flatMap(({ options }) => options.flatMap(({ config }) => Object.keys(config)));
+  const main = {
+    nodes,
+    n: `N = ${settings.n}`,
+    r: `R = ${settings.r}`,
+    w: `W = ${settings.w}`,
+    consistency: mode,
+    conflicts: settings.conflicts,
+  };
+
+  const fixed = Object.entries(main).flatMap(([name, text]) => (chosen.includes(name) ? [] : text));
+  return fixed.length === 0 ? '' : `Fixed settings: ${fixed.join(', ')}.`;
 }
 
 type LastRun = NonNullable<DesignRun['last']>;

@@ -28,6 +28,8 @@ const ReplicaRing = lazyComponent(async () => (await import('../problems/replica
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
 const TrafficStage = lazyComponent(async () => (await import('./traffic-stage')).TrafficStage);
 const LearnerDesigns = lazyComponent(async () => (await import('./learner-designs')).LearnerDesigns);
+const DesignSpace = lazyComponent(async () => (await import('./design-space')).DesignSpace);
+const MerkleBuild = lazyComponent(async () => (await import('./merkle-build')).MerkleBuild);
 const DayBoard = lazyComponent(async () => (await import('./day-board')).DayBoard);
 
 interface LessonStageProps {
@@ -63,7 +65,8 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const token = useMovableToken(lesson);
   const firstRun = useFirstRunOfStep(lesson);
   // These views stay mounted when a move replaces the run, so they keep their picture until the next one is ready.
-  const outlastsMoves = !isCompared && (token !== undefined || ['merkle', 'storage', 'shares'].includes(stage));
+  const outlastsMoves =
+    !isCompared && (token !== undefined || ['merkle', 'merkle-build', 'storage', 'shares'].includes(stage));
 
   return (
     <section
@@ -106,6 +109,8 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 {stage === 'system' && <SystemPicture />}
                 {stage === 'day' && <DayBoard lesson={lesson} isNarrow={isNarrow} />}
                 {stage === 'designs' && <LearnerDesigns lesson={lesson} />}
+                {stage === 'design-space' && <DesignSpace lesson={lesson} />}
+                {stage === 'merkle-build' && <MerkleBuild lesson={lesson} />}
                 {stage === 'traffic' && <TrafficStage lesson={lesson} />}
                 {view !== undefined && view !== 'traffic' && (
                   <LabelScale value={stage === 'ring' ? ringScale : 0}>

@@ -1,10 +1,11 @@
 // The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
 
-import { Check } from 'lucide-react';
+import { Check, Circle } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../../course/lessons/narrate-task';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
+import { LimitMark } from '../designs/limit-mark';
 
 interface TaskCardProps {
   readonly lesson: ActiveLesson;
@@ -45,6 +46,7 @@ export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
         )}
         {prompt}
       </p>
+      <BriefList briefs={task.briefs} met={verdict && task.results?.met} />
       <div ref={feedback}>
         {verdict?.isMet === false && (
           <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em] max-sm:px-2 max-sm:py-1">
@@ -65,5 +67,34 @@ export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
         </p>
       ))}
     </div>
+  );
+}
+
+function BriefList({
+  briefs,
+  met,
+}: {
+  readonly briefs: NarratedTask['briefs'];
+  readonly met: readonly boolean[] | undefined;
+}) {
+  if (briefs === undefined) return null;
+
+  return (
+    <ul aria-label="Briefs" className="space-y-1 text-[0.9em]">
+      {briefs.map(({ title, text }, i) => (
+        <li key={title} className="grid grid-cols-[1.5em_1fr]">
+          <span>
+            {met === undefined ? (
+              <Circle aria-hidden size="1em" className="inline text-ink-2" />
+            ) : (
+              <LimitMark isMet={met[i] === true} />
+            )}
+          </span>
+          <span>
+            <strong className="font-semibold">{title}:</strong> {text}
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }

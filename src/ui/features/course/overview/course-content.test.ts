@@ -22,6 +22,8 @@ it.each([
   ['CAP', 'cap-theorem'],
   ['eventual consistency', 'eventual-consistency'],
   ['causal', 'vector-clocks'],
+  ['D5', 'vector-clocks'],
+  ['E5', 'vector-clocks'],
   ['linearizable', 'linearizability'],
   ['Raft', 'linearizability'],
   ['preference list', 'replication'],

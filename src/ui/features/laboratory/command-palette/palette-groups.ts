@@ -15,6 +15,7 @@ import { activateClient, addClient, focusClientForm } from '../../../state/clien
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
 import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../../state/ui-store';
+import { openDynamoExample } from '../../../views/versions/dynamo-example';
 import { clientRequestHandlers } from '../client-panel/use-client';
 import { nodeItems } from './node-items';
 import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
@@ -247,6 +248,7 @@ function analysisItems({ view: { requests, versions } }: PaletteContext): readon
         choose({ explained: 'key', phoneTab: 'ring' });
       },
     })),
+    { label: 'Open Dynamo’s example, D1 to D5', words: ['Figure 3', 'E1', 'E5'], run: openDynamoExample },
     { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => openDialog('save-image') },
   ];
 }
