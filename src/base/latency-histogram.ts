@@ -39,10 +39,23 @@ function addTwoHistograms(one: Histogram, other: Histogram): Histogram {
   return sum;
 }
 
+/** A percentile is the sample with this rank, counted from 1: the nearest-rank method. */
+const rankAt = (fraction: number, count: number): number => Math.max(1, Math.ceil(fraction * count));
+
+/** Returns the sample at quantile `fraction` (0 to 1), or 0 if there is none. */
+export const quantileOf = (ascending: ArrayLike<number>, fraction: number): number =>
+  ascending[rankAt(fraction, ascending.length) - 1] ?? 0;
+
+/** As `quantileUs`, in ms with one decimal. */
+export function quantileMs(histogram: Histogram, fraction: number): number | undefined {
+  const us = quantileUs(histogram, fraction);
+  return us === undefined ? undefined : Math.round(us / 100) / 10;
+}
+
 /** Returns the latency in µs at quantile `fraction` (0 to 1), or undefined for an empty histogram. */
 export function quantileUs(histogram: Histogram, fraction: number): number | undefined {
   const total = histogram.reduce((sum, [, count]) => sum + count, 0);
-  let left = Math.max(1, Math.ceil(fraction * total));
+  let left = rankAt(fraction, total);
   for (const [bucket, count] of histogram) {
     left -= count;
     if (left <= 0) return bucketMidpointUs(bucket);

@@ -19,3 +19,9 @@ export const isLoadRequest = (request: RequestId): boolean => isTracedLoadReques
 
 export const isMetricsOnly = (request: RequestId | undefined): boolean =>
   request?.startsWith(METRICS_ONLY_PREFIX) === true;
+
+/** Names the clients on one start of a node, for their requests' IDs: `n3`, and `n3.2` after a restart. */
+export const clientsName = (node: string, start: number): string => (start === 1 ? node : `${node}.${start}`);
+
+/** True for a request of a client that the lab itself runs, such as `load1/lab/17`. Only these clients retry. */
+export const isLabClientRequest = (request: RequestId): boolean => request.includes('/lab/');

@@ -1,6 +1,7 @@
 // The guarantee checks used by the randomised fault tests, the CLI and the UI. To add one, write it in guarantees/ and
 // list it in CHECKS. A check that the settings do not guarantee still runs, but its result is informational.
 import { assert } from '../base/assert';
+import { groupBy } from '../base/collections';
 import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
 import {
@@ -24,6 +25,7 @@ import {
 import {
   checkAcknowledgedWritesKept,
   checkAcknowledgedWritesPresent,
+  laterTimestampTest,
   writesLostBeyondGuarantee,
 } from './guarantees/acknowledged-writes';
 import { checkAvailability } from './guarantees/availability';
@@ -279,13 +281,23 @@ function verdictOf(definition: CheckDefinition, run: Run): Verdict {
   );
 }
 
-/** Gives the known cause of each violation, and the `general` exemption only for the others. */
-function specificReasons({ except }: CheckDefinition, run: Run, { violations }: CheckResult, general: string): string {
+/**
+ * Gives the cause of each violation, as far as the trace shows it. The settings are blamed last: under last-write-wins,
+ * a replica that is down also lacks a write.
+ */
+function specificReasons(definition: CheckDefinition, run: Run, { violations }: CheckResult, general: string): string {
   if (violations.length === 0) return general;
 
-  const lost = except?.includes(lostWrite) ? writesLostBeyondGuarantee(run) : [];
+  const isAboutWrites = definition.except?.includes(lostWrite) === true;
+  const lost = isAboutWrites ? writesLostBeyondGuarantee(run) : [];
   const causes = new Map(lost.map(({ request, exemption }) => [request, exemption]));
-  return listReasons(violations.map(({ request, exemption }) => exemption ?? causes.get(request) ?? general));
+  const timestamps = isAboutWrites ? lastWriteWins(run.settings) : undefined;
+  const isDiscarded = timestamps === undefined ? undefined : laterTimestampTest(run);
+  const unsettled = definition.onceHealed && run.unsettled;
+
+  const causeOf = (violation: Violation): string | undefined =>
+    violation.exemption ?? causes.get(violation.request) ?? (isDiscarded?.(violation) ? timestamps : unsettled);
+  return listReasons(violations.map((violation) => causeOf(violation) ?? general));
 }
 
 const MAX_REASONS = 4;
@@ -296,19 +308,33 @@ function listReasons(reasons: readonly string[]): string {
   return [...distinct.slice(0, MAX_REASONS), ...rest].join('; ');
 }
 
-function guaranteedVerdict(definition: CheckDefinition, run: Run, { examined, violations }: CheckResult): Verdict {
+function guaranteedVerdict(definition: CheckDefinition, run: Run, result: CheckResult): Verdict {
   const isCovered = (subject: Subject): boolean => faultExemption(definition, run, subject) === undefined;
-  return newVerdict(definition, { examined: examined.filter(isCovered), violations: violations.filter(isCovered) });
+  const { examined, violations } = result;
+  const exempt = result.leftOut && examined.flatMap((subject) => faultExemption(definition, run, subject) ?? []);
+
+  return newVerdict(definition, {
+    examined: examined.filter(isCovered),
+    violations: violations.filter(isCovered),
+    ...(exempt && { leftOut: [...(result.leftOut ?? []), ...exempt] }),
+  });
 }
 
-const newVerdict = ({ name }: CheckDefinition, { examined, violations }: CheckResult, because?: string): Verdict => ({
-  check: name,
-  kind: because === undefined ? 'must' : 'report',
-  because,
-  ok: violations.length === 0,
-  examined: examined.length,
-  violations: violations.slice(0, MAX_VIOLATIONS),
-});
+function newVerdict({ name }: CheckDefinition, result: CheckResult, because?: string): Verdict {
+  const { examined, leftOut, violations } = result;
+  const counts = [...groupBy(leftOut ?? [], (reason) => reason)].map(([reason, { length }]) => [reason, length]);
+
+  return {
+    check: name,
+    kind: because === undefined ? 'must' : 'report',
+    because,
+    ok: violations.length === 0,
+    examined: examined.length,
+    ...(counts.length > 0 && { leftOut: Object.fromEntries(counts) }),
+    violationCount: violations.length,
+    violations: violations.slice(0, MAX_VIOLATIONS),
+  };
+}
 
 /** Formats how much a check examined, such as `3 acknowledged writes`. */
 export const examinedText = ({ check, examined }: Verdict): string =>

@@ -3,10 +3,13 @@
 
 import { countOf } from '../base/text/count-of';
 import type { LabEvent, Settings } from '../trace/events/event';
+import { obstacleText } from '../trace/story/anomaly-text';
 import { describeEvent } from '../trace/text/describe-event';
+import type { RequestRecord } from '../trace/views/views';
 import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-registry';
 import { lostWrite } from './exemptions';
 import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
+import { unansweredRequests } from './guarantees/availability';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
 import { GRACE_ONLY_PURGE } from './trace-model/resurrected-values';
 import { type Run, runFromTrace } from './trace-model/run';
@@ -157,9 +160,21 @@ function evaluateGuarantee(
   if (awaits && first !== undefined) {
     return { ...state, state: 'not-yet', because: first.because, moments: latestViolations(found) };
   }
+  const unanswered = main.check === 'availability' ? unansweredRequests(run) : [];
+  if (unanswered[0] !== undefined) {
+    const because = `${countOf(unanswered.length, 'request')} got no response, because ${obstacleText(unanswered[0])}`;
+    return { ...state, state: 'exempt', because, moments: latestViolations(unanswered.map(momentOf)) };
+  }
   if (main.examined === 0) return { ...state, state: 'not-checked', because: undefined, moments: [] };
   return { ...state, state: 'holds', because: undefined, moments: supportingEvents(run.events, proof) };
 }
+
+const momentOf = (record: RequestRecord): Violation => ({
+  at: record.at,
+  node: nodeOf(record.via),
+  key: record.key,
+  sentence: `${record.op ?? 'request'} ${record.request} got no response, because ${obstacleText(record)}`,
+});
 
 function stateOfViolations(violations: readonly Violation[]): GuaranteeState['state'] {
   if (violations.every(({ undecided }) => undecided)) return 'undecided';

@@ -1,7 +1,7 @@
 // `lab --vary`: runs a script or a run under several designs, and prints their figures.
 import { runComparison, varyScenario } from '../analysis/comparison/compare';
 import { type Comparison, hasOwnQuorums, parseComparison, seedsOf } from '../analysis/comparison/comparison';
-import { figureText, type Metric, NOT_MEASURED, rangeText } from '../analysis/comparison/metrics';
+import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../analysis/comparison/metrics';
 import { type DesignSummary, reportOf, summarise } from '../analysis/comparison/report';
 import { LabError } from '../base/lab-error';
 import { comparisonCsv } from '../interop/exporters/comparison-csv';
@@ -10,6 +10,7 @@ import { withoutReloads } from '../lab/runs/branch';
 import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { SETTING_NAMES } from '../protocol/settings';
+import { sidesText } from '../trace/story/traffic-text';
 import { writeOutputFile } from './files';
 
 interface Options {
@@ -93,18 +94,20 @@ function parseValue(word: string): unknown {
 }
 
 function designText(
-  { name, differences, figures, samples, skipped, error }: DesignSummary,
+  { name, differences, figures, samples, skipped, partitions = [], error }: DesignSummary,
   metrics: readonly Metric[],
 ): string {
   const settings = differences.join(', ');
-  const heading = name.startsWith(settings) ? name : `${name}: ${settings}`;
+  const heading = name.toLowerCase().startsWith(settings.toLowerCase()) ? name : `${name}: ${settings}`;
   if (figures === undefined) return `${heading}\n  ${error}`;
 
   const lines = metrics.map((metric) => {
     const value = figureText(metric, figures);
     const range = rangeText(metric, samples);
-    const text = value === undefined ? NOT_MEASURED : `${value.padStart(7)}  ${metric.basis(figures)}`;
-    return `${metric.label.padEnd(26)}${text}${range === undefined ? '' : ` (${range})`}`;
+    const text = value === undefined ? NOT_MEASURED : `${value.padStart(7)}  ${basisText(metric, figures)}`;
+    return `${metric.label.padEnd(27)}${text}${range === undefined ? '' : ` (${range})`}`;
   });
-  return [heading, ...lines, ...skipped.map((command) => `Skipped ${command}`)].join('\n  ');
+  const seed = samples.length > 1 ? ', on the first seed' : '';
+  const sides = partitions.map(({ fromMs, sides }) => `Partition at ${fromMs / 1000} s${seed}: ${sidesText(sides)}`);
+  return [heading, ...lines, ...sides, ...skipped.map((command) => `Skipped ${command}`)].join('\n  ');
 }

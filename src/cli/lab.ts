@@ -286,22 +286,25 @@ function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult
 }
 
 const loadLines = ({ load, ms, nodes, lostWrites, ...all }: LoadResult): readonly string[] => [
-  `${load}: ${all.requests} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}${lostWrites ? `, ${lostWrites} lost writes` : ''}`,
+  `${load}: ${all.offered} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}${lostWrites ? `, ${lostWrites} lost writes` : ''}`,
   ...Object.entries(nodes).map(
-    ([node, figures]) => `  ${node}: ${figures.requests} requests, ${loadFiguresText(figures)}`,
+    ([node, figures]) => `  ${node}: ${figures.offered} requests, ${loadFiguresText(figures)}`,
   ),
 ];
 
 function loadFiguresText(figures: LoadFigures): string {
-  const { perSecond, p50Ms, p95Ms, p99Ms, siblings, staleReads } = figures;
-  const failures = (['refused', 'unknown', 'lost'] as const).flatMap((kind) =>
-    figures[kind] === 0 ? [] : `${figures[kind]} ${kind}`,
+  const { requests, attempts, ok, perSecond, p50Ms, p95Ms, p99Ms, siblings, staleReads, backwardReads } = figures;
+  const failures = (['refused', 'unknown', 'lost', 'unanswered'] as const).flatMap((kind) =>
+    figures[kind] === 0 ? [] : `${figures[kind]} ${kind === 'lost' ? 'cut short by a crash' : kind}`,
   );
+  const latencies = p50Ms === undefined ? '' : `; p50 ${p50Ms} ms, p95 ${p95Ms} ms, p99 ${p99Ms} ms`;
+
   return [
-    `${perSecond} ok per second`,
-    ...(p50Ms === undefined ? [] : [`p50 ${p50Ms} ms, p95 ${p95Ms} ms, p99 ${p99Ms} ms`]),
+    `${ok} ok (${perSecond} per second${latencies})`,
     ...failures,
+    ...(attempts > requests ? [`${attempts} attempts`] : []),
     `siblings in ${siblings} responses`,
     staleReads === undefined ? 'stale reads not counted' : `${staleReads} stale reads`,
+    ...(backwardReads ? [`${backwardReads} reads went backwards`] : []),
   ].join(', ');
 }

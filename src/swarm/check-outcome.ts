@@ -10,10 +10,10 @@ import { findResurrections } from '../checks/trace-model/resurrected-values';
 import { type Run, runFromTrace } from '../checks/trace-model/run';
 import type { Verdict } from '../checks/trace-model/verdict';
 import type { LabEvent } from '../cluster/wire/lab-event';
+import { recordsIn } from '../trace/traffic/all-records';
 import { type Finding, newFinding } from './finding';
 import { exceedsLossBudget, type Plan } from './plan';
 import type { PlanOutcome } from './run-plan';
-import { countStaleReads } from './stale-reads';
 
 /** Faults after which a disk's contents differ from what the trace shows. */
 const CORRUPTING_FAULTS: ReadonlySet<string> = new Set(['Damage', 'TearCommit']);
@@ -79,7 +79,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
       ...asserted.flatMap(([name, all]) => (all.some(({ examined }) => examined > 0) ? name : [])),
     ],
     undecided: verdicts.flatMap(({ violations }) => violations).length - failures.length,
-    staleReads: settings.consistency === 'ap' ? countStaleReads(events) : 0,
+    staleReads: settings.consistency === 'ap' ? recordsIn(events).records.filter(({ missed }) => missed).length : 0,
     failureCauses: [...groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, all]) => [cause, all.length]),
   };
 }

@@ -66,7 +66,7 @@ test('a hand-made run differs in the put on the minority side, and in what the k
 
   const results = rows.map(({ figures }) => ({ samples: [figures], skipped: [] }));
   expect(summarise({ scenario, designs }, results).tradeOff).toBe(
-    '“sloppy quorum” had fewer failed requests than “linearizable” (0 against 1), but more keys left with siblings (1 against 0).',
+    '“sloppy quorum” had fewer failed requests than “linearizable” (0 of 3 against 1 of 3), but more keys left with siblings (1 of 1 against 0 of 1).',
   );
 });
 

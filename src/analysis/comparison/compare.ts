@@ -5,7 +5,6 @@ import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { validate } from '../../base/text/parse-file';
 import { SETTING_NAMES } from '../../protocol/settings';
-import type { Figures } from '../../trace/traffic/figures';
 import {
   type Comparison,
   type Design,
@@ -15,7 +14,7 @@ import {
   seedsOf,
   validateScenario,
 } from './comparison';
-import { type ComparisonReport, type DesignResult, reportOf } from './report';
+import { type ComparisonReport, type DesignResult, reportOf, resultOf, type SeedResult } from './report';
 import { runDesign } from './run-design';
 
 export interface CompareOptions {
@@ -82,15 +81,13 @@ export async function runComparison(comparison: Comparison): Promise<readonly De
 }
 
 async function repeatDesign(comparison: Comparison, design: Design): Promise<DesignResult> {
-  const samples: Figures[] = [];
-  const skipped = new Set<string>();
+  const seeds: SeedResult[] = [];
   try {
     for (const seed of seedsOf(comparison)) {
-      const measurement = await runDesign(comparison.scenario, design, seed);
-      samples.push(measurement.figures);
-      for (const command of measurement.skipped) skipped.add(command);
+      const { figures, skipped, violated, facts } = await runDesign(comparison.scenario, design, seed);
+      seeds.push({ figures, skipped, violated, ...(seeds.length === 0 && { facts }) });
     }
-    return { samples, skipped: [...skipped] };
+    return resultOf(seeds);
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     return { samples: [], skipped: [], error: thrown.message };

@@ -3,6 +3,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
 import { type Comparison, type Design, type Scenario, scenarioToJson, seedsOf } from './comparison';
 import type { DesignWorker } from './design.worker';
+import type { SeedResult } from './report';
 import type { Measurement } from './run-design';
 
 interface Job {
@@ -14,7 +15,8 @@ interface Job {
   readonly isDrawn: boolean;
 }
 
-interface JobState extends Partial<Pick<Measurement, 'figures' | 'skipped'>> {
+interface JobState {
+  readonly result?: SeedResult;
   /** From 0 to 1. */
   readonly done: number;
   readonly drawn?: Measurement | undefined;
@@ -33,7 +35,7 @@ type Client = WorkerClient<DesignWorker>;
 
 const MAX_WORKERS = 4;
 
-export const isFinished = (state: JobState | undefined): boolean => (state?.figures ?? state?.error) !== undefined;
+export const isFinished = (state: JobState | undefined): boolean => (state?.result ?? state?.error) !== undefined;
 
 export const jobId = ({ config, quorum, keys }: Design, seed: number): string =>
   JSON.stringify([config ?? {}, quorum, keys, seed]);
@@ -114,8 +116,9 @@ export class DesignPool {
     try {
       const onProgress = job.isDrawn ? (done: number) => report({ done }) : undefined;
       const measurement = await worker.call('runDesign', job.scenario, job.design, job.seed, onProgress);
-      const { figures, skipped } = measurement;
-      report({ done: 1, figures, skipped, drawn: job.isDrawn ? measurement : undefined });
+      const { figures, skipped, violated } = measurement;
+      const drawn = job.isDrawn ? measurement : undefined;
+      report({ done: 1, result: drawn ?? { figures, skipped, violated }, drawn });
     } catch (thrown) {
       const canRetry = thrown instanceof LabError && thrown.code === 'worker-error';
       report({ done: 1, error: thrownMessage(thrown), canRetry });

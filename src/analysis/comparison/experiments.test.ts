@@ -17,6 +17,13 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
       expect(cp.messagesPerRequest).toBeGreaterThan(strict.messagesPerRequest);
     },
   },
+  'backward-reads': {
+    sentence: /^“Linearizable” had fewer reads that went backwards.*but a higher p99 latency/,
+    check(strict, cp) {
+      expect([strict.failed, strict.staleReads, cp.failed, cp.staleReads, cp.backwardReads]).toEqual([0, 0, 0, 0, 0]);
+      expect(strict.p99Ms).toBeLessThan(cp.p99Ms);
+    },
+  },
   repair: {
     sentence: /shorter time until replicas agreed than “Read repair only”.*but more repair messages/,
     check(hints, readRepair, antiEntropy) {
@@ -37,7 +44,8 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
     },
   },
   'concurrent-updates': {
-    sentence: /^“Keep siblings” had fewer lost writes.*but more responses with siblings/,
+    sentence:
+      /^“Last write wins” lost acknowledged writes on 20 of 20 seeds; “Keep siblings” lost none.*fewer responses with siblings/,
     check(kept, lastWins) {
       expect([kept.lostWrites, lastWins.siblings]).toEqual([0, 0]);
       expect(Math.min(kept.siblings, lastWins.lostWrites)).toBeGreaterThan(0);

@@ -3,6 +3,7 @@ import { LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { decodeLinkParameter } from '../../lab/runs/run-link';
 import { LINK_PARAMETER } from './comparison';
+import backwardReads from './experiments/backward-reads.json' with { type: 'json' };
 import concurrentUpdates from './experiments/concurrent-updates.json' with { type: 'json' };
 import overload from './experiments/overload.json' with { type: 'json' };
 import partition from './experiments/partition.json' with { type: 'json' };
@@ -14,6 +15,7 @@ import slowDisk from './experiments/slow-disk.json' with { type: 'json' };
 export const EXPERIMENTS: ReadonlyMap<string, { readonly title: string }> = new Map(
   Object.entries({
     partition,
+    'backward-reads': backwardReads,
     repair,
     'slow-disk': slowDisk,
     'concurrent-updates': concurrentUpdates,

@@ -1,9 +1,9 @@
 // The figures that a comparison shows, with their denominators and wording. For each of them, less is better.
-import { timeSpanText } from '../../trace/text/units';
+import { countText, timeSpanText } from '../../trace/text/units';
 import type { Figures } from '../../trace/traffic/figures';
 import type { MarkKind } from '../../trace/views/views';
 import { type Comparison, hasLoad } from './comparison';
-import { type FigureName, rangeOf, rankOf, type Samples } from './statistics';
+import { type FigureName, rankOf, type Samples } from './statistics';
 
 export interface Metric {
   readonly name: FigureName;
@@ -17,6 +17,8 @@ export interface Metric {
   /** For a count of anomalies: their marks, and what they are a share of. */
   readonly mark?: MarkKind;
   readonly of?: FigureName;
+  /** A single one is worth a mention. */
+  readonly isSevere?: boolean;
   readonly format: (value: number) => string;
   /** Words the denominator. */
   readonly basis: (figures: Figures) => string;
@@ -37,7 +39,7 @@ const latency = (label: string) => ({
   less: `a lower ${label}`,
   more: `a higher ${label}`,
   format: msText,
-  basis: ({ succeeded }: Figures) => `${totalText(succeeded)} ok`,
+  basis: ({ succeeded }: Figures) => `of ${totalText(succeeded)} ok`,
 });
 
 export const METRICS: readonly Metric[] = [
@@ -62,10 +64,19 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'failed',
     ...counted('failed requests'),
-    ...share('requests'),
+    ...share('offered'),
     definition:
-      'Rejected, or with an unknown outcome. An update whose read fails sends no write, so the totals differ.',
+      'Rejected, timed out or with an unknown outcome. An update whose read fails sends no write, so the totals differ.',
     mark: 'failed',
+    weight: 8,
+  },
+  {
+    name: 'unanswered',
+    ...counted('unanswered requests'),
+    ...share('offered'),
+    definition: 'Requests that never got a response, because their node was paused or down.',
+    mark: 'unanswered',
+    isSevere: true,
     weight: 8,
   },
   {
@@ -77,11 +88,21 @@ export const METRICS: readonly Metric[] = [
     weight: 7,
   },
   {
+    name: 'backwardReads',
+    ...counted('reads that went backwards'),
+    ...share('reads'),
+    definition: 'Successful reads that missed a version which an earlier, finished read had returned.',
+    mark: 'backward',
+    isSevere: true,
+    weight: 6,
+  },
+  {
     name: 'lostWrites',
     ...counted('lost writes'),
     ...share('writes'),
     definition: 'Acknowledged writes that last-write-wins discarded, or that were lost with a disk.',
     mark: 'lost',
+    isSevere: true,
     weight: 10,
   },
   {
@@ -102,46 +123,88 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'p50Ms',
     ...latency('median latency'),
-    definition: 'Half of the successful requests were faster.',
+    definition: 'Half of the successful requests were faster, counted from when each was due.',
     weight: 4,
   },
-  { name: 'p99Ms', ...latency('p99 latency'), definition: '99 % of the successful requests were faster.', weight: 3 },
+  {
+    name: 'p99Ms',
+    ...latency('p99 latency'),
+    definition: '99 % of the successful requests were faster, counted from when each was due.',
+    weight: 3,
+  },
   {
     name: 'messagesPerRequest',
     ...counted('messages per request'),
-    basis: ({ requests }) => `${totalText(requests)} ${requests === 1 ? 'request' : 'requests'}`,
+    basis: ({ requests }) => `for ${totalText(requests)}`,
     definition: 'Messages between nodes that served requests, without gossip and repair.',
+    weight: 2,
+  },
+  {
+    name: 'attempts',
+    ...counted('attempts'),
+    basis: ({ requests }) => `for ${totalText(requests)}`,
+    definition: 'The requests that ended, together with their retries.',
     weight: 2,
   },
 ];
 
-/** Siblings are shown if some design has them in this share of its responses. */
-const NOTABLE_SIBLINGS = 0.03;
-
+/** Returns the figures that apply to the comparison. `all` has the figures of every design and seed. */
 export function metricsFor({ plot, scenario }: Comparison, all: readonly Figures[]): readonly Metric[] {
   const hidden: FigureName[] = plot === 'replicas' ? ['p99Ms', 'siblings'] : ['agreementMs', 'repairMessages'];
-  if (!all.some(({ siblings, succeeded }) => (siblings ?? 0) > NOTABLE_SIBLINGS * succeeded)) hidden.push('siblings');
-  if (hasLoad(scenario) || !all.some(({ keysWithSiblings }) => keysWithSiblings)) hidden.push('keysWithSiblings');
+  for (const name of ['unanswered', 'backwardReads', 'siblings', 'keysWithSiblings'] as const)
+    if (!all.some((figures) => figures[name])) hidden.push(name);
+
+  if (hasLoad(scenario)) hidden.push('keysWithSiblings');
+  if (all.every(({ attempts, requests }) => attempts === requests)) hidden.push('attempts');
   return METRICS.filter(({ name }) => !hidden.includes(name));
 }
 
 export const NOT_MEASURED = 'not measured';
 const NOT_REACHED = 'no agreement';
 
-/** Undefined if the figure was not measured. */
-export function figureText({ name, format }: Metric, figures: Figures): string | undefined {
-  const value = figures.requests === 0 ? null : rankOf(figures, name);
+/** Returns what is compared: for a count of anomalies, its share. Null if the figure was not measured. */
+export function comparedValue({ name, of }: Metric, figures: Figures): number | null {
+  const value = figures.offered === 0 ? null : rankOf(figures, name);
+  if (value === null || of === undefined) return value;
+  return value === 0 ? 0 : value / (figures[of] ?? 1);
+}
+
+/** Only none is 0 %, and only all is 100 %. */
+function shareText(share: number): string {
+  const percent = 100 * share;
+  if (percent === 0) return '0 %';
+  if (percent > 99.9 && percent < 100) return '99.9 %';
+
+  const digits = percent > 99 ? { maximumFractionDigits: 1 } : { maximumSignificantDigits: 2 };
+  return `${percent.toLocaleString('en', digits)} %`;
+}
+
+const valueText = ({ of, format }: Metric, value: number): string =>
+  of === undefined ? format(value) : shareText(value);
+
+/** Words `comparedValue`. Undefined if the figure was not measured. */
+export function figureText(metric: Metric, figures: Figures): string | undefined {
+  const value = comparedValue(metric, figures);
   if (value === null) return undefined;
-  return Number.isFinite(value) ? format(value) : NOT_REACHED;
+  return Number.isFinite(value) ? valueText(metric, value) : NOT_REACHED;
+}
+
+/** Says what the figure was measured on: `68 of 443`. */
+export function basisText({ name, of, format, basis }: Metric, figures: Figures): string {
+  return of === undefined ? basis(figures) : `${format(figures[name] ?? 0)} ${basis(figures)}`;
 }
 
 /** Undefined for a single seed, or if no seed gave a figure. */
-export function rangeText({ name, format }: Metric, samples: Samples): string | undefined {
-  const [min, max] = rangeOf(samples, name);
-  if (samples.length < 2 || min === null) return undefined;
+export function rangeText(metric: Metric, samples: Samples): string | undefined {
+  const values = samples.flatMap((figures) => comparedValue(metric, figures) ?? []);
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  if (samples.length < 2 || !Number.isFinite(min)) return undefined;
 
-  if (max === null) return `${format(min)} or more`;
-  if (format(min) === format(max)) return 'every seed';
-  const [low, unit] = format(min).split(' ');
-  return `${format(max).split(' ')[1] === unit ? low : format(min)}–${format(max)}`;
+  const lowest = valueText(metric, min);
+  if (!Number.isFinite(max)) return `${lowest} or more`;
+
+  const highest = valueText(metric, max);
+  if (lowest === highest) return values.length === samples.length ? 'every seed' : countText(values.length, 'seed');
+  const [low, unit] = lowest.split(' ');
+  return `${highest.split(' ')[1] === unit ? low : lowest}–${highest}`;
 }

@@ -17,7 +17,7 @@ export interface Action {
 }
 
 export interface Cell {
-  readonly kind: MarkKind | 'fault' | 'skipped' | 'unanswered';
+  readonly kind: MarkKind | 'fault' | 'skipped';
   /** Names the cell's line. */
   readonly label: string;
   readonly text: string;
@@ -37,6 +37,8 @@ export interface Outcomes {
 const MAX_ACTIONS = 150;
 const VALUE_CHARACTERS = 32;
 const MAX_LISTED_VALUES = 3;
+
+const READ_PREFIXES: Partial<Record<MarkKind, string>> = { stale: 'stale: ', backward: 'went backwards: ' };
 
 type Values = readonly (ValueSummary | undefined)[];
 
@@ -88,12 +90,12 @@ function responseCell(response: RequestView, mark: TrafficMark | undefined, view
   }
 
   const kind = mark === undefined ? 'ok' : kindOfMark(mark);
-  const detail = timeSpanText(answeredAt - startedAt);
+  const detail = timeSpanText(mark?.latencyUs ?? answeredAt - startedAt);
   if (kind === 'lost') return { ...cell, kind, text: 'acknowledged, later lost', detail, signature: kind };
   if (op !== 'get') return { ...cell, kind: 'ok', text: 'acknowledged', detail, signature: outcome };
 
   const values = merged === undefined ? siblings.map(({ value }) => value) : [merged.value];
-  const prefix = kind === 'stale' ? 'stale: ' : '';
+  const prefix = READ_PREFIXES[kind] ?? '';
   return {
     ...cell,
     kind,

@@ -1,5 +1,8 @@
 // Runs a scenario under one design, on an ordinary in-process lab, and measures what its clients saw.
 import { LabError } from '../../base/lab-error';
+import { failedVerdicts, requiredVerdicts } from '../../checks/check-registry';
+import { affectsGuarantees } from '../../checks/relevant-events';
+import { runFromTrace } from '../../checks/trace-model/run';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create, openReplay } from '../../lab/node-lab';
@@ -20,6 +23,8 @@ export interface Measurement {
   readonly figures: Figures;
   /** Each command that this design could not apply, with the reason. */
   readonly skipped: readonly string[];
+  /** The checks that failed although the design guarantees them. Null if the run is too long or untraced to check. */
+  readonly violated: readonly string[] | null;
   /** Replays the design in a laboratory. */
   readonly run: Run;
   readonly facts: TrafficFacts;
@@ -42,6 +47,9 @@ const PROGRESS_STEP = 0.05;
 /** How long a hand-made run goes on after its end, so that a slower design can answer the last requests. */
 const MAX_OVERTIME_MS = 10_000;
 const OVERTIME_STEP_MS = 50;
+/** The guarantees that a client can see violated, at any time. */
+const CLIENT_CHECKS = ['acknowledged-writes-kept', 'availability', 'linearizability', 'phantom-values'];
+const MAX_CHECKED_EVENTS = 400_000;
 
 /** Rejects with a LabError if the design is impossible. */
 export async function runDesign(
@@ -62,11 +70,13 @@ export async function runDesign(
 
   const messages = { request: 0, repair: 0 };
   const blockedChanges = new Map<string, string | null>();
+  const checked = lab.events().filter(affectsGuarantees);
   let reported = 0;
   lab.on('events', (events) => {
     for (const event of events) {
       countMessage(messages, event);
       noteRingChange(blockedChanges, event);
+      if (checked.length <= MAX_CHECKED_EVENTS && affectsGuarantees(event)) checked.push(event);
     }
 
     const done = Math.min(1, lab.now() / endUs);
@@ -83,6 +93,7 @@ export async function runDesign(
     return {
       figures: figuresOf(view, messages),
       skipped: [...skipped, ...blockedChanges.values()].filter((reason) => reason !== null),
+      violated: checked.length > MAX_CHECKED_EVENTS ? null : violatedChecks(checked),
       run: { ...(!isScript && scenario), ...recorded, name: design.name, trace: undefined, shown: undefined },
       facts: { traffic: view.traffic, loads: view.loads },
       outcomes: hasLoad(scenario) ? undefined : outcomesOf(actions, view),
@@ -90,6 +101,14 @@ export async function runDesign(
   } finally {
     await lab.close();
   }
+}
+
+function violatedChecks(events: readonly LabEvent[]): readonly string[] | null {
+  const run = runFromTrace(events);
+  if (run.untracedReason !== undefined) return null;
+
+  const failed = failedVerdicts(requiredVerdicts(run, CLIENT_CHECKS));
+  return failed.flatMap(({ check, violations }) => (violations.every(({ undecided }) => undecided) ? [] : check));
 }
 
 /** Keeps the reason why each ring change has not begun, or null once it has. A change also waits while it streams. */

@@ -46,13 +46,15 @@ export function rangeOf(samples: Samples, name: FigureName): Range {
   return [finiteOrNull(values[0]), finiteOrNull(values.at(-1))];
 }
 
-/** A two-sided sign test. The samples are paired, because a seed offers the same requests to every design. */
-export function isBeyondNoise(one: Samples, other: Samples, name: FigureName): boolean {
+/**
+ * Whether `one` is lower on more seeds than chance explains, by a two-sided sign test. The values are paired by seed,
+ * because a seed offers the same requests to every design. Null is a value that was not measured.
+ */
+export function isLowerBeyondNoise(one: readonly (number | null)[], other: readonly (number | null)[]): boolean {
   let lower = 0;
   let higher = 0;
-  for (const [i, figures] of one.entries()) {
-    const mine = rankOf(figures, name);
-    const theirs = other[i] === undefined ? null : rankOf(other[i], name);
+  for (const [i, mine] of one.entries()) {
+    const theirs = other[i] ?? null;
     if (mine === null || theirs === null) continue;
     if (mine < theirs) lower++;
     if (mine > theirs) higher++;
@@ -65,5 +67,5 @@ export function isBeyondNoise(one: Samples, other: Samples, name: FigureName): b
     tail += ways / 2 ** trials;
     ways *= (trials - k) / (k + 1);
   }
-  return 2 * tail < SIGNIFICANCE;
+  return lower > higher && 2 * tail < SIGNIFICANCE;
 }

@@ -1,6 +1,8 @@
 // Predicts staleness and latency for the current R and W and for neighbouring values.
+
+import { quantileOf } from '../../base/latency-histogram';
 import { type Latencies, simulateStaleness } from './protocol-latencies';
-import { fractionAtOrBelow, quantile } from './read-after-write';
+import { fractionAtOrBelow } from './read-after-write';
 
 const TRIALS = 20_000;
 const POINTS = 60;
@@ -41,16 +43,16 @@ export function predictStaleness(settings: Latencies & Quorum, nodes: number): S
     { r, w: w + 1 },
   ].filter((one) => Math.min(one.r, one.w) >= 1 && Math.max(one.r, one.w) <= n);
   const prospects = candidates.map((quorum) => ({ quorum, prospect: reads.forQuorums(quorum.r, quorum.w) }));
-  const longest = Math.max(1, ...prospects.map(({ prospect }) => quantile(prospect.freshAfterMs, P999)));
+  const longest = Math.max(1, ...prospects.map(({ prospect }) => quantileOf(prospect.freshAfterMs, P999)));
   const times = Array.from({ length: POINTS + 1 }, (_, i) => (i * longest) / POINTS);
   return {
     times,
     quorums: prospects.map(({ quorum, prospect: { freshAfterMs, readMs, writeMs } }) => ({
       ...quorum,
       fresh: times.map((time) => fractionAtOrBelow(freshAfterMs, time)),
-      freshAfterMs: quantile(freshAfterMs, P999),
-      readMs: quantile(readMs, 0.5),
-      writeMs: quantile(writeMs, 0.5),
+      freshAfterMs: quantileOf(freshAfterMs, P999),
+      readMs: quantileOf(readMs, 0.5),
+      writeMs: quantileOf(writeMs, 0.5),
     })),
   };
 }

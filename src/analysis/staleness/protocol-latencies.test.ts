@@ -2,12 +2,13 @@
 // starts a random time after the put was acknowledged.
 // @module-tag long
 import { expect, it } from 'vitest';
+import { quantileOf } from '../../base/latency-histogram';
 import { randomStream } from '../../base/random';
 import { create } from '../../lab/node-lab';
 import type { SettingsInput } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import { simulateStaleness } from './protocol-latencies';
-import { fractionAtOrBelow, quantile } from './read-after-write';
+import { fractionAtOrBelow } from './read-after-write';
 
 const NODES = 5;
 const SEEDS = 8;
@@ -75,7 +76,7 @@ it.each<[string, SettingsInput & { r: number; w: number }]>([
     [measured.map((one) => one.readMs), readMs],
   ] as const) {
     expect(mean(list) / mean(all)).toSatisfy(isNearOne);
-    expect(quantile(Float64Array.from(list).sort(), 0.95) / quantile(all, 0.95)).toSatisfy(isNearOne);
+    expect(quantileOf(Float64Array.from(list).sort(), 0.95) / quantileOf(all, 0.95)).toSatisfy(isNearOne);
   }
 });
 

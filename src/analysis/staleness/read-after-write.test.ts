@@ -2,9 +2,10 @@
 // @module-tag long
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { quantileOf } from '../../base/latency-histogram';
 import { type RandomStream, randomStream } from '../../base/random';
 import { thirdPartyPath } from '../../base/testing/fixtures';
-import { fractionAtOrBelow, quantile, ReadsAfterWrites } from './read-after-write';
+import { fractionAtOrBelow, ReadsAfterWrites } from './read-after-write';
 
 const VECTORS = thirdPartyPath('vectors/pbs.json');
 const N = 3;
@@ -59,9 +60,9 @@ it.skipIf(missing)(
     const wrong = table.flatMap(({ config, R, W, mc2M }) => {
       const { readMs, writeMs, freshAfterMs } = runs[config].forQuorums(R, W);
       const found = {
-        Lr999: quantile(readMs, 0.999),
-        Lw999: quantile(writeMs, 0.999),
-        t999: quantile(freshAfterMs, 0.999),
+        Lr999: quantileOf(readMs, 0.999),
+        Lw999: quantileOf(writeMs, 0.999),
+        t999: quantileOf(freshAfterMs, 0.999),
         pConsistentAt0: fractionAtOrBelow(freshAfterMs, 0),
       };
       const near =

@@ -73,10 +73,6 @@ export class ReadsAfterWrites {
   }
 }
 
-/** Returns the value at quantile `share` (0 to 1). */
-export const quantile = (ascending: Float64Array, share: number): number =>
-  ascending[Math.min(ascending.length - 1, Math.floor(share * ascending.length))] ?? 0;
-
 /** Returns the fraction of values at or below `timeMs`. */
 export const fractionAtOrBelow = (ascending: Float64Array, timeMs: number): number =>
   countUpTo(ascending, timeMs) / ascending.length;

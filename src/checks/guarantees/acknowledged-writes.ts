@@ -60,15 +60,19 @@ export function writesLostBeyondGuarantee(run: Run): readonly Violation[] {
   });
 }
 
-function laterTimestampTest(run: Run): (write: Violation) => boolean {
+/** Returns a test for whether some disk holds a version with a later timestamp than the write, or has purged one. */
+export function laterTimestampTest(run: Run): (write: Violation) => boolean {
   const copies = finalCopies(run);
   const coverage = new VersionCoverage(run);
   for (const event of run.events) coverage.apply(event);
   return ({ key = '', request }) => {
     const { byRequest, reaped = [] } = run.histories.get(key) ?? {};
-    const purged = reaped.map((dot) => ({ dot, value: undefined }));
-    const siblings = [...copies.versionsByDisk(key).values(), purged].flat();
     const versions = (request && byRequest?.get(request)) ?? [];
+    const isOwn = (dot: Dot) => versions.some((version) => versionId(version.dot) === versionId(dot));
+
+    const purged = reaped.map((dot) => ({ dot, value: undefined }));
+    const stored = [...copies.versionsByDisk(key).values()].flat().filter(({ dot }) => !isOwn(dot));
+    const siblings = [...stored, ...purged];
     return versions.some(({ dot }) => coverage.isCoveredByReplica(key, { siblings, clock: [] }, dot));
   };
 }

@@ -1,16 +1,42 @@
 // Checks that a request succeeds if its entry node can reach enough working nodes (rule 46).
+import { getOrInsert } from '../../base/collections';
+import { LAB } from '../../trace/events/event';
+import { obstacleText } from '../../trace/story/anomaly-text';
+import { shortReason } from '../../trace/story/wording';
+import { recordsIn } from '../../trace/traffic/all-records';
+import type { RequestRecord } from '../../trace/views/views';
 import { type FailedRequest, failedRequests } from '../availability/failed-requests';
 import { FAILURE_CAUSES } from '../availability/failure-cause';
+import type { Run } from '../trace-model/run';
 import { type Check, nodeOf, type Violation } from '../trace-model/verdict';
 
 export const checkAvailability: Check = (run) => {
   const served = [...run.requests.values()].flatMap(({ answered }) => (answered?.outcome === 'ok' ? answered : []));
-  const violations = failedRequests(run)
-    .filter(({ cause, quorum }) => quorum !== undefined || cause === 'unexplained')
-    .map(violationOf);
+  const isOwed = ({ cause, quorum }: FailedRequest) => quorum !== undefined || cause === 'unexplained';
+  const failures = failedRequests(run);
+  const violations = failures.filter(isOwed).map(violationOf);
 
-  return { examined: [...served, ...violations], violations };
+  const leftOut = [
+    ...unansweredRequests(run).map((record) => `no response came, because ${obstacleText(record)}`),
+    ...failures.filter((failure) => !isOwed(failure)).map(failureText),
+  ];
+  return { examined: [...served, ...violations], leftOut, violations };
 };
+
+/** Gives the cause of a failure. If the entry node was at fault, its response says in which way. */
+export const failureText = ({ cause, answered }: FailedRequest): string =>
+  cause === 'entry-down' && answered?.node === LAB ? shortReason(answered) : FAILURE_CAUSES[cause];
+
+const unansweredByRun = new WeakMap<Run, readonly RequestRecord[]>();
+
+/** Returns the requests that have had no response because their node was paused or down. */
+export function unansweredRequests(run: Run): readonly RequestRecord[] {
+  const mayHaveAny = run.events.some(({ kind }) => kind === 'NodePaused' || kind === 'RequestStalled');
+  if (!mayHaveAny) return [];
+
+  const find = () => recordsIn(run.events).records.filter(({ outcome }) => outcome === 'unanswered');
+  return getOrInsert(unansweredByRun, run, find);
+}
 
 function violationOf({ received, answered, cause, quorum = [] }: FailedRequest): Violation {
   const { op, request, key, node } = received;

@@ -3,7 +3,9 @@
 
 import { getOrInsert } from '../../base/collections';
 import { type NodeId, usFromMs } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { LabEvent, Settings } from '../../trace/events/event';
+import { sidesBetween } from '../../trace/facts/partition';
 import { removedNodes } from './lost-nodes';
 import { type AdoptedRing, newerRing } from './ring-history';
 
@@ -11,6 +13,8 @@ import { type AdoptedRing, newerRing } from './ring-history';
 const CYCLES = 1.5;
 /** The `suspectAfterMs` periods allowed for nodes to see each other up again and to deliver their hints. */
 const RECOVERY_PERIODS = 3;
+/** A reason counts nodes, links or sides beyond this many. */
+const MAX_NAMED = 4;
 
 /**
  * Returns why replicas may still differ at the end of the trace, or undefined if they must agree. `changedAt` is the
@@ -103,12 +107,14 @@ function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], s
 }
 
 /** Describes the faults that are still active at the end. A removed node that is down and its links do not count. */
-export function activeFaultsReason(events: readonly LabEvent[], { consistency }: Settings): string | undefined {
+export function activeFaultsReason(events: readonly LabEvent[], { consistency, nodes }: Settings): string | undefined {
+  const present = new Set(nodes.map(({ id }) => id));
   const down = new Set<NodeId>();
   const paused = new Set<NodeId>();
   const cut = new Set<string>();
   const lossy = new Set<string>();
   const forget = (node: NodeId): void => {
+    present.delete(node);
     down.delete(node);
     paused.delete(node);
     for (const links of [cut, lossy]) for (const link of links) if (linkTouchesNode(link, node)) links.delete(link);
@@ -126,6 +132,9 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
       case 'NodeStarted':
         down.delete(event.subject);
         break;
+      case 'NodeAdded':
+        present.add(event.subject);
+        break;
       case 'NodeLeft':
         forget(event.subject);
         break;
@@ -137,14 +146,14 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
         break;
 
       case 'LinkCut':
-        cut.add(`${event.from} → ${event.to}`);
+        cut.add(`${event.from}>${event.to}`);
         break;
       case 'LinkHealed':
-        cut.delete(`${event.from} → ${event.to}`);
+        cut.delete(`${event.from}>${event.to}`);
         break;
       case 'LinkChanged':
-        if (event.link.loss > 0) lossy.add(`${event.from} → ${event.to}`);
-        else lossy.delete(`${event.from} → ${event.to}`);
+        if (event.link.loss > 0) lossy.add(`${event.from}>${event.to}`);
+        else lossy.delete(`${event.from}>${event.to}`);
         break;
       default:
     }
@@ -155,15 +164,40 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency }:
   for (const node of removedNodes(ring)) if (down.has(node)) forget(node);
 
   const reasons = [
-    describeFaultState(down, 'down'),
-    describeFaultState(paused, 'paused'),
-    describeFaultState(cut, 'cut'),
-    describeFaultState(lossy, 'lossy'),
-  ].filter((text) => text !== '');
+    ...nodesInState([...down], 'down'),
+    ...nodesInState([...paused], 'paused'),
+    ...describeCuts([...present], cut),
+    ...linksInState([...lossy], 'lossy'),
+  ];
   return reasons.length === 0 ? undefined : reasons.join('; ');
 }
 
-const linkTouchesNode = (link: string, node: NodeId): boolean => link.split(' → ').includes(node);
+/** Names every side of a partition but the largest, and then the cuts within a side. */
+function describeCuts(nodes: readonly NodeId[], cut: ReadonlySet<string>): readonly string[] {
+  const sides = sidesBetween(nodes, cut, () => true).toSorted((a, b) => a.length - b.length);
+  const sideOf = new Map<string, unknown>(sides.flatMap((side) => side.map((node) => [node, side])));
+  const others = [...cut].filter((link) => new Set(link.split('>').map((node) => sideOf.get(node))).size === 1);
 
-const describeFaultState = (names: ReadonlySet<string>, state: string): string =>
-  names.size === 0 ? '' : `${[...names].join(', ')} ${names.size === 1 ? 'is' : 'are'} ${state}`;
+  const cutOff =
+    sides.length > MAX_NAMED
+      ? [`the network is split into ${sides.length} sides`]
+      : sides.slice(0, -1).flatMap((side) => nodesInState(side, 'cut off'));
+  return [...cutOff, ...linksInState(others, 'cut')];
+}
+
+const linkTouchesNode = (link: string, node: NodeId): boolean => link.split('>').includes(node);
+
+const nodesInState = (nodes: readonly NodeId[], state: string) => inState(nodes, 'nodes', state);
+
+const linksInState = (links: readonly string[], state: string) =>
+  inState(
+    links.map((link) => link.replace('>', ' → ')),
+    'one-way links',
+    state,
+  );
+
+function inState(names: readonly string[], plural: string, state: string): readonly string[] {
+  if (names.length === 0) return [];
+  const subject = names.length > MAX_NAMED ? `${names.length} ${plural}` : joinWithAnd(names);
+  return [`${subject} ${names.length === 1 ? 'is' : 'are'} ${state}`];
+}

@@ -36,6 +36,9 @@ export interface Verdict {
   readonly ok: boolean;
   /** The number of items examined. A `must` verdict does not count exempt items. */
   readonly examined: number;
+  /** The number of items that the check left out, by reason. Absent if it does not count them. */
+  readonly leftOut?: Readonly<Record<string, number>>;
+  readonly violationCount: number;
   /** The first `MAX_VIOLATIONS` violations. */
   readonly violations: readonly Violation[];
 }
@@ -43,6 +46,8 @@ export interface Verdict {
 export interface CheckResult {
   /** The items in which the check could have found a violation. */
   readonly examined: readonly Subject[];
+  /** For each of the other items, the reason why it was left out. */
+  readonly leftOut?: readonly string[];
   readonly violations: readonly Violation[];
 }
 

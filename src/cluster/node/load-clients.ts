@@ -1,17 +1,22 @@
 // The load generator's clients on one node: generates their requests from the seed, and tallies the responses.
 
-import { addTime, type LabTime, type NodeId, type RequestId } from '../../base/ids';
-import { bucketOf } from '../../base/latency-histogram';
-import { isMetricsOnly, loadRequestId } from '../../base/load-request-ids';
-import { type RandomStream, randomStream } from '../../base/random';
+import { addTime, type LabTime, type RequestId } from '../../base/ids';
+import { clientsName, isMetricsOnly, loadRequestId } from '../../base/load-request-ids';
+import type { RandomStream } from '../../base/random';
 import type { ClientRequest } from '../../protocol/inputs';
 import type { ClientReply } from '../../protocol/outputs';
 import type { Clock } from '../../protocol/versions/clock';
-import { type HostLoad, isTracedRequest, type LoadOperation, type LoadTally, reportingIntervalOf } from '../wire/load';
-import { createKeyChooser, sampleGapUs } from '../wire/load-sampling';
-
-/** A rejection takes no lab time, so without this delay a client would retry in a tight loop. */
-const FAILURE_BACKOFF_US = 10_000;
+import {
+  emptyTally,
+  FAILURE_BACKOFF_US,
+  type HostLoad,
+  isTracedRequest,
+  type LoadOperation,
+  type LoadTally,
+  reportingIntervalOf,
+  tallyResponse,
+} from '../wire/load';
+import { type ClientsIdentity, clientsRandomStream, createKeyChooser, sampleGapUs } from '../wire/load-sampling';
 
 interface RunningLoad {
   readonly host: HostLoad;
@@ -21,6 +26,8 @@ interface RunningLoad {
   asked: number;
   tally: LoadTally | undefined;
   stopped: boolean;
+  /** The scheduled turns, other than an open loop's arrivals. The conductor reports them if the node pauses. */
+  readonly nextDue: Map<ClientTurn, LabTime>;
 }
 
 /** A client's next action. */
@@ -39,14 +46,10 @@ interface OpenRequest {
   readonly key: string;
   readonly since: LabTime;
   readonly willWrite: boolean;
+  readonly isWrite: boolean;
 }
 
-export interface LoadPorts {
-  readonly self: NodeId;
-  readonly seed: number;
-  /** The cluster's session number, and how many times the node has started in that session. */
-  readonly session: number;
-  readonly start: number;
+export interface LoadPorts extends ClientsIdentity {
   readonly schedule: (turn: ClientTurn, at: LabTime) => void;
 }
 
@@ -61,19 +64,18 @@ export class LoadClients {
   }
 
   startLoad(host: HostLoad, at: LabTime): RunningLoad {
-    const { self, seed, session, start, schedule } = this.#ports;
     const { plan, clients, gapUs } = host;
-    const random = randomStream(seed, `session ${session} start ${start} ${plan.load} ${self}`);
     const load: RunningLoad = {
       host,
-      random,
+      random: clientsRandomStream(this.#ports, plan.load),
       choose: createKeyChooser(plan),
       asked: 0,
       tally: undefined,
       stopped: false,
+      nextDue: new Map(),
     };
     this.#running.set(plan.load, load);
-    for (let i = 0; i < clients; i++) schedule({ load, isOpenLoop: false, read: undefined }, at);
+    for (let i = 0; i < clients; i++) this.#scheduleTurn({ load, isOpenLoop: false, read: undefined }, at);
     if (gapUs !== undefined) this.#scheduleOpenLoopRequest(load, gapUs, at);
     return load;
   }
@@ -95,6 +97,7 @@ export class LoadClients {
   nextRequest(turn: ClientTurn, due: LabTime, now: LabTime): ClientRequest | undefined {
     const { load, isOpenLoop, read, operation } = turn;
     const { plan, until, gapUs } = load.host;
+    load.nextDue.delete(turn);
     if (load.stopped || now >= until) return undefined;
     if (isOpenLoop && read === undefined && gapUs !== undefined) this.#scheduleOpenLoopRequest(load, gapUs, due);
 
@@ -102,11 +105,15 @@ export class LoadClients {
     const writes = read !== undefined || (operation ? operation.text !== undefined : !load.random.chance(plan.reads));
     const willWrite = read === undefined && writes && !plan.blind;
     const request = this.#nextRequestId(load);
-    this.#open.set(request, { turn, key, since: due, willWrite });
-    this.#currentTally(load, now).asked++;
+    const isWrite = writes && !willWrite;
+    this.#open.set(request, { turn, key, since: due, willWrite, isWrite });
+
+    const tally = this.#currentTally(load, now);
+    tally.asked++;
+    if (isWrite) tally.openWrites++;
 
     const { quorum } = plan;
-    if (!writes || willWrite) return { request, key, op: 'get', quorum };
+    if (!isWrite) return { request, key, op: 'get', quorum };
 
     const text =
       operation?.text ??
@@ -116,20 +123,21 @@ export class LoadClients {
   }
 
   /** Records a response. Returns false if it is not for an open load request. */
-  onReply({ request, outcome, siblings, context }: ClientReply, now: LabTime): boolean {
+  onReply(reply: ClientReply, now: LabTime): boolean {
+    const { request, outcome, context } = reply;
     const open = this.#open.get(request);
     if (open === undefined) return false;
     this.#open.delete(request);
-    const { turn, key, since, willWrite } = open;
+
+    const { turn, key, since, willWrite, isWrite } = open;
     const { load, isOpenLoop } = turn;
     const tally = this.#currentTally(load, now);
-    tally[outcome === 'failed' ? 'refused' : outcome]++;
-    if (siblings !== undefined && siblings.length > 1) tally.siblings++;
-    tally.latencies.push(bucketOf(now - since));
-    const isRead = willWrite && outcome === 'ok';
-    if (isRead) this.#ports.schedule({ ...turn, read: { key, context } }, addTime(now, 1));
+    tallyResponse(tally, reply, now - since);
+    if (isWrite) tally.openWrites--;
+
+    if (willWrite && outcome === 'ok') this.#scheduleTurn({ ...turn, read: { key, context } }, addTime(now, 1));
     else if (!isOpenLoop)
-      this.#ports.schedule(
+      this.#scheduleTurn(
         { load, isOpenLoop, read: undefined },
         addTime(now, outcome === 'ok' ? 1 : FAILURE_BACKOFF_US),
       );
@@ -141,8 +149,16 @@ export class LoadClients {
     const tallies = this.#tallies;
     if (tallies.length === 0) return tallies;
     this.#tallies = [];
-    for (const load of this.#running.values()) load.tally = undefined;
+    for (const load of this.#running.values()) {
+      if (load.tally !== undefined && load.nextDue.size > 0) load.tally.nextDue = [...load.nextDue.values()];
+      load.tally = undefined;
+    }
     return tallies;
+  }
+
+  #scheduleTurn(turn: ClientTurn, at: LabTime): void {
+    turn.load.nextDue.set(turn, at);
+    this.#ports.schedule(turn, at);
   }
 
   #scheduleOpenLoopRequest(load: RunningLoad, gapUs: number, after: LabTime): void {
@@ -155,22 +171,13 @@ export class LoadClients {
     const { load: name, trace } = load.host.plan;
     const number = ++load.asked;
     const isTraced = isTracedRequest(trace, number);
-    return loadRequestId(name, start === 1 ? self : `${self}.${start}`, number, isTraced);
+    return loadRequestId(name, clientsName(self, start), number, isTraced);
   }
 
   #currentTally(load: RunningLoad, now: LabTime): LoadTally {
-    const count = reportingIntervalOf(now);
-    if (load.tally?.count === count) return load.tally;
-    const tally = {
-      load: load.host.plan.load,
-      count,
-      asked: 0,
-      ok: 0,
-      refused: 0,
-      unknown: 0,
-      siblings: 0,
-      latencies: [],
-    };
+    if (load.tally?.count === reportingIntervalOf(now)) return load.tally;
+
+    const tally = emptyTally(load.host.plan.load, now);
     load.tally = tally;
     this.#tallies.push(tally);
     return tally;

@@ -5,7 +5,7 @@
 import { assert, assertUnreachable } from '../../base/assert';
 import { addTime, type LabTime, type MessageId, type NodeId } from '../../base/ids';
 import { LabError, thrownReason } from '../../base/lab-error';
-import { isLoadRequest, isMetricsOnly } from '../../base/load-request-ids';
+import { isLabClientRequest, isLoadRequest, isMetricsOnly } from '../../base/load-request-ids';
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { probe } from '../../base/probe';
 import { type RandomStream, randomStream } from '../../base/random';
@@ -13,7 +13,7 @@ import type { BootSpec, PreparedBoot } from '../../protocol/boot';
 import type { Input, StorageResult, Timer } from '../../protocol/inputs';
 import type { Message } from '../../protocol/messages';
 import type { ProtocolNode } from '../../protocol/node';
-import type { Output, StorageCommand } from '../../protocol/outputs';
+import type { ClientReply, Output, StorageCommand } from '../../protocol/outputs';
 import { DISK_FULL } from '../../storage/disk/disk';
 import type { Engine } from '../../storage/engine/engine';
 import type { ExportedFile } from '../../storage/import-export/export-files';
@@ -366,8 +366,7 @@ export class NodeHost {
           this.#setTimer(output.afterUs, output.timer);
           break;
         case 'Reply':
-          if (isLoadRequest(output.reply.request)) this.#loads.onReply(output.reply, this.#now);
-          else this.#replies.push({ at: this.#now, reply: output.reply });
+          this.#routeReply(output.reply);
           break;
         case 'Event':
           this.#trace(output.event);
@@ -378,6 +377,13 @@ export class NodeHost {
           assertUnreachable(output);
       }
     }
+  }
+
+  /** A load's clients run on this node, unless they are the lab's. */
+  #routeReply(reply: ClientReply): void {
+    if (this.#loads.onReply(reply, this.#now)) return;
+    if (!isLoadRequest(reply.request) || isLabClientRequest(reply.request))
+      this.#replies.push({ at: this.#now, reply });
   }
 
   #issueStorageCommand(command: StorageCommand): void {
@@ -442,6 +448,8 @@ function isFromUntracedRequest(event: QueuedEvent): boolean {
       return event.untraced;
     case 'Timer':
       return isUntracedTimer(event.timer);
+    case 'Client':
+      return isMetricsOnly(event.request.request);
     default:
       return false;
   }

@@ -3,6 +3,7 @@
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Histogram } from '../../base/latency-histogram';
 import type { Reason } from '../../base/reasons';
+import type { Operation } from '../../protocol/coordinator/outcome';
 import type { ProtocolEvent } from '../../protocol/events';
 import type { Message } from '../../protocol/messages';
 import type { DiskLatency, Settings } from '../../protocol/settings';
@@ -109,7 +110,19 @@ export interface LoadCount {
   readonly lost: number;
   /** Reads that returned siblings. */
   readonly siblings: number;
+  /** Of all responses, including failures. */
   readonly latencies: Histogram;
+  /** Not part of the trace hash. */
+  readonly details?: LoadCountDetails | undefined;
+}
+
+export interface LoadCountDetails {
+  readonly okLatencies: Histogram;
+  /** Those of `siblings` in which the client did not receive several values. */
+  readonly merged: number;
+  /** Those of `lost` that were writes, which may have taken effect. */
+  readonly lostWrites: number;
+  readonly retries: number;
 }
 
 export type LoadEvent =
@@ -120,6 +133,32 @@ export type LoadEvent =
       readonly load: RequestId;
       readonly from: LabTime;
       readonly nodes: readonly LoadCount[];
+    }
+  /**
+   * How many requests of a load that is not fully traced are now without a response, because `via` is paused or down.
+   * Not part of the trace hash.
+   */
+  | { readonly kind: 'LoadStalled'; readonly load: RequestId; readonly via: NodeId; readonly unanswered: number }
+  /**
+   * A request is due, but its node cannot take it. A paused node takes it when it resumes. A load's client on that node
+   * has not chosen its operation yet. Not part of the trace hash.
+   */
+  | {
+      readonly kind: 'RequestStalled';
+      readonly request: RequestId;
+      readonly via: NodeId;
+      readonly because: 'paused' | 'down';
+      readonly op?: Operation;
+      readonly key?: string;
+    }
+  /** A load's client has given up on an attempt. It ignores any later response. */
+  | {
+      readonly kind: 'ClientTimedOut';
+      readonly request: RequestId;
+      readonly op: Operation;
+      readonly key: string;
+      readonly via: NodeId;
+      readonly afterMs: number;
     }
   /** The user stopped the load, so its clients send no more requests. */
   | { readonly kind: 'LoadStopped'; readonly load: RequestId }

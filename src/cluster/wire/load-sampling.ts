@@ -1,6 +1,7 @@
 // The random choices of a generated load: which key an operation uses, and when it arrives.
 import { countUpTo } from '../../base/collections';
-import type { RandomStream } from '../../base/random';
+import type { NodeId, RequestId } from '../../base/ids';
+import { type RandomStream, randomStream } from '../../base/random';
 import type { LoadPlan } from './load';
 
 const STEPS = 2 ** 30;
@@ -48,3 +49,15 @@ export function sampleExponential(random: RandomStream): number {
 /** Samples the time until the next Poisson arrival, in whole µs. */
 export const sampleGapUs = (random: RandomStream, meanUs: number): number =>
   Math.max(1, Math.round(sampleExponential(random) * meanUs));
+
+export interface ClientsIdentity {
+  readonly self: NodeId;
+  readonly seed: number;
+  /** The cluster's session number, and how many times the node has started in that session. */
+  readonly session: number;
+  readonly start: number;
+}
+
+/** The stream from which a node's clients draw, for each operation: the gap to the next, its key, and whether it writes. */
+export const clientsRandomStream = ({ self, seed, session, start }: ClientsIdentity, load: RequestId): RandomStream =>
+  randomStream(seed, `session ${session} start ${start} ${load} ${self}`);

@@ -1,6 +1,9 @@
 // Types for load generation. Each simulated client runs on the node that it sends requests to, so nodes generate the
-// requests without involving the conductor. Only with `failover` does the conductor route each operation.
+// requests without involving the conductor. With `failover` the conductor routes each operation, and with `timeoutMs`
+// or `retries` it runs the clients.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import { bucketOf } from '../../base/latency-histogram';
+import type { ClientReply } from '../../protocol/outputs';
 import type { QuorumOptions } from '../../protocol/quorum-levels';
 
 /** Which requests are traced: all, none (`counts`: metrics only), or one in every N. */
@@ -36,7 +39,17 @@ export interface LoadPlan {
   readonly failover?: true;
   /** The load ignores `durationMs` and runs until it is stopped. */
   readonly untilStopped?: true;
+  /** A client gives up on an attempt that has had no response for this long. */
+  readonly timeoutMs?: number;
+  /** How many more times a client sends a request that did not succeed. */
+  readonly retries?: number;
 }
+
+/** Whether the conductor runs the load's clients. A client on a paused node could not give up or go elsewhere. */
+export const hasLabClients = ({ timeoutMs, retries }: LoadPlan): boolean => (timeoutMs ?? retries) !== undefined;
+
+/** A rejection takes no lab time, so without this delay a client would retry in a tight loop. */
+export const FAILURE_BACKOFF_US = 10_000;
 
 /** One operation of a load with failover. */
 export interface LoadOperation {
@@ -64,11 +77,53 @@ export interface LoadTally {
   /** Index of the reporting interval, starting at 0 at lab time 0. */
   readonly count: number;
   asked: number;
+  /** The writes among `asked`, less those that have ended. */
+  openWrites: number;
   ok: number;
   refused: number;
   unknown: number;
-  /** Reads that returned siblings. */
+  /** Requests whose node went down before responding. */
+  lost: number;
+  lostWrites: number;
+  retries: number;
+  /** Responses with several versions, and those of them in which the client received one merged value. */
   siblings: number;
-  /** The latency histogram bucket of each response. */
-  readonly latencies: number[];
+  merged: number;
+  /** The latency histogram bucket of each request that succeeded, and of each that did not. */
+  readonly okLatencies: number[];
+  readonly otherLatencies: number[];
+  /** When each client that is between two requests at the end of the window sends its next. */
+  nextDue: readonly LabTime[];
+}
+
+export const emptyTally = (load: RequestId, at: LabTime): LoadTally => ({
+  load,
+  count: reportingIntervalOf(at),
+  asked: 0,
+  openWrites: 0,
+  ok: 0,
+  refused: 0,
+  unknown: 0,
+  lost: 0,
+  lostWrites: 0,
+  retries: 0,
+  siblings: 0,
+  merged: 0,
+  okLatencies: [],
+  otherLatencies: [],
+  nextDue: [],
+});
+
+/** Counts a request that has ended, `latencyUs` after its client meant to send it. */
+export function tallyResponse(
+  tally: LoadTally,
+  { outcome, siblings, merged }: Pick<ClientReply, 'outcome' | 'siblings' | 'merged'>,
+  latencyUs: number,
+): void {
+  tally[outcome === 'failed' ? 'refused' : outcome]++;
+  tally[outcome === 'ok' ? 'okLatencies' : 'otherLatencies'].push(bucketOf(latencyUs));
+  if (siblings === undefined || siblings.length < 2) return;
+
+  tally.siblings++;
+  if (merged !== undefined || outcome !== 'ok') tally.merged++;
 }

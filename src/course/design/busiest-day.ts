@@ -1,7 +1,7 @@
 // Scores a day of shop traffic from its trace. Lesson files of version 5 use it through `score` and the `day` stage.
 
 import type { LabTime } from '../../base/ids';
-import { diagnoseRead } from '../../trace/facts/read-diagnosis';
+import { quantileOf } from '../../base/latency-histogram';
 import { lostWrites } from '../../trace/facts/write-fate';
 import type { FactView, RequestView } from '../../trace/views/views';
 
@@ -33,7 +33,7 @@ export function scoreDay(view: FactView, priceKey: string, from: LabTime): DaySc
   const resultOf = (request: RequestView): DayEntry['result'] => {
     const isPrice = request.key === priceKey;
     if (request.outcome !== 'ok') return isPrice && request.op !== 'get' ? 'failed' : 'rejected';
-    return isPrice && diagnoseRead(view, request) !== undefined ? 'stale' : 'ok';
+    return isPrice && request.missed !== undefined ? 'stale' : 'ok';
   };
   const responses = requests.flatMap((request) =>
     request.answeredAt === undefined ? [] : { result: resultOf(request), request, at: request.answeredAt },
@@ -60,7 +60,7 @@ function medianLatencyMs(requests: readonly RequestView[], wanted: RequestView['
     .filter(({ op, outcome }) => op === wanted && outcome === 'ok')
     .map(({ startedAt, answeredAt = startedAt }) => answeredAt - startedAt)
     .sort((a, b) => a - b);
-  return Math.round((times[Math.floor(times.length / 2)] ?? 0) / 1000);
+  return Math.round(quantileOf(times, 0.5) / 1000);
 }
 
 /** The limits that the day's goal sets. */

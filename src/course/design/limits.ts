@@ -36,7 +36,7 @@ export function limitText(limit: Limit): string {
 export function checkLimit(limit: Limit, figures: Figures): LimitResult {
   const { name, of, format } = metricOf(limit);
   const measured = rankOf(figures, name);
-  if (measured === null || figures.requests + figures.unanswered === 0)
+  if (measured === null || figures.offered === 0)
     return { limit, isMet: false, value: Number.POSITIVE_INFINITY, text: 'not measured' };
   if (!Number.isFinite(measured)) return { limit, isMet: false, value: measured, text: 'never' };
   if (of === undefined) return { limit, isMet: measured <= limit.max, value: measured, text: format(measured) };
@@ -44,7 +44,7 @@ export function checkLimit(limit: Limit, figures: Figures): LimitResult {
   // A request that hangs is no better for its client than one that fails.
   const unanswered = name === 'failed' ? figures.unanswered : 0;
   const count = measured + unanswered;
-  const total = (figures[of] ?? 0) + unanswered;
+  const total = figures[of] ?? 0;
   const share = total === 0 ? 0 : count / total;
   const value = limit.percent ? (100 * count) / Math.max(1, total) : count;
 

@@ -56,6 +56,7 @@ const VIEWS: { readonly [Name in ViewName]: true } = {
   messages: true,
   membership: true,
   suspicions: true,
+  records: true,
   requests: true,
   versions: true,
   hints: true,

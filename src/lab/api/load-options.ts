@@ -15,10 +15,20 @@ import { loadQuorumFields } from './quorum-schema';
 const MAX_DURATION_MS = 1_800_000;
 const MAX_KEYS = 1_000_000;
 
-export const LOAD_LIMITS = { keys: MAX_KEYS, valueBytes: MAX_VALUE_BYTES };
+const MAX_TIMEOUT_MS = 60_000;
+const MAX_RETRIES = 10;
+
+export const LOAD_LIMITS = {
+  keys: MAX_KEYS,
+  valueBytes: MAX_VALUE_BYTES,
+  timeoutMs: MAX_TIMEOUT_MS,
+  retries: MAX_RETRIES,
+};
 
 const clients = z.int().min(1).max(100_000);
 const perSecond = z.number().min(0.01).max(1_000_000);
+const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
+const retries = z.int().min(0).max(MAX_RETRIES);
 const rest = {
   durationMs: z.number().min(1).max(MAX_DURATION_MS),
   reads: z.number().min(0).max(1),
@@ -42,6 +52,8 @@ export const loadOptionsSchema = exactObject('field', {
   ...loadQuorumFields,
   failover: z.boolean(),
   untilStopped: z.boolean(),
+  timeoutMs,
+  retries,
 }).partial();
 
 /** Describes a generated workload. Durations are in lab time. */
@@ -58,6 +70,8 @@ export const loadPlanSchema = exactObject('field', {
   quorum: exactObject('field', loadQuorumFields).optional(),
   failover: z.literal(true).optional(),
   untilStopped: z.literal(true).optional(),
+  timeoutMs: timeoutMs.optional(),
+  retries: retries.optional(),
 })
   .refine((plan) => (plan.clients === undefined) !== (plan.perSecond === undefined), 'must have clients or perSecond')
   .refine((plan) => !plan.failover || plan.perSecond !== undefined, 'must have perSecond to use failover');
@@ -103,6 +117,8 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
     ...quorumField('load', others),
     ...(others.failover && { failover: true }),
     ...(others.untilStopped && { untilStopped: true }),
+    ...(others.timeoutMs !== undefined && { timeoutMs: others.timeoutMs }),
+    ...(others.retries !== undefined && others.retries > 0 && { retries: others.retries }),
   };
 }
 

@@ -49,21 +49,34 @@ export const formatCheckReport = ({ verdicts, lost, summary }: CheckReport): rea
 ];
 
 function verdictLines(verdict: Verdict): readonly string[] {
-  const { check, kind, because, ok, examined, violations } = verdict;
-  if (ok && examined === 0) return [`${check} (${rulesText(check)}): not checked`];
+  const { check, kind, because, ok, examined, violations, violationCount } = verdict;
+  const title = `${check} (${rulesText(check)})`;
+  if (ok && examined === 0) return [`${title}: not checked${leftOutText(verdict)}`];
   const isOpen = !ok && violations.every(({ undecided }) => undecided);
-  if (isOpen && because !== undefined) return [`${check} (${rulesText(check)}): undecided (${because})`];
-  const state = ok ? 'holds' : kind === 'must' ? 'BROKEN' : 'does not hold';
+  if (isOpen && because !== undefined) return [`${title}: undecided (${because})`];
+
+  const failure = kind === 'must' ? 'BROKEN' : 'does not hold';
   const why = because === undefined ? '' : ` (not guaranteed: ${because})`;
   return [
-    `${check} (${rulesText(check)}): ${state}${why}; examined ${examinedText(verdict)}`,
-    ...violationLines(violations),
+    `${title}: ${ok ? 'holds' : failure}${why}; examined ${examinedText(verdict)}${leftOutText(verdict)}`,
+    ...violationLines(violations, violationCount),
   ];
 }
 
-const violationLines = (violations: readonly Violation[]): readonly string[] => [
+function leftOutText({ leftOut = {} }: Verdict): string {
+  const reasons = Object.entries(leftOut).sort(([, a], [, b]) => b - a);
+  if (reasons.length === 0) return '';
+
+  const total = reasons.reduce((sum, [, count]) => sum + count, 0);
+  const listed = reasons.slice(0, MAX_PRINTED_VIOLATIONS);
+  const rest = total - listed.reduce((sum, [, count]) => sum + count, 0);
+  const parts = listed.map(([reason, count]) => (reasons.length === 1 ? reason : `${count} where ${reason}`));
+  return `; left out ${total} (${[...parts, ...(rest > 0 ? [`${rest} others`] : [])].join('; ')})`;
+}
+
+const violationLines = (violations: readonly Violation[], count = violations.length): readonly string[] => [
   ...violations
     .slice(0, MAX_PRINTED_VIOLATIONS)
     .map(({ at, sentence }) => `  ${(at / 1000).toFixed(3)} ms  ${sentence}`),
-  ...(violations.length > MAX_PRINTED_VIOLATIONS ? [`  and ${violations.length - MAX_PRINTED_VIOLATIONS} more`] : []),
+  ...(count > MAX_PRINTED_VIOLATIONS ? [`  and ${count - MAX_PRINTED_VIOLATIONS} more`] : []),
 ];

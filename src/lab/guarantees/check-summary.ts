@@ -1,17 +1,17 @@
-// The closing lines of `--check`: what was lost, resurrected, rejected or stale, and why, in the words of the page.
+// The closing lines of `--check`: what was lost, resurrected, unanswered, rejected or stale, and why, in the words of the page.
 import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
 import { failedRequests } from '../../checks/availability/failed-requests';
-import { FAILURE_CAUSES } from '../../checks/availability/failure-cause';
 import { failedVerdicts } from '../../checks/check-registry';
+import { failureText } from '../../checks/guarantees/availability';
 import { findResurrections, GRACE_ONLY_PURGE } from '../../checks/trace-model/resurrected-values';
 import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import { lostWrites } from '../../trace/facts/write-fate';
-import { FactTracker } from '../../trace/projections/fact-tracker';
-import { anomalyOf } from '../../trace/story/anomaly-text';
+import { anomalyOf, obstacleText } from '../../trace/story/anomaly-text';
 import { byValue, fateText } from '../../trace/story/fate-text';
-import type { FactView } from '../../trace/views/views';
+import { recordsIn } from '../../trace/traffic/all-records';
+import type { FactView, RequestRecord } from '../../trace/views/views';
 
 const MAX_EXAMPLES = 3;
 
@@ -22,7 +22,12 @@ export function summariseChecks(run: Run, verdicts: readonly Verdict[], lost: re
   );
   if (run.untracedReason !== undefined) return [...violated, `Inconclusive: ${run.untracedReason}.`];
 
-  const { view, staleReads } = replayFacts(run);
+  // A read is diagnosed when it returns, because the views keep only recent requests.
+  const staleReads: string[] = [];
+  const { records, view } = recordsIn(run.events, (record, current) => {
+    if (record.missed !== undefined) staleReads.push(staleText(record, current));
+  });
+
   const resurrectedKeys = new Set(findResurrections(run.events).map(({ key }) => key));
   const findings = [
     ...examples('Lost', lossTexts(view, lost)),
@@ -30,32 +35,37 @@ export function summariseChecks(run: Run, verdicts: readonly Verdict[], lost: re
       'Resurrected',
       [...resurrectedKeys].map((key) => `a deleted value of ${key} came back, because ${GRACE_ONLY_PURGE}.`),
     ),
-    ...failureLines(run),
+    ...unansweredLines(records),
+    ...failureLines(run, records),
     ...examples('Stale', staleReads),
+    ...examples('Went backwards', records.flatMap(backwardText)),
   ];
 
   if (violated.length > 0) return [...findings, ...violated];
+
+  const unanswered = records.filter(({ end }) => end === undefined).length;
+  if (unanswered > 0)
+    return [
+      ...findings,
+      `Inconclusive: ${unanswered} of ${countOf(records.length, 'request')} never got a response. Among the others, no guarantee was violated.`,
+    ];
   if (findings.length > 0) return [...findings, 'No guarantee that applies to these settings and faults was violated.'];
   return ['No lost write, failed request or stale read was found, and no guarantee was violated.'];
 }
 
-// A read is diagnosed when it returns, because the views keep only recent requests.
-function replayFacts({ events, requests }: Run): { view: FactView; staleReads: readonly string[] } {
-  const tracker = new FactTracker();
-  const staleReads: string[] = [];
+const nameOf = ({ op, request, key }: RequestRecord): string =>
+  key === undefined ? `request ${request}` : `${op} ${request} of ${key}`;
 
-  for (const event of events) {
-    tracker.apply(event);
-    if (event.kind !== 'RequestAnswered' || event.op !== 'get' || requests.get(event.request)?.answered !== event)
-      continue;
-
-    const read = tracker.view.requests.recent.get(event.request);
-    const anomaly = read && anomalyOf(read, tracker.view);
-    if (anomaly?.kind === 'stale') staleReads.push(`get ${event.request} of ${event.key}. ${anomaly.explanation}.`);
-  }
-
-  return { view: tracker.view, staleReads };
+function staleText(record: RequestRecord, view: FactView): string {
+  const read = view.requests.recent.get(record.request);
+  const explanation = (read && anomalyOf(read, view)?.explanation) ?? `It missed write ${record.missed?.request}`;
+  return `${nameOf(record)}. ${explanation}.`;
 }
+
+const backwardText = (record: RequestRecord): string | [] =>
+  record.wentBack === undefined
+    ? []
+    : `${nameOf(record)} missed a version that get ${record.wentBack.request} had returned.`;
 
 function lossTexts(view: FactView, lost: readonly Violation[]): readonly string[] {
   const fates = lostWrites(view);
@@ -68,15 +78,32 @@ function lossTexts(view: FactView, lost: readonly Violation[]): readonly string[
   ];
 }
 
-const failureLines = (run: Run): readonly string[] =>
-  [...groupBy(failedRequests(run), ({ cause }) => cause)].map(([cause, failures]) => {
-    const [first] = failures.map(({ received: { op, request, key } }) => `${op} ${request} of ${key}`);
-    const others = failures.length > 1 ? ` and ${countOf(failures.length - 1, 'other request')}` : '';
-    const unknown = failures.filter(({ answered }) => answered?.outcome === 'unknown').length;
-    const note = unknown > 0 ? ` ${countOf(unknown, 'write')} may still have taken effect.` : '';
+function unansweredLines(records: readonly RequestRecord[]): readonly string[] {
+  const unanswered = records.filter(({ end }) => end === undefined);
+  const causeOf = (record: RequestRecord) =>
+    record.outcome === 'pending' ? 'the run ended first' : obstacleText(record);
 
-    return `Rejected: ${first}${others}: ${FAILURE_CAUSES[cause]}.${note}`;
+  return [...groupBy(unanswered, causeOf)].map(([cause, group]) => `Unanswered: ${groupText(group)}: ${cause}.`);
+}
+
+function failureLines(run: Run, records: readonly RequestRecord[]): readonly string[] {
+  const causes = new Map(failedRequests(run).map((failure) => [failure.received.request, failureText(failure)]));
+  const failed = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
+  const causeOf = ({ request, end }: RequestRecord) =>
+    end?.kind === 'ClientTimedOut' ? `the client gave up after ${end.afterMs} ms` : causes.get(request);
+
+  return [...groupBy(failed, causeOf)].map(([cause, group]) => {
+    const label = group[0]?.end?.kind === 'ClientTimedOut' ? 'Timed out' : 'Rejected';
+    const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
+    const note = unknown > 0 ? ` ${countOf(unknown, 'write')} may still have taken effect.` : '';
+    return `${label}: ${groupText(group)}: ${cause}.${note}`;
   });
+}
+
+function groupText([first, ...others]: readonly RequestRecord[]): string {
+  const rest = others.length > 0 ? ` and ${countOf(others.length, 'other request')}` : '';
+  return `${first && nameOf(first)}${rest}`;
+}
 
 function examples(label: string, texts: readonly string[]): readonly string[] {
   const rest = texts.length > MAX_EXAMPLES ? [`${texts.length - MAX_EXAMPLES} more.`] : [];

@@ -10,6 +10,7 @@ import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, validate } from '../../base/text/parse-file';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
+import { hasLabClients } from '../../cluster/wire/load';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { Lab, ObservableLab } from '../api/lab-api';
 import { commandToJson, loggedCommandSchema, requestName } from './command-schema';
@@ -31,6 +32,7 @@ const VERSIONS = {
   traffic: 10,
   mergeModules: 11,
   dcLinks: 11,
+  clientRetries: 11,
 } as const;
 export const NEWEST_VERSION = VERSIONS.mergeModules;
 /**
@@ -230,6 +232,7 @@ function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }:
   const logs = [commands, ...sessions.map((session) => session.commands)];
   if (needsDcLinks(settings)) return VERSIONS.dcLinks;
   if (needsMergeModules(settings)) return VERSIONS.mergeModules;
+  if (logs.some((log) => log.some(hasTimeoutOrRetries))) return VERSIONS.clientRetries;
   if (settings.serviceRate !== null || logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
   if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
   if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
@@ -263,6 +266,9 @@ const hasQuorum = ({ command }: LoggedCommand): boolean =>
 
 const isTraffic = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Load' && (command.plan.failover ?? command.plan.untilStopped) === true;
+
+const hasTimeoutOrRetries = ({ command }: LoggedCommand): boolean =>
+  command.kind === 'Load' && hasLabClients(command.plan);
 
 const isGetAll = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Request' && command.request.op === 'get' && command.request.all === true;

@@ -24,6 +24,8 @@ export type RequestEvent =
       readonly all?: true;
       /** The per-request quorum; absent if the request uses the cluster's R or W. */
       readonly quorum?: QuorumOptions;
+      /** For a load's request that no node received: the node that its client tried. Not part of the trace hash. */
+      readonly via?: NodeId | undefined;
     }
   | { readonly kind: 'RequestForwarded'; readonly request: RequestId; readonly key: string; readonly to: NodeId }
   /** The coordinator did not accept a forwarded write in time or, if it has `accepted`, did not finish it. */

@@ -3,11 +3,17 @@ import type { NodeId } from '../../base/ids';
 import type { FactView } from '../views/views';
 
 /** Returns the sides in the order of their first nodes, or none if the cuts leave the cluster connected. */
-export function sidesOf(nodes: readonly NodeId[], view: FactView): readonly (readonly NodeId[])[] {
-  const { cut } = view.links;
+export const sidesOf = (nodes: readonly NodeId[], view: FactView): readonly (readonly NodeId[])[] =>
+  sidesBetween(nodes, view.links.cut, (node) => view.nodes.get(node)?.state === 'live');
+
+/** As `sidesOf`. `cut` has the directed links, such as `n1>n2`. */
+export function sidesBetween(
+  nodes: readonly NodeId[],
+  cut: Pick<ReadonlySet<string>, 'size' | 'has'>,
+  isLive: (node: NodeId) => boolean,
+): readonly (readonly NodeId[])[] {
   if (cut.size === 0) return [];
 
-  const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
   const remaining = new Set([...nodes.filter(isLive), ...nodes]);
   const rootOf = new Map<NodeId, NodeId>();
   for (const root of remaining) {

@@ -1,15 +1,15 @@
 // Why a read missed an acknowledged write. A cause is given only if the trace proves it.
 
 import type { NodeId } from '../../base/ids';
-import { covers, versionId } from '../events/causality';
-import type { FactView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
-import { fateOfVersion, KeyFates, type WriteFate } from './write-fate';
+import { versionId } from '../events/causality';
+import type { FactView, ReplicaView, RequestView, VersionNode } from '../views/views';
+import { fateOfVersion, type WriteFate } from './write-fate';
 
 type Cause =
   /** No node had the write any more, so no quorum could have returned it. */
   | { readonly kind: 'lost'; readonly fate: WriteFate }
-  /** These nodes had acknowledged the write, and responded without it. */
-  | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[] }
+  /** These nodes had stored the write, and responded without it. */
+  | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[]; readonly isWithDisk: boolean }
   /** These fallbacks had acknowledged the write, and then delivered and deleted their hints. */
   | { readonly kind: 'hints-delivered'; readonly nodes: readonly NodeId[]; readonly hasOnlyFallbacks: boolean }
   /** The read waited for every node, but these did not respond. */
@@ -53,33 +53,11 @@ export function revealsUnknownWrite({ requests }: FactView, read: RequestView, v
   );
 }
 
-/** Returns the id of a version that the `earlier` read returned and `read` missed. An unacknowledged write can cause this. */
-export function versionMissedSince(earlier: RequestView, read: RequestView, key: KeyView): string | undefined {
-  // After a tombstone purge, clock truncation or discarded write, even a fresh read's context may not cover every
-  // version read earlier.
-  if (key.notes.some(({ kind }) => kind === 'reaped' || kind === 'truncated' || kind === 'overruled')) return undefined;
-  const dot = earlier.siblings?.find((sibling) => !covers(read.context, sibling.dot))?.dot;
-  return dot && versionId(dot);
-}
-
-/**
- * Returns the fate of a version that an earlier read returned and `read` missed, if it is still current and none of
- * the responders has it.
- */
+/** Returns the fate of the version that a read which went backwards missed, if none of its responders has it. */
 export function findBackwardRead(view: FactView, read: RequestView): WriteFate | undefined {
-  if (read.op !== 'get' || read.outcome !== 'ok') return undefined;
-  const fates = new KeyFates(view, read.key);
-  const isEarlierRead = ({ op, key, answeredAt }: RequestView): boolean =>
-    op === 'get' && key === read.key && answeredAt !== undefined && answeredAt <= read.startedAt;
-  const wasReturned = ({ id }: VersionNode): boolean =>
-    [...view.requests.recent.values()].some(
-      (other) => isEarlierRead(other) && other.siblings?.some(({ dot }) => versionId(dot) === id),
-    );
-
-  return fates.state.siblings
-    .filter((version) => version.purge === undefined && !covers(read.context, version.dot) && wasReturned(version))
-    .map((version) => fates.of(version))
-    .find((fate) => respondersOf(read).every(({ node }) => fate?.holders.includes(node) === false));
+  const fate = read.wentBack && fateOfVersion(view, read.key, versionId(read.wentBack.dot));
+  if (fate === undefined || fate.holders.length === 0) return undefined;
+  return respondersOf(read).some(({ node }) => fate.holders.includes(node)) ? undefined : fate;
 }
 
 /** Whether the replica's response arrived before the client got its own. */
@@ -97,9 +75,19 @@ function findCause(view: FactView, read: RequestView, missed: VersionNode): Caus
     return { kind: 'lost', fate };
 
   const responders = respondersOf(read);
-  const formerHolders = responders.map(({ node }) => node).filter((node) => missed.acknowledged?.by.includes(node));
+  const removalOn = (node: NodeId) =>
+    missed.formerHolders?.find((former) => former.node === node && isBeforeRead(former.removal.at))?.removal;
+  const formerHolders = responders
+    .map(({ node }) => node)
+    .filter((node) => missed.acknowledged?.by.includes(node) || removalOn(node) !== undefined);
+
   const forgotten = formerHolders.filter((node) => !missed.deliveredBy?.includes(node));
-  if (forgotten.length > 0) return { kind: 'forgotten', nodes: forgotten };
+  if (forgotten.length > 0)
+    return {
+      kind: 'forgotten',
+      nodes: forgotten,
+      isWithDisk: forgotten.every((node) => removalOn(node)?.kind === 'DiskWiped'),
+    };
   if (formerHolders.length > 0) {
     const hasOnlyFallbacks = responders.every(({ role }) => role === 'fallback');
     return { kind: 'hints-delivered', nodes: formerHolders, hasOnlyFallbacks };

@@ -1,6 +1,7 @@
 // What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
 
+import { firstAttemptOf } from '../../base/attempts';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
@@ -169,7 +170,8 @@ export class KeyFates {
 
   hasSurvivingDuplicate({ id, request }: VersionNode): boolean {
     return this.versions.some((other) => {
-      const fate = other.request === request && other.id !== id ? this.of(other) : undefined;
+      const isSameRequest = (other.request && firstAttemptOf(other.request)) === (request && firstAttemptOf(request));
+      const fate = isSameRequest && other.id !== id ? this.of(other) : undefined;
       return fate !== undefined && !isLoss(fate) && !(fate.kind === 'replaced' && fate.by.id === id);
     });
   }

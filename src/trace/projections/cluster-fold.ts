@@ -12,6 +12,7 @@ import { type MerkleState, merkleProjection } from './merkle';
 import { type MessagesState, messagesProjection } from './messages';
 import { type NodesState, nodesProjection } from './nodes';
 import type { Projection } from './projection';
+import { type RecordsState, recordsProjection } from './records';
 import { type RequestsState, requestsProjection } from './requests';
 import { type RingState, ringProjection } from './ring';
 import { type StorageState, storageProjection } from './storage';
@@ -28,6 +29,7 @@ export interface FoldState {
   readonly messages: MessagesState;
   readonly membership: MembershipState;
   readonly suspicions: SuspicionsState;
+  readonly records: RecordsState;
   readonly requests: RequestsState;
   readonly versions: VersionsState;
   readonly hints: HintsState;
@@ -41,7 +43,8 @@ export interface FoldState {
 }
 
 // Order matters. `nodes` and `storage` need `versions` as it was before the event, to see what a node lost. `versions`
-// needs `hints` likewise. `versions` and `loads` need the updated `requests`, and `traffic` needs all updates.
+// needs `hints` likewise. `requests` needs the updated `records`, `versions` and `loads` need both, and `traffic`
+// needs all updates.
 const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } = {
   cluster: clusterProjection,
   nodes: nodesProjection,
@@ -49,6 +52,7 @@ const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } 
   messages: messagesProjection,
   membership: membershipProjection,
   suspicions: suspicionsProjection,
+  records: recordsProjection,
   requests: requestsProjection,
   storage: storageProjection,
   versions: versionsProjection,
@@ -61,24 +65,28 @@ const PROJECTIONS: { readonly [Name in ViewName]: Projection<FoldState[Name]> } 
   traffic: trafficProjection,
 };
 
-const buildState = (part: <Name extends ViewName>(name: Name) => FoldState[Name]): FoldState => ({
-  cluster: part('cluster'),
-  nodes: part('nodes'),
-  links: part('links'),
-  messages: part('messages'),
-  membership: part('membership'),
-  suspicions: part('suspicions'),
-  requests: part('requests'),
-  versions: part('versions'),
-  hints: part('hints'),
-  merkle: part('merkle'),
-  storage: part('storage'),
-  counts: part('counts'),
-  ring: part('ring'),
-  transfers: part('transfers'),
-  loads: part('loads'),
-  traffic: part('traffic'),
-});
+function buildState(part: <Name extends ViewName>(name: Name) => FoldState[Name]): FoldState {
+  const records = part('records');
+  return {
+    cluster: part('cluster'),
+    nodes: part('nodes'),
+    links: part('links'),
+    messages: part('messages'),
+    membership: part('membership'),
+    suspicions: part('suspicions'),
+    records,
+    requests: part('requests'),
+    versions: part('versions'),
+    hints: part('hints'),
+    merkle: part('merkle'),
+    storage: part('storage'),
+    counts: part('counts'),
+    ring: part('ring'),
+    transfers: part('transfers'),
+    loads: part('loads'),
+    traffic: { ...part('traffic'), open: records.open },
+  };
+}
 
 export const initialState = (): FoldState => buildState((name) => PROJECTIONS[name].initial());
 

@@ -4,7 +4,7 @@ import type { LabEvent } from '../events/event';
 import type { ClusterView, FactView, ViewName } from '../views/views';
 import { applyEvent, copyState, type FoldState, initialState } from './cluster-fold';
 
-const NAMES = ['cluster', 'nodes', 'links', 'requests', 'versions', 'hints', 'ring', 'transfers'] as const;
+const NAMES = ['cluster', 'nodes', 'links', 'records', 'requests', 'versions', 'hints', 'ring', 'transfers'] as const;
 
 export class FactTracker<Extra extends ViewName = never> {
   private readonly state: FoldState;

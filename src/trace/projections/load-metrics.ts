@@ -1,26 +1,35 @@
-// Computes the load generator's metrics, in total and per node.
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { quantileUs } from '../../base/latency-histogram';
-import type { LoadCount } from '../../cluster/wire/lab-event';
-import type { ClusterView, StaleReadCounts } from '../views/views';
-import { sendingEndTime, sumLoadCounts } from './loads';
+// A load's result, in total and per node, from the traffic's counts.
+import type { LabTime, RequestId } from '../../base/ids';
+import { quantileMs } from '../../base/latency-histogram';
+import { addTotals, NO_TOTALS, offeredIn } from '../traffic/outcomes';
+import type { ClusterView, TrafficTotals } from '../views/views';
+import { sendingEndTime } from './loads';
 
 export interface LoadFigures {
-  /** Requests sent. A read-modify-write counts as two. */
+  /** `requests` and `unanswered` together. A read-modify-write counts as two, or as one if its read does not succeed. */
+  readonly offered: number;
+  /** Requests that ended: `ok`, `refused`, `unknown` and `lost` together. */
   readonly requests: number;
+  /** Those requests and their retries. */
+  readonly attempts: number;
   readonly ok: number;
+  /** Requests that were rejected, and reads that timed out. */
   readonly refused: number;
   /** Writes with an unknown outcome, which may have taken effect. */
   readonly unknown: number;
   /** Requests whose entry node went down before responding. */
   readonly lost: number;
+  /** Requests without a response, because their node was paused or down. */
+  readonly unanswered: number;
   /** Responses with more than one value. */
   readonly siblings: number;
   /** Reads that missed a write acknowledged before they began; undefined unless the load is fully traced. */
   readonly staleReads: number | undefined;
+  /** Reads that missed a version that an earlier, finished read returned; undefined likewise. */
+  readonly backwardReads: number | undefined;
   /** Successful responses per second of lab time. */
   readonly perSecond: number;
-  /** Latency in lab ms, accurate to 2 %; undefined before the first response. */
+  /** Latency of successful requests from when they were due, in lab ms, within 2 %; undefined before the first. */
   readonly p50Ms: number | undefined;
   readonly p95Ms: number | undefined;
   readonly p99Ms: number | undefined;
@@ -38,63 +47,46 @@ export interface LoadResult extends LoadFigures {
 
 /** Returns a load's metrics from its start until `now`. */
 export function computeLoadResult(
-  { loads: { all, reads }, traffic }: Pick<ClusterView, 'loads' | 'traffic'>,
+  { loads, traffic }: Pick<ClusterView, 'loads' | 'traffic'>,
   name: RequestId,
   now: LabTime,
 ): LoadResult | undefined {
-  const load = all.get(name);
+  const load = loads.all.get(name);
   if (load === undefined) return undefined;
+
   const us = Math.min(now, sendingEndTime(load)) - load.startedAt;
-  const staleReadCountsOf = (node: NodeId): StaleReadCounts | undefined =>
-    load.plan.trace === 'all' ? (reads.get(`${name} ${node}`) ?? { judged: 0, stale: 0 }) : undefined;
-  const counts = [...load.nodes.values()];
-  const stale = counts.map(({ node }) => staleReadCountsOf(node));
+  const isTraced = load.plan.trace === 'all';
+  const byNode = [...(traffic.byLoad.get(name) ?? [])].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
+  const all = byNode.reduce((sum, [, totals]) => addTotals(sum, totals), NO_TOTALS);
+
   return {
     load: name,
     ms: us / 1000,
-    ...computeMetrics(counts, us, stale),
-    lostWrites: load.plan.trace === 'all' ? (traffic.lostByLoad.get(name) ?? 0) : undefined,
-    nodes: Object.fromEntries(
-      counts.map((count, i) => [count.node, computeMetrics([count], us, stale.slice(i, i + 1))]),
-    ),
+    ...figuresFrom(all, us, isTraced),
+    lostWrites: isTraced ? all.counts.lost : undefined,
+    nodes: Object.fromEntries(byNode.map(([node, totals]) => [node, figuresFrom(totals, us, isTraced)])),
   };
 }
 
-function computeMetrics(
-  counts: readonly LoadCount[],
-  us: number,
-  reads: readonly (StaleReadCounts | undefined)[],
-): LoadFigures {
-  const { asked, ok, refused, unknown, lost, siblings, latencies } =
-    counts.length === 0 ? EMPTY_COUNT : sumLoadCounts(counts);
-  const quantileMs = (part: number): number | undefined => {
-    const found = quantileUs(latencies, part);
-    return found === undefined ? undefined : Math.round(found / 100) / 10;
-  };
+function figuresFrom({ counts, latencies }: TrafficTotals, us: number, isTraced: boolean): LoadFigures {
+  const { requests, retries, failed, rejected, interrupted, unanswered, siblings } = counts;
+  const ok = requests - failed;
+
   return {
-    requests: asked,
+    offered: offeredIn(counts),
+    requests,
+    attempts: requests + retries,
     ok,
-    refused,
-    unknown,
-    lost,
-    siblings: reads.reduce((left, one) => Math.max(0, left - (one?.merged ?? 0)), siblings),
-    staleReads: reads.reduce<number | undefined>(
-      (sum, one) => (sum === undefined || one === undefined ? undefined : sum + one.stale),
-      0,
-    ),
+    refused: rejected,
+    unknown: failed - rejected - interrupted,
+    lost: interrupted,
+    unanswered,
+    siblings,
+    staleReads: isTraced ? counts.stale : undefined,
+    backwardReads: isTraced ? counts.backward : undefined,
     perSecond: us <= 0 ? 0 : Math.round((10 * ok * 1e6) / us) / 10,
-    p50Ms: quantileMs(0.5),
-    p95Ms: quantileMs(0.95),
-    p99Ms: quantileMs(0.99),
+    p50Ms: quantileMs(latencies, 0.5),
+    p95Ms: quantileMs(latencies, 0.95),
+    p99Ms: quantileMs(latencies, 0.99),
   };
 }
-
-const EMPTY_COUNT: Omit<LoadCount, 'node'> = {
-  asked: 0,
-  ok: 0,
-  refused: 0,
-  unknown: 0,
-  lost: 0,
-  siblings: 0,
-  latencies: [],
-};

@@ -4,11 +4,10 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { addHistograms } from '../../base/latency-histogram';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import type { LoadCount } from '../../cluster/wire/lab-event';
-import type { EventOf, LabEvent } from '../events/event';
-import { countResponse } from '../traffic/outcomes';
+import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
 import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
-import type { ClusterView } from '../views/views';
+import type { ClusterView, RequestRecord } from '../views/views';
 import type { Projection } from './projection';
 
 /** The number of reporting intervals kept: ten seconds of lab time. */
@@ -50,7 +49,7 @@ export const loadsProjection: Projection<LoadsState> = {
         updateLoad(state, event.load, (load) => ({ ...load, endedAt: event.at }));
         return;
       case 'RequestAnswered':
-        if (event.outcome === 'ok' && isTracedLoadRequest(event.request)) countSuccess(state, event, whole);
+        for (const { after } of whole.records.changes) countSuccess(state, after);
         return;
       default:
     }
@@ -72,8 +71,8 @@ function addReportingInterval(load: LoadView, span: LoadSpan): LoadView {
 }
 
 /** Adds up the counters. The result's `node` is simply that of the first entry. REQUIRES: `counts` is not empty. */
-export function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
-  const total = (field: Exclude<keyof LoadCount, 'node' | 'latencies'>): number =>
+function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
+  const total = (field: Exclude<keyof LoadCount, 'node' | 'latencies' | 'details'>): number =>
     counts.reduce((sum, count) => sum + count[field], 0);
   return {
     node: (counts[0] as LoadCount).node,
@@ -87,18 +86,20 @@ export function sumLoadCounts(counts: readonly LoadCount[]): LoadCount {
   };
 }
 
-/** Skips a request that has already been evicted from the `requests` view. */
-function countSuccess({ reads }: LoadsState, event: EventOf<'RequestAnswered'>, { requests }: ClusterView): void {
-  const view = requests.recent.get(event.request);
-  if (view === undefined || view.via !== event.node) return;
+function countSuccess({ reads }: LoadsState, { request, op, node, outcome, end, missed }: RequestRecord): void {
+  if (outcome !== 'ok' || end?.kind !== 'RequestAnswered' || !isTracedLoadRequest(request)) return;
 
-  const counts = countResponse(event, view);
-  const isMerged = (event.siblings?.length ?? 0) > 1 && counts.siblings === 0;
-  if (counts.reads === 0 && !isMerged) return;
+  const isRead = op === 'get';
+  const isMerged = (end.siblings?.length ?? 0) > 1 && end.merged !== undefined;
+  if (!isRead && !isMerged) return;
 
-  const place = `${loadOf(event.request)} ${event.node}`;
+  const place = `${loadOf(request)} ${node}`;
   const { judged = 0, stale = 0, merged = 0 } = reads.get(place) ?? {};
-  reads.set(place, { judged: judged + counts.reads, stale: stale + counts.stale, merged: merged + Number(isMerged) });
+  reads.set(place, {
+    judged: judged + Number(isRead),
+    stale: stale + Number(missed !== undefined),
+    merged: merged + Number(isMerged),
+  });
 }
 
 /** True while the load is sending requests or awaiting responses. */

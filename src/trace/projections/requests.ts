@@ -1,66 +1,49 @@
 // Projects the lifecycle of each client request. An acknowledgement counts when the coordinator receives it
 // (ReplicaAnswered), not when it is sent.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
-import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import { isOverwrite } from '../facts/overwrite';
-import {
-  type Acknowledged,
-  type AcknowledgedWrite,
-  dropObsoleteWrites,
-  newestMissedWrite,
-  recordAcknowledgedWrite,
-} from '../views/acknowledged-writes';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, ReplicaView, RequestView } from '../views/views';
+import type { ClusterView, ReplicaView, RequestRecord, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
 import type { Projection } from './projection';
+import { endedRecord } from './records';
 
 export const MAX_REQUESTS = 500;
 
 export interface RequestsState {
   readonly recent: Map<RequestId, RequestView>;
-  readonly acknowledged: Acknowledged;
-  /** For each pending get, the writes that were acknowledged before it began. */
-  readonly expected: Map<RequestId, readonly AcknowledgedWrite[]>;
   readonly known: ClientContexts;
 }
 
 export const requestsProjection: Projection<RequestsState> = {
-  initial: () => ({ recent: new Map(), acknowledged: new Map(), expected: new Map(), known: new Map() }),
-  copy: ({ recent, acknowledged, expected, known }) => ({
-    recent: new Map(recent),
-    acknowledged: new Map(acknowledged),
-    expected: new Map(expected),
-    known: new Map(known),
-  }),
-  weight: ({ recent, acknowledged, expected, known }) => recent.size + acknowledged.size + expected.size + known.size,
+  initial: () => ({ recent: new Map(), known: new Map() }),
+  copy: ({ recent, known }) => ({ recent: new Map(recent), known: new Map(known) }),
+  weight: ({ recent, known }) => recent.size + known.size,
   apply(state: RequestsState, event: LabEvent, whole: ClusterView): void {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
-    if (started !== undefined) beginRequest(state, started);
-    dropObsoleteWrites(state.acknowledged, event);
+    if (started !== undefined) setBounded(state.recent, started.request, started, MAX_REQUESTS);
     if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
+
     const request = requestIdOf(event);
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
-    const advanced = applyRequestEvent(view, event);
-    const next =
-      event.kind === 'RequestAnswered' && advanced !== view ? trackStaleness(state, advanced, whole) : advanced;
+
+    const next = withFreshness(applyRequestEvent(view, event), endedRecord(whole.records));
     if (next !== view) state.recent.set(view.request, next);
     if (event.kind === 'RequestAnswered' && event.siblings !== undefined && isResponseToClient(view, event))
       recordResponse(state.known, next);
   },
 };
 
-function beginRequest({ recent, acknowledged, expected }: RequestsState, started: RequestView): void {
-  setBounded(recent, started.request, started, MAX_REQUESTS);
-  if (started.op === 'get') setBounded(expected, started.request, acknowledged.get(started.key) ?? [], MAX_REQUESTS);
+function withFreshness(view: RequestView, record: RequestRecord | undefined): RequestView {
+  if (record === undefined || (record.missed ?? record.wentBack) === undefined) return view;
+  return { ...view, missed: record.missed, ...(record.wentBack && { wentBack: record.wentBack }) };
 }
 
 /** Ends the requests that a page reload interrupted. No event reports their outcome. */
-function abandonOpenRequests({ recent, expected }: RequestsState, at: LabTime): void {
-  expected.clear();
+function abandonOpenRequests({ recent }: RequestsState, at: LabTime): void {
   for (const view of recent.values()) {
     if (view.outcome === 'running') {
       const reason = 'the page was reloaded before the response arrived';
@@ -68,45 +51,6 @@ function abandonOpenRequests({ recent, expected }: RequestsState, at: LabTime): 
     } else if (view.closedAt === undefined && view.replicas.some(({ state }) => state === 'waiting'))
       recent.set(view.request, { ...view, closedAt: at });
   }
-}
-
-/** Records a successful write as acknowledged, or checks a successful read for staleness. */
-function trackStaleness({ acknowledged, expected }: RequestsState, view: RequestView, whole: ClusterView): RequestView {
-  const { request, op, key, outcome, minted, answeredAt, context } = view;
-  const before = expected.get(request) ?? [];
-  expected.delete(request);
-  if (outcome !== 'ok' || answeredAt === undefined) return view;
-  if (op === 'get') {
-    const missed = newestMissedWrite(context, withoutOutdated(before, view, whole));
-    return missed === undefined ? view : { ...view, missed };
-  }
-  // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
-  if (whole.cluster.settings?.consistency === 'cp' && acknowledged.has(key))
-    acknowledged.set(key, acknowledged.get(key)?.filter(({ at }) => at > view.startedAt) ?? []);
-  if (minted === undefined) return view;
-
-  // Only an actor's last write is tracked, so one that lost to the same actor's earlier write must not displace it.
-  const winner = view.overruledBy?.dot;
-  if (winner?.actor !== minted.actor || winner.counter > minted.counter)
-    recordAcknowledgedWrite(acknowledged, key, { request, dot: minted, at: answeredAt });
-  return view;
-}
-
-/** Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. */
-function withoutOutdated(
-  writes: readonly AcknowledgedWrite[],
-  { key, siblings: [result] = [] }: RequestView,
-  { cluster, versions }: ClusterView,
-): readonly AcknowledgedWrite[] {
-  if (cluster.settings?.conflicts !== 'last-write-wins' || result === undefined) return writes;
-  const known = versions.get(key)?.versions;
-  const returned = known?.get(versionId(result.dot));
-  return writes.filter(({ dot }) => {
-    const write = known?.get(versionId(dot));
-    if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
-    const isOutdated = write.mintedAt < returned.mintedAt || write.overruled !== undefined;
-    return !isOutdated || write.writtenMs >= returned.writtenMs;
-  });
 }
 
 /** Marks writes that lost under last-write-wins, even if they were acknowledged long ago. */

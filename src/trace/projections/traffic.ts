@@ -1,9 +1,8 @@
 // Projects what clients saw over time: a mark for each request, counts for each period, and the backlog of repairs.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { bucketOf } from '../../base/latency-histogram';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
-import { type EventOf, LAB, type LabEvent, type ResponseEvent } from '../events/event';
+import type { EventOf, LabEvent } from '../events/event';
 import { isGone } from '../facts/faults';
 import {
   copyReview,
@@ -13,27 +12,49 @@ import {
   noteChanges,
   reviewKeys,
 } from '../traffic/key-review';
-import { addTotals, countResponse, NO_COUNTS, NO_TOTALS, worstResponse } from '../traffic/outcomes';
-import { mayChangeConditions, updatePeriods } from '../traffic/periods';
-import { addToSeries, amendWrite, type Series, SLICE_US } from '../traffic/slices';
+import {
+  addCounts,
+  addTotals,
+  markOf,
+  NO_COUNTS,
+  NO_TOTALS,
+  totalsOfCount,
+  totalsOfRecord,
+  totalsWith,
+} from '../traffic/outcomes';
+import { changesCuts, completeSides, mayChangeConditions, updatePeriods } from '../traffic/periods';
+import { addToSeries, amendMark, removeMark, type Series, SLICE_US } from '../traffic/slices';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, TrafficPeriod, TrafficTotals, TrafficView } from '../views/views';
-import { MAX_LOADS, sumLoadCounts } from './loads';
+import type { ClusterView, RecordChange, TrafficMark, TrafficPeriod, TrafficTotals, TrafficView } from '../views/views';
+import { MAX_LOADS } from './loads';
 import type { Projection } from './projection';
 
-/** The conductor's limit for open requests. */
-const MAX_OPEN = 100_000;
 const REVIEW_INTERVAL_US = SLICE_US / 2;
 /** A crowd of writes is reviewed sooner, before the `versions` view evicts the first of them. */
 const MAX_UNREVIEWED_WRITES = 100;
+/** Ten minutes of one node's stall. Older counts that end are taken from the present instead. */
+const MAX_STALLS = 6_000;
 /** A checkpoint shares the slices, and a pointer costs about this share of a map entry. */
 const SLICE_WEIGHT = 1 / 8;
+
+/** Where a request is counted: by its time, its load and the node where it entered. */
+interface Place {
+  readonly at: number;
+  readonly load: RequestId | undefined;
+  readonly node: NodeId | 'lab';
+}
+
+type Stall = Place & { readonly count: number };
 
 export interface TrafficState extends Series {
   readonly periods: TrafficPeriod[];
   readonly lostByLoad: Map<RequestId, number>;
   lastLost: TrafficView['lastLost'];
-  readonly open: Map<RequestId, Pick<LabEvent, 'at' | 'node'>>;
+  readonly open: TrafficView['open'];
+  readonly byLoad: Map<RequestId, Map<NodeId | 'lab', TrafficTotals>>;
+  /** For the loads that are not fully traced: when their unanswered requests were counted, and how many each time. */
+  stalls: readonly Stall[];
+  hasChangedCuts: boolean;
   readonly review: KeyReview;
   nextReviewAt: number;
   unreviewedWrites: number;
@@ -48,6 +69,9 @@ export const trafficProjection: Projection<TrafficState> = {
     lostByLoad: new Map(),
     lastLost: undefined,
     open: new Map(),
+    byLoad: new Map(),
+    stalls: [],
+    hasChangedCuts: false,
     review: initialReview(),
     nextReviewAt: 0,
     unreviewedWrites: 0,
@@ -57,12 +81,12 @@ export const trafficProjection: Projection<TrafficState> = {
     slices: [...state.slices],
     periods: [...state.periods],
     lostByLoad: new Map(state.lostByLoad),
-    open: new Map(state.open),
+    byLoad: new Map([...state.byLoad].map(([load, nodes]) => [load, new Map(nodes)])),
     review: copyReview(state.review),
   }),
-  weight: ({ slices, periods, open, review }) =>
+  weight: ({ slices, periods, byLoad, review }) =>
     Math.ceil(SLICE_WEIGHT * (slices.length + periods.length)) +
-    open.size +
+    [...byLoad.values()].reduce((sum, { size }) => sum + size, 0) +
     review.changed.size +
     review.differing.size +
     review.reviewed.size,
@@ -71,10 +95,14 @@ export const trafficProjection: Projection<TrafficState> = {
     if (kind === 'MessageSent' || kind === 'MessageDelivered') return;
 
     const isFirst = state.periods.length === 0;
-    if (isFirst && kind !== 'RequestReceived' && kind !== 'LoadStarted') return;
+    if (isFirst && whole.records.changes.length === 0 && kind !== 'LoadStarted') return;
     if (isFirst) state.review.isAllChanged = true;
+
+    if (state.hasChangedCuts && !changesCuts(event)) completeSides(state.periods, whole);
+    state.hasChangedCuts = changesCuts(event);
     if (isFirst || mayChangeConditions(event)) updatePeriods(state.periods, event, whole);
 
+    for (const change of whole.records.changes) countRecord(state, change, whole);
     record(state, event, whole);
     noteChanges(state.review, event, whole);
     if (isReviewDue(state, event)) sampleBacklog(state, event.at, whole);
@@ -82,22 +110,18 @@ export const trafficProjection: Projection<TrafficState> = {
 };
 
 function record(state: TrafficState, event: LabEvent, whole: ClusterView): void {
-  const { at, node } = event;
+  const { at } = event;
   switch (event.kind) {
-    case 'LabOpened':
-      state.open.clear();
-      return;
-    case 'RequestReceived':
-      if (!state.open.has(event.request)) setBounded(state.open, event.request, { at, node }, MAX_OPEN);
-      return;
-    case 'RequestAnswered':
-      recordResponse(state, event, whole);
-      return;
     case 'LoadStarted':
       if (event.trace !== 'all' && event.reads < 1) state.backlog = { ...state.backlog, differing: undefined };
       return;
     case 'LoadCounted':
-      if (isUntraced(event.load, whole)) recordMetrics(state, event);
+      if (!isUntraced(event.load, whole)) return;
+      for (const count of event.nodes)
+        addAt(state, { at: at - 1, load: event.load, node: count.node }, totalsOfCount(count));
+      return;
+    case 'LoadStalled':
+      countStalled(state, event);
       return;
     case 'NodeDeclaredDown':
       changePeriod(state, at, ({ markedDown = { node: event.of, at } }) => ({ markedDown }));
@@ -116,37 +140,78 @@ const isUntraced = (load: RequestId, { loads }: ClusterView): boolean =>
 const isSample = (request: RequestId, whole: ClusterView): boolean =>
   isTracedLoadRequest(request) && isUntraced(loadOf(request), whole);
 
-function recordResponse(state: TrafficState, event: ResponseEvent, whole: ClusterView): void {
-  const { request, op, key, at } = event;
-  const received = state.open.get(request);
-  // Only the entry node's response reaches the client. If that node died, the lab responds in its place.
-  if (received === undefined || (event.node !== received.node && event.node !== LAB)) return;
-  state.open.delete(request);
+const loadIn = (request: RequestId): RequestId | undefined =>
+  isTracedLoadRequest(request) ? loadOf(request) : undefined;
 
-  const counts = countResponse(event, whole.requests.recent.get(request));
-  const latencyUs = at - received.at;
-  const mark = { request, op, key, via: received.node, at, latencyUs, response: worstResponse(counts) };
-  if (isSample(request, whole)) {
-    addToSeries(state, at, NO_TOTALS, mark);
+/** An unanswered request counts at the time when it was due. If it ends after all, it moves to the time of its end. */
+function countRecord(state: TrafficState, { before, after }: RecordChange, whole: ClusterView): void {
+  const { request, node, outcome, end } = after;
+  const wasUnanswered = before?.outcome === 'unanswered';
+  if (outcome === 'unanswered' ? wasUnanswered : outcome === 'pending' && !wasUnanswered) return;
+
+  const isCounted = !isSample(request, whole);
+  const due = { at: after.at, load: loadIn(request), node };
+  if (wasUnanswered) removeMark(state, before);
+  if (wasUnanswered && isCounted) addAt(state, due, totalsWith({ unanswered: -1 }));
+  if (outcome === 'pending') return;
+
+  const totals = totalsOfRecord(after, whole.requests.recent.has(request));
+  const mark = markOf(after, totals.counts);
+  addAt(state, { ...due, at: mark.at }, isCounted ? totals : NO_TOTALS, mark);
+  if (!isCounted) return;
+
+  state.unreviewedWrites += totals.counts.writes;
+  if (end?.kind === 'RequestAnswered' && outcome !== 'ok' && isOverload(end.reasonData))
+    changePeriod(state, end.at, ({ overloaded }) => ({ overloaded: overloaded + 1 }));
+  if (end !== undefined && wasUnanswered) countLateEnd(state, after.at, end.at, 1);
+}
+
+function countLateEnd(state: TrafficState, dueAt: number, endedAt: number, count: number): void {
+  if (!state.periods.some(({ from }) => dueAt < from && from <= endedAt)) return;
+
+  changePeriod(state, dueAt, ({ postponed }) => ({ postponed: postponed + count }));
+  changePeriod(state, endedAt, ({ delayed }) => ({ delayed: delayed + count }));
+}
+
+/** Adds totals to everything that counts them: the slice, the period, the side of a partition and the load. */
+function addAt(state: TrafficState, { at, load, node }: Place, totals: TrafficTotals, mark?: TrafficMark): void {
+  addToSeries(state, at, totals, mark);
+
+  changePeriod(state, at, (period) => ({
+    ...addTotals(period, totals),
+    bySide: period.conditions.sides.map((side, i) => {
+      const counts = period.bySide[i] ?? NO_COUNTS;
+      return side.includes(node as NodeId) ? addCounts(counts, totals.counts) : counts;
+    }),
+  }));
+
+  if (load === undefined) return;
+  const nodes = state.byLoad.get(load) ?? new Map();
+  nodes.set(node, addTotals(nodes.get(node) ?? NO_TOTALS, totals));
+  setBounded(state.byLoad, load, nodes, MAX_LOADS);
+}
+
+/** The requests that are no longer unanswered are taken from the oldest counts, because a node resumes with those. */
+function countStalled(state: TrafficState, { at, load, via: node, unanswered }: EventOf<'LoadStalled'>): void {
+  const change = unanswered - (state.byLoad.get(load)?.get(node)?.counts.unanswered ?? 0);
+  if (change > 0) {
+    const stall = { at: at - 1, load, node, count: change };
+    addAt(state, stall, totalsWith({ unanswered: change }));
+    state.stalls = [...state.stalls.slice(1 - MAX_STALLS), stall];
     return;
   }
 
-  const totals: TrafficTotals = { counts, latencies: counts.failed > 0 ? [] : [[bucketOf(latencyUs), 1]] };
-  const overloaded = Number(counts.failed > 0 && isOverload(event.reasonData));
-  addToSeries(state, at, totals, mark);
-  changePeriod(state, at, (period) => ({ ...addTotals(period, totals), overloaded: period.overloaded + overloaded }));
-  state.unreviewedWrites += counts.writes;
-}
+  let left = -change;
+  state.stalls = state.stalls.flatMap((stall) => {
+    const taken = stall.load === load && stall.node === node ? Math.min(left, stall.count) : 0;
+    left -= taken;
+    if (taken === 0) return stall;
 
-function recordMetrics(state: TrafficState, { at, nodes }: EventOf<'LoadCounted'>): void {
-  if (nodes.length === 0) return;
-  const { ok, refused, unknown, lost, siblings, latencies } = sumLoadCounts(nodes);
-  const failed = refused + unknown + lost;
-  const totals = { counts: { ...NO_COUNTS, requests: ok + failed, failed, siblings, unchecked: ok }, latencies };
-
-  const lastInstant = at - 1;
-  addToSeries(state, lastInstant, totals);
-  changePeriod(state, lastInstant, (period) => addTotals(period, totals));
+    addAt(state, stall, totalsWith({ unanswered: -taken }));
+    countLateEnd(state, stall.at, at - 1, taken);
+    return taken === stall.count ? [] : { ...stall, count: stall.count - taken };
+  });
+  if (left > 0) addAt(state, { at: at - 1, load, node }, totalsWith({ unanswered: -left }));
 }
 
 function recordBottleneck(state: TrafficState, event: EventOf<'UtilisationReported'>): void {
@@ -191,20 +256,17 @@ function sampleBacklog(state: TrafficState, at: LabTime, whole: ClusterView): vo
 }
 
 function recordLoss(state: TrafficState, change: LossChange, now: LabTime): void {
-  const { request, key, at, isLost } = change;
+  const { request, key, at, node, isLost } = change;
   const lost = isLost ? 1 : -1;
-  const totals = { counts: { ...NO_COUNTS, lost }, latencies: [] };
+  const load = loadIn(request);
 
-  amendWrite(state, change, totals, isLost ? now : undefined);
-  changePeriod(state, at, (period) => addTotals(period, totals));
+  amendMark(state, change, isLost ? now : undefined);
+  addAt(state, { at, load, node }, totalsWith({ lost }));
   changePeriod(state, now, ({ from, earlierLost }) =>
     at < from ? { earlierLost: Math.max(0, earlierLost + lost) } : {},
   );
   if (isLost) state.lastLost = { request, key };
-
-  if (!isTracedLoadRequest(request)) return;
-  const load = loadOf(request);
-  setBounded(state.lostByLoad, load, (state.lostByLoad.get(load) ?? 0) + lost, MAX_LOADS);
+  if (load !== undefined) setBounded(state.lostByLoad, load, (state.lostByLoad.get(load) ?? 0) + lost, MAX_LOADS);
 }
 
 function changePeriod(

@@ -10,6 +10,7 @@ import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } 
 import { hintKey } from './hints';
 import { keyNoteFromEvent } from './key-notes';
 import type { Projection } from './projection';
+import { endedRecord } from './records';
 import {
   buildUntracedVersion,
   evictVersionsOverLimit,
@@ -167,10 +168,13 @@ function markHintDelivered(state: VersionsState, event: EventOf<'HintDeleted'>, 
   }));
 }
 
-function markAcknowledged(state: VersionsState, event: EventOf<'RequestAnswered'>, { requests }: ClusterView): void {
-  const request = requests.recent.get(event.request);
-  if (event.outcome !== 'ok' || request?.minted === undefined || request.via !== event.node) return;
-  const acknowledged = { startedAt: request.startedAt, at: event.at, by: request.counted, needed: request.needed };
+function markAcknowledged(state: VersionsState, event: EventOf<'RequestAnswered'>, whole: ClusterView): void {
+  const request = whole.requests.recent.get(event.request);
+  const record = endedRecord(whole.records);
+  if (record?.outcome !== 'ok' || request?.minted === undefined) return;
+
+  const { startedAt, counted: by, needed } = request;
+  const acknowledged = { startedAt, at: event.at, node: record.node, by, needed };
   amend(state, event.key, [versionId(request.minted)], () => ({ acknowledged }));
 }
 
@@ -314,5 +318,8 @@ function dropReplica(state: VersionsState, key: string, node: NodeId, removal: R
   const holders = new Map(view.holders);
   holders.delete(node);
   state.set(key, { ...view, holders });
-  markRemoved(state, key, holder.holds, removal);
+  amend(state, key, holder.holds, ({ formerHolders = [] }) => ({
+    removal,
+    formerHolders: [...formerHolders.filter((former) => former.node !== node), { node, removal }],
+  }));
 }

@@ -1,11 +1,14 @@
 // Words the anomalies of successful requests: stale reads, lost writes, new siblings and ineffective deletes.
 
 import { assertUnreachable } from '../../base/assert';
+import { firstAttemptOf } from '../../base/attempts';
+import type { RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import { diagnoseRead, type ReadDiagnosis, respondersOf } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
-import type { FactView, RequestView } from '../views/views';
+import type { FactView, RequestRecord, RequestView } from '../views/views';
 import { byValue, fateText, lossText, type Namer } from './fate-text';
+import { agree } from './wording';
 
 export interface Anomaly {
   readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
@@ -39,9 +42,7 @@ export function anomalyOf(request: RequestView, view: FactView, name?: Namer): A
     return { kind: 'undeleted', label: values === 1 ? 'not deleted' : `${values} not deleted`, explanation };
   }
   if (request.op !== 'put' || values < 2 || request.merged !== undefined) return undefined;
-  const isDuplicate = request.siblings?.every(
-    ({ dot }) => view.versions.get(request.key)?.versions.get(versionId(dot))?.request === request.request,
-  );
+  const isDuplicate = writersOf(view, request).every((writer) => writer === firstAttemptOf(request.request));
   const explanation = isDuplicate
     ? 'A retry stored this put twice'
     : request.given === undefined
@@ -50,7 +51,25 @@ export function anomalyOf(request: RequestView, view: FactView, name?: Namer): A
   return { kind: 'siblings', label: `now ${values} siblings`, explanation };
 }
 
+/** Returns the request that wrote each version of a response. All attempts of a request count as its first. */
+export function writersOf(
+  { versions }: FactView,
+  { key, siblings = [] }: Pick<RequestView, 'key' | 'siblings'>,
+): readonly (RequestId | undefined)[] {
+  return siblings.map(({ dot }) => {
+    const request = versions.get(key)?.versions.get(versionId(dot))?.request;
+    return request && firstAttemptOf(request);
+  });
+}
+
+/** Says why a request is unanswered: `n2 was paused`. */
+export const obstacleText = ({ via, obstacle }: Pick<RequestRecord, 'via' | 'obstacle'>): string =>
+  obstacle === 'reload' ? 'the page was reloaded' : `${via} was ${obstacle}`;
+
 const CONCURRENT_WRITE = 'This write was concurrent with another';
+
+export const forgottenText = ({ nodes, isWithDisk }: { nodes: readonly string[]; isWithDisk: boolean }): string =>
+  isWithDisk ? `lost it with ${agree(nodes, 'its disk', 'their disks')}` : 'no longer had it';
 
 function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: Namer): string {
   const version = missed === undefined ? 'a write' : name(missed);
@@ -63,7 +82,7 @@ function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: 
     case 'lost':
       return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(cause.fate.kind === 'lost' ? cause.fate.loss : undefined)}`;
     case 'forgotten':
-      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but no longer had it`;
+      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but ${forgottenText(cause)}`;
     case 'hints-delivered':
       return `${cause.nodes.join(' and ')} had stored ${acknowledged}, only as a hint, and had already handed it over`;
     case 'silent':

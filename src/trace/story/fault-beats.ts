@@ -1,7 +1,8 @@
 // Beats for injected faults, their repair, and the life cycle of nodes.
 import type { NodeId } from '../../base/ids';
-import type { EventOf } from '../events/event';
+import type { EventOf, LabEvent } from '../events/event';
 import { isCut } from '../facts/faults';
+import { sidesBetween } from '../facts/partition';
 import { describeEvent } from '../text/describe-event';
 import { MESSAGE_NAMES } from '../text/message-names';
 import { countText } from '../text/units';
@@ -10,8 +11,8 @@ import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { agree, nodesText, shortReason } from './wording';
 
-/** A larger cluster's partition is described by its number of links, because finding the sides costs n² a link. */
-const MAX_NODES_WITH_SIDES = 16;
+/** More one-way cuts than this are only counted. */
+const MAX_NAMED_LINKS = 16;
 
 export class FaultBeats {
   /** The links that the latest beat changed, as `n1>n2`, and the number of node pairs among them. */
@@ -25,8 +26,8 @@ export class FaultBeats {
   ) {}
 
   /** REQUIRES: the facts include the event. */
-  add(event: NodeEvent): void {
-    if (event.kind === 'LinkCut' || event.kind === 'LinkHealed') this.changeLink(event);
+  add(event: NodeEvent, next: LabEvent | undefined): void {
+    if (event.kind === 'LinkCut' || event.kind === 'LinkHealed') this.changeLink(event, next);
     else if ('subject' in event) this.changeNode(event);
     else this.addOther(event);
   }
@@ -146,7 +147,7 @@ export class FaultBeats {
     }
   }
 
-  private changeLink(event: EventOf<'LinkCut' | 'LinkHealed'>): void {
+  private changeLink(event: EventOf<'LinkCut' | 'LinkHealed'>, next: LabEvent | undefined): void {
     const { from, to } = event;
     const isCutting = event.kind === 'LinkCut';
     const kind = isCutting ? 'link-cut' : 'link-healed';
@@ -160,12 +161,14 @@ export class FaultBeats {
     const { pairs } = this.links;
     const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
     const links = pairs === 1 ? `The link ${which} is` : `${pairs} links are`;
-    const sides = isCutting ? this.sides() : undefined;
+    const [smaller, larger] =
+      (isCutting && (next?.kind !== 'LinkCut' || next.at !== event.at) ? this.sides() : undefined) ?? [];
     const whole =
       !isCutting && pairs > 1 && this.facts.view.links.cut.size === 0
         ? ['The network heals: no link is cut any more.']
         : [];
-    const split = sides ? [`The network splits: ${nodesText(sides[0])} cannot reach ${nodesText(sides[1])}.`] : [];
+    const split =
+      smaller && larger ? [`The network splits: ${nodesText(smaller)} cannot reach ${nodesText(larger)}.`] : [];
     this.list.extend(earlier, {
       kind,
       topic: 'fault',
@@ -178,7 +181,7 @@ export class FaultBeats {
   /** Names the latest beat's links if they lead from some nodes to others, and their opposite directions work. */
   private oneWayText(): readonly string[] {
     const { changed } = this.links;
-    if (changed.size < 2 || changed.size > MAX_NODES_WITH_SIDES) return [];
+    if (changed.size < 2 || changed.size > MAX_NAMED_LINKS) return [];
     const links = [...changed].map((link) => link.split('>') as [NodeId, NodeId]);
     const from = [...new Set(links.map(([node]) => node))];
     const to = [...new Set(links.map(([, node]) => node))];
@@ -187,17 +190,11 @@ export class FaultBeats {
   }
 
   /** Returns the two sides, the smaller first, if exactly the links between them are cut. */
-  private sides(): readonly [readonly NodeId[], readonly NodeId[]] | undefined {
-    const {
-      nodes,
-      links: { cut },
-    } = this.facts.view;
-    if (nodes.size > MAX_NODES_WITH_SIDES) return undefined;
-    const all = [...nodes.keys()];
-    const far = all.filter((node) => cut.has(`${all[0]}>${node}`));
-    const near = all.filter((node) => !far.includes(node));
-    const isSplit = all.every((a) => all.every((b) => cut.has(`${a}>${b}`) === (far.includes(a) !== far.includes(b))));
-    if (!isSplit || far.length === 0) return undefined;
-    return far.length < near.length ? [far, near] : [near, far];
+  private sides(): readonly (readonly NodeId[])[] | undefined {
+    const { view } = this.facts;
+    const sides = sidesBetween([...view.nodes.keys()], view.links.cut, () => true);
+    const [first = [], second = []] = sides;
+    if (sides.length !== 2 || view.links.cut.size !== 2 * first.length * second.length) return undefined;
+    return second.length < first.length ? [second, first] : sides;
   }
 }

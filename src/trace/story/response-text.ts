@@ -7,6 +7,7 @@ import { LAB, type SiblingSummary } from '../events/event';
 import { diagnoseRead, findBackwardRead, type ReadDiagnosis, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
 import type { VersionNode } from '../views/views';
+import { forgottenText } from './anomaly-text';
 import type { Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { undoneText } from './fate-text';
@@ -172,7 +173,7 @@ function explainStaleRead(
   ];
   switch (cause.kind) {
     case 'forgotten':
-      return say(`${nodesText(cause.nodes)} had acknowledged that write, but did not return it.`);
+      return say(`${nodesText(cause.nodes)} had stored that write, but ${forgottenText(cause)}.`);
     case 'hints-delivered': {
       const handedOver = `${nodesText(cause.nodes)} had already handed ${agree(cause.nodes, 'its hint', 'their hints')} over`;
       if (cause.hasOnlyFallbacks) return say(`Only fallbacks responded, and ${handedOver}.`);

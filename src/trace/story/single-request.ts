@@ -3,6 +3,7 @@ import { usFromMs } from '../../base/ids';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import type { TraceLog } from '../log/trace-log';
 import type { TrafficMark } from '../views/views';
+import { obstacleText } from './anomaly-text';
 import type { Beat } from './beat';
 import { byValue, fateText } from './fate-text';
 import { Story } from './story';
@@ -27,7 +28,13 @@ export function beatsOfRequest(trace: TraceLog, { request, key, at, latencyUs }:
 
 /** Returns the sentences that explain a mark: what delayed its response, the response, or why its write was lost. */
 export function diagnoseMark(trace: TraceLog, mark: TrafficMark, beats: readonly Beat[]): readonly string[] {
-  const { key, request, at, lostAt } = mark;
+  const { key = '', request, at, lostAt, via } = mark;
+  if (mark.response === 'unanswered') return [`The client has had no response, because ${obstacleText(mark)}.`];
+  if (mark.isTimedOut) {
+    const effect = mark.op === 'get' ? '' : ' The write may still take effect.';
+    return [`The client gave up, because ${via} had not responded in time.${effect}`];
+  }
+
   if (lostAt !== undefined) {
     const view = trace.copyAtIndex(trace.indexAfter(lostAt));
     const fate = fateOfWrite(view, key, request);

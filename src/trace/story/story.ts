@@ -123,7 +123,7 @@ export class Story {
     this.membership.add(event);
     if (!isNews || isReplacement(event, next)) return; // the next event says why the disk went
 
-    this.faults.add(event);
+    this.faults.add(event, next);
     this.ring.add(event, index);
     addStorageBeat(event, list, this.requests, this.facts);
     this.fates.add(event);

@@ -3,25 +3,26 @@
 import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf } from '../events/event';
-import { respondersOf } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
-import { countText } from '../text/units';
-import { countResponse, hasManySiblings, worstResponse } from '../traffic/outcomes';
+import { countText, timeSpanText } from '../text/units';
+import { hasManySiblings, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
 import { setBounded } from '../views/bounded';
-import type { Backlog, TrafficPeriod, TrafficView } from '../views/views';
-import { anomalyOf } from './anomaly-text';
+import type { Backlog, RequestRecord, TrafficPeriod, TrafficView } from '../views/views';
+import { anomalyOf, writersOf } from './anomaly-text';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { byValue, fateText } from './fate-text';
-import { bottleneckText, describeCounts, mainFact, slowdownText } from './traffic-text';
-import { nodesText, shortReason } from './wording';
+import { bottleneckText, describeCounts, mainFact, sidesText, sidesWithClients, slowdownText } from './traffic-text';
+import { shortReason } from './wording';
 
 /** A shorter period within the traffic, such as a quick join, is summarised only if something went wrong. */
 const BRIEF_US = 1_000_000;
 const DETECTION_EVENTS: ReadonlySet<string> = new Set(['NodeSuspected', 'SuspicionConfirmed', 'NodeDeclaredDown']);
 const MAX_HAND_MADE_KEYS = 1_000;
+
+type AttemptEnd = EventOf<'RequestAnswered' | 'ClientTimedOut'>;
 
 export class TrafficBeats {
   /** The start of the period that is being narrated, and the kinds of beat that it has had. */
@@ -90,13 +91,15 @@ export class TrafficBeats {
 
   private summarise(period: TrafficPeriod | undefined): void {
     if (period === undefined || this.facts.view.loads.all.size === 0) return;
-    const hasTraffic = period.conditions.load !== undefined && period.counts.requests > 0;
+    const hasTraffic = period.conditions.load !== undefined && offeredIn(period.counts) > 0;
     if (!hasTraffic && period.earlierLost === 0) return;
 
     const { view } = this.facts;
     const { main, others } = describeCounts(period);
+    const sides = sidesWithClients(period);
     const text = [`${mainFact(view, period)}.`, `In this period, ${main}.`];
-    const detail = [others, slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
+    const detail =
+      [others, sides.length > 1 && sidesText(sides), slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
     this.say('traffic-period', toneOf(period), text, { detail });
   }
 
@@ -109,7 +112,7 @@ export class TrafficBeats {
             ? countText(event.clients ?? 0, 'client')
             : `${countText(event.perSecond, 'operation')} per second`;
         const writes = event.blind || event.reads === 1 ? '' : ' Each update is a get and then a put.';
-        const starts = this.load === undefined ? 'Traffic starts' : 'A new workload starts';
+        const starts = this.load === undefined ? 'Traffic starts' : 'Another workload starts';
         this.say('load-started', 'neutral', `${starts}: ${pace} on ${countText(event.keys, 'key')}.${writes}`);
         return;
       }
@@ -124,7 +127,11 @@ export class TrafficBeats {
         else setBounded(this.handMade, event.key, true, MAX_HAND_MADE_KEYS);
         return;
       case 'RequestAnswered':
-        if (isLoadRequest(event.request)) this.giveExample(event, period);
+      case 'ClientTimedOut':
+      case 'RequestStalled':
+      case 'NodePaused':
+        for (const { after } of this.facts.view.records.changes)
+          if (isLoadRequest(after.request)) this.narrateRecord(after, event, period);
         return;
 
       case 'HintStored':
@@ -160,30 +167,72 @@ export class TrafficBeats {
     }
   }
 
-  private giveExample(event: EventOf<'RequestAnswered'>, { counts }: TrafficPeriod): void {
-    const { view } = this.facts;
-    const request = view.requests.recent.get(event.request);
-    if (request === undefined || view.traffic.open.has(event.request)) return;
+  private narrateRecord(record: RequestRecord, event: NodeEvent, period: TrafficPeriod): void {
+    if (record.outcome === 'unanswered') this.explainUnanswered(record);
+    else if (record.outcome !== 'pending') this.giveExample(record, period);
+    else if (event.kind === 'RequestAnswered' || event.kind === 'ClientTimedOut') this.explainRetry(event);
+  }
 
-    const outcome = worstResponse(countResponse(event, request));
+  private explainUnanswered({ request, via, obstacle }: RequestRecord): void {
+    if (this.said.has('traffic-unanswered')) return;
+
+    const text =
+      obstacle === 'paused'
+        ? `Requests via ${via} wait without a response, because ${via} is paused.`
+        : `Requests via ${via} get no response: ${via} is down, and this load has no failover.`;
+    this.say('traffic-unanswered', 'failure', text, { request });
+  }
+
+  private explainRetry(end: AttemptEnd): void {
+    if (this.said.has('traffic-retry')) return;
+
+    const { op, key, request } = end;
+    const subject = `A ${op} of key ${this.facts.keyText(key)}`;
+    const text = [`${subject} is sent again: ${reasonOf(end)}.`, `${subject} does not succeed, so it is sent again.`];
+    this.say('traffic-retry', 'waiting', text, { key, request });
+  }
+
+  private giveExample(record: RequestRecord, { counts }: TrafficPeriod): void {
+    const { view } = this.facts;
+    const { end, via } = record;
+    if (end === undefined) return;
+    if (end.kind === 'RequestAnswered') this.explainDuplicate(end);
+
+    const outcome = worstResponse(totalsOfRecord(record).counts);
     const kind = `traffic-${outcome}`;
     if (outcome === 'ok' || this.said.has(kind)) return;
 
-    const { op, key, via } = request;
+    const { op, key, request } = end;
     const subject = `A ${op} of key ${this.facts.keyText(key)}${via === 'lab' ? '' : ` via ${via}`}`;
-    const about = { key, request: event.request };
-    if (outcome === 'failed') {
-      const ends = `${subject} ${request.outcome === 'failed' ? 'fails' : 'has an unknown outcome'}`;
-      this.say(kind, 'failure', [`${ends}: ${shortReason(event)}.`, `${ends}.`], about);
+    const about = { key, request };
+    if (outcome === 'failed' || end.kind === 'ClientTimedOut') {
+      const ends = `${subject} ${record.outcome === 'failed' ? 'fails' : 'has an unknown outcome'}`;
+      this.say(kind, 'failure', [`${ends}: ${reasonOf(end)}.`, `${ends}.`], about);
     } else if (outcome === 'stale') {
-      const responders = nodesText(respondersOf(request).map(({ node }) => node));
-      const text = [`${subject} is stale: ${responders} missed an acknowledged write.`, `${subject} is stale.`];
-      this.say(kind, 'waiting', text, { ...about, detail: `${anomalyOf(request, view)?.explanation}.` });
+      const read = view.requests.recent.get(request);
+      const explanation = read && anomalyOf(read, view)?.explanation;
+      const text = [`${subject} is stale: it misses an acknowledged write.`, `${subject} is stale.`];
+      this.say(kind, 'waiting', text, { ...about, detail: explanation && `${explanation}.` });
+    } else if (outcome === 'backward') {
+      const text = `${subject} goes backwards: it misses a version that an earlier read returned.`;
+      this.say(kind, 'waiting', [text, `${subject} goes backwards.`], about);
     } else if (!this.hasShownSiblings || hasManySiblings(counts)) {
       this.hasShownSiblings = true;
-      const text = `${subject} returns ${event.siblings?.length} siblings: concurrent versions, which the store keeps.`;
+      const text = `${subject} returns ${end.siblings?.length} siblings: concurrent versions, which the store keeps.`;
       this.say(kind, 'waiting', text, about);
     }
+  }
+
+  private explainDuplicate(response: EventOf<'RequestAnswered'>): void {
+    const { key, request, siblings = [] } = response;
+    if (siblings.length < 2 || this.said.has('traffic-duplicate')) return;
+
+    const writers = writersOf(this.facts.view, response).filter((writer) => writer !== undefined);
+    if (new Set(writers).size === writers.length) return;
+
+    const text = `A retried put of key ${this.facts.keyText(key)} took effect twice, so its value is now its own sibling.`;
+    const detail = 'An attempt that gets no response may still succeed, and the retry has the same context.';
+    this.say('traffic-duplicate', 'waiting', text, { key, request, detail });
   }
 
   /** A period has one such beat, which is rewritten when more nodes become overloaded. */
@@ -228,7 +277,10 @@ export class TrafficBeats {
   }
 }
 
-function toneOf({ counts, earlierLost }: TrafficPeriod): Beat['tone'] {
-  if (counts.failed + counts.lost + earlierLost > 0) return 'failure';
-  return counts.stale > 0 || hasManySiblings(counts) ? 'waiting' : 'success';
+const reasonOf = (end: AttemptEnd): string =>
+  end.kind === 'ClientTimedOut' ? `its client gave up after ${timeSpanText(1000 * end.afterMs)}` : shortReason(end);
+
+function toneOf({ counts, earlierLost, delayed }: TrafficPeriod): Beat['tone'] {
+  if (counts.failed + counts.unanswered + counts.lost + earlierLost > 0) return 'failure';
+  return counts.stale + counts.backward + delayed > 0 || hasManySiblings(counts) ? 'waiting' : 'success';
 }

@@ -4,9 +4,9 @@ import type { NodeId } from '../../base/ids';
 import { quantileUs } from '../../base/latency-histogram';
 import { joinWithAnd } from '../../base/text/format-list';
 import { countText, timeSpanText } from '../text/units';
-import { hasManySiblings } from '../traffic/outcomes';
+import { hasManySiblings, offeredIn } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
-import type { ClusterView, Conditions, NodeFault, TrafficPeriod, TrafficTotals } from '../views/views';
+import type { ClusterView, Conditions, NodeFault, TrafficCounts, TrafficPeriod, TrafficTotals } from '../views/views';
 import { agree, nodesText } from './wording';
 
 export type TrafficFacts = Pick<ClusterView, 'traffic' | 'loads'>;
@@ -33,6 +33,7 @@ const FAULT_STATES: Readonly<Record<NodeFault['kind'], string>> = {
 
 /** The most nodes that a partition's label names. */
 const MAX_NAMED_NODES = 8;
+const MAX_NAMED_SIDE = 4;
 const MAX_BOTTLENECKS = 4;
 /** A period's latency is worth a mention if its p99 is this many times that of a healthy period. */
 const NOTABLE_SLOWDOWN = 2;
@@ -82,10 +83,10 @@ function faultStates({ faults, cutLinks, changedLinks, sides }: Conditions): rea
 
 /** A healthy period is named after the change that began it. */
 function nameHealthyPeriod(
-  { traffic, loads }: TrafficFacts,
+  { traffic }: TrafficFacts,
   period: TrafficPeriod,
 ): { label: string; opening: string; shortLabel?: string } {
-  const { members, load } = period.conditions;
+  const { members, load, perSecond: rate } = period.conditions;
   const before = traffic.periods.findLast(({ from }) => from < period.from)?.conditions ?? period.conditions;
   const after = (label: string) => ({ label, opening: `After ${label}` });
 
@@ -98,8 +99,7 @@ function nameHealthyPeriod(
   if (before.faults.length > 0) return { ...after(`${recovered} restarted`), shortLabel: `${recovered} up` };
 
   if (load === undefined && before.load !== undefined) return { ...after('traffic stopped'), shortLabel: 'stopped' };
-  const rate = load && loads.all.get(load)?.plan.perSecond;
-  if (rate !== undefined && before.load !== undefined && before.load !== load)
+  if (rate !== undefined && before.load !== undefined && (before.load !== load || before.perSecond !== rate))
     return {
       label: `${rate} per second`,
       shortLabel: `${rate}/s`,
@@ -110,32 +110,62 @@ function nameHealthyPeriod(
 }
 
 /** Returns the period's main fact as a clause, and its other anomalies as a sentence. */
-export function describeCounts({ counts, earlierLost }: TrafficPeriod): {
+export function describeCounts({ counts, earlierLost, postponed }: TrafficPeriod): {
   readonly main: string;
   readonly others: string | undefined;
 } {
-  const { requests, failed, reads, stale, writes, lost, siblings } = counts;
-  const were = (count: number) => (count === 1 ? 'was' : 'were');
+  const earlier = earlierLost > 0 ? [`${countText(earlierLost, 'earlier write')} ${were(earlierLost)} lost`] : [];
+  const [main = '', ...others] = countClauses({ ...counts, unanswered: counts.unanswered + postponed }, earlier);
+  if (counts.retries > 0)
+    others.push(`${countText(counts.requests, 'request')} took ${counts.requests + counts.retries} attempts`);
 
-  const clauses: string[] = [];
-  if (earlierLost > 0) clauses.push(`${countText(earlierLost, 'earlier write')} ${were(earlierLost)} lost`);
+  return { main, others: others.length === 0 ? undefined : `${joinWithAnd(others)}.` };
+}
+
+const were = (count: number): string => (count === 1 ? 'was' : 'were');
+
+/** Words each kind of anomaly, the worst first. `worse` are clauses that go before them. */
+function countClauses(counts: TrafficCounts, worse: readonly string[] = []): string[] {
+  const { requests, unanswered, failed, reads, stale, backward, writes, lost, siblings } = counts;
+  const offered = countText(offeredIn(counts), 'request');
+
+  const clauses = [...worse];
   if (lost > 0) clauses.push(`${lost} of ${countText(writes, 'acknowledged write')} ${were(lost)} later lost`);
-  if (failed > 0) clauses.push(`${failed} of ${countText(requests, 'request')} failed`);
+  if (unanswered > 0) clauses.push(`${unanswered} of ${offered} got no response`);
+  if (failed > 0) clauses.push(`${failed} of ${offered} failed`);
 
   const withSiblings = `${siblings} of ${countText(requests - failed, 'response')} had siblings`;
   const areSiblingsFirst = hasManySiblings(counts) && siblings > stale;
   if (areSiblingsFirst) clauses.push(withSiblings);
   if (stale > 0) clauses.push(`${stale} of ${countText(reads, 'read')} ${were(stale)} stale`);
+  if (backward > 0) clauses.push(`${backward} of ${countText(reads, 'read')} went backwards`);
+
   if (clauses.length === 0) clauses.push(successClause(requests));
   if (siblings > 0 && !areSiblingsFirst) clauses.push(withSiblings);
-
-  const [main = '', ...others] = clauses;
-  return { main, others: others.length === 0 ? undefined : `${joinWithAnd(others)}.` };
+  return clauses;
 }
 
 function successClause(requests: number): string {
   if (requests === 0) return 'no request was answered';
   return requests === 1 ? 'the one request succeeded' : `all ${requests} requests succeeded`;
+}
+
+export interface SideCounts {
+  readonly nodes: readonly NodeId[];
+  readonly counts: TrafficCounts;
+}
+
+/** Returns the sides of the period's partition that had clients. */
+export const sidesWithClients = ({ conditions, bySide }: TrafficPeriod): readonly SideCounts[] =>
+  bySide.flatMap((counts, i) => (offeredIn(counts) > 0 ? { nodes: conditions.sides[i] ?? [], counts } : []));
+
+/** `Via n1 and n2, 68 of 90 requests failed. Via n3, n4 and n5, all 130 requests succeeded.` */
+export function sidesText(sides: readonly SideCounts[]): string | undefined {
+  const sentences = sides.map(({ nodes, counts }) => {
+    const where = nodes.length > MAX_NAMED_SIDE ? `the side of ${nodes.length} nodes` : listNodes(nodes);
+    return `Via ${where}, ${joinWithAnd(countClauses({ ...counts, siblings: 0, backward: 0 }))}.`;
+  });
+  return sentences.join(' ') || undefined;
 }
 
 /** States the period's main fact, without a full stop: `During the partition, 61 of 184 reads were stale`. */
@@ -148,8 +178,14 @@ export function latencyText({ latencies }: TrafficTotals, fraction: number): str
   return us === undefined ? undefined : timeSpanText(us < 10_000 ? us : Math.round(us / 1000) * 1000);
 }
 
-/** Compares a faulty period's latency with that of the last period without a fault, if it is much higher. */
+/** States a period's latency if requests had waited for it, or if a fault made it much higher than before. */
 export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): string | undefined {
+  const slowest = `The p99 latency of successful requests was ${latencyText(period, 0.99)}`;
+  if (period.delayed > 0) {
+    const waited = `${period.delayed} of these requests had been waiting since an earlier period.`;
+    return period.latencies.length === 0 ? waited : `${waited} ${slowest}.`;
+  }
+
   const healthy = traffic.periods.findLast(
     ({ from, conditions, latencies }) => from < period.from && !hasFault(conditions) && latencies.length > 0,
   );
@@ -157,7 +193,7 @@ export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): 
 
   const p99Of = ({ latencies }: TrafficTotals) => quantileUs(latencies, 0.99) ?? 0;
   if (p99Of(period) < NOTABLE_SLOWDOWN * p99Of(healthy)) return undefined;
-  return `The slowest 1 % took ${latencyText(period, 0.99)}, up from ${latencyText(healthy, 0.99)}.`;
+  return `${slowest}, up from ${latencyText(healthy, 0.99)}.`;
 }
 
 /** Names the nodes that were too busy, if that made requests fail. */

@@ -119,6 +119,9 @@ function describeLabEvent(event: Exclude<LabEvent, ProtocolEvent | StorageEvent>
   switch (event.kind) {
     case 'LoadStarted':
     case 'LoadCounted':
+    case 'LoadStalled':
+    case 'RequestStalled':
+    case 'ClientTimedOut':
     case 'LoadStopped':
     case 'LoadEnded':
       return describeLoadEvent(event);

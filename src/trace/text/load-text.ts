@@ -5,10 +5,13 @@ import { quorumOptionsText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 /** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
-export function describeLoadPlan({ clients, perSecond, durationMs, quorum, untilStopped }: LoadPlan): string {
+export function describeLoadPlan(plan: LoadPlan): string {
+  const { clients, perSecond, durationMs, quorum, untilStopped, timeoutMs, retries } = plan;
   const pace = clients === undefined ? `${perSecond} operations per second` : countText(clients, 'client');
   const duration = untilStopped ? 'until stopped' : `for ${timeSpanText(durationMs * 1000)}`;
-  return `${pace} ${duration}${quorumOptionsText(quorum)}`;
+  const timeout = timeoutMs === undefined ? '' : `, timeout ${timeSpanText(timeoutMs * 1000)}`;
+  const attempts = retries === undefined ? '' : `, up to ${retries + 1} attempts`;
+  return `${pace} ${duration}${quorumOptionsText(quorum)}${timeout}${attempts}`;
 }
 
 export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
@@ -17,6 +20,12 @@ export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
       return `${event.load} begins: ${describeLoadPlan(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`;
     case 'LoadCounted':
       return `${event.load}: ${outcomeCountsText(event)} in the last ${timeSpanText(event.at - event.from)}`;
+    case 'LoadStalled':
+      return `${event.load}: ${countText(event.unanswered, 'request')} via ${event.via} without a response`;
+    case 'RequestStalled':
+      return `${event.op ?? 'request'} ${event.request} is due, but ${event.via} is ${event.because}`;
+    case 'ClientTimedOut':
+      return `the client of ${event.op} ${event.request} gives up after ${timeSpanText(event.afterMs * 1000)} without a response from ${event.via}`;
     case 'LoadStopped':
       return `${event.load} is stopped: its clients send no new requests`;
     case 'LoadEnded':

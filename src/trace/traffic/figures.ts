@@ -1,29 +1,34 @@
 // The figures of a whole run, by which designs are compared. A figure that was not measured is null, never 0.
 import { groupBy } from '../../base/collections';
-import { quantileUs } from '../../base/latency-histogram';
+import { quantileMs } from '../../base/latency-histogram';
 import type { LabEvent, MessageKind } from '../events/event';
 import { keyStateOf } from '../facts/replicas';
 import type { ClusterView, TrafficView } from '../views/views';
-import { addTotals, NO_TOTALS } from './outcomes';
+import { addTotals, NO_TOTALS, offeredIn } from './outcomes';
 import { hasFault } from './periods';
 
 export interface Figures {
-  /** Requests that were answered. A read-modify-write counts as two, or as one if its read fails. */
+  /** `requests` and `unanswered` together. A read-modify-write counts as two, or as one if its read does not succeed. */
+  readonly offered: number;
+  /** Requests that ended, and the attempts that they took. */
   readonly requests: number;
-  /** Requests that were still open at the end. */
+  readonly attempts: number;
+  /** Requests without a response at the end, because their node was paused or down. */
   readonly unanswered: number;
   readonly succeeded: number;
-  /** Requests that were rejected or have an unknown outcome. */
+  /** Requests that were rejected, timed out or have an unknown outcome, and the last of these alone. */
   readonly failed: number;
-  /** Successful reads that were checked, and those that missed an acknowledged write. */
+  readonly unknown: number;
+  /** Successful reads that were checked, those that missed an acknowledged write, and those that went backwards. */
   readonly reads: number;
   readonly staleReads: number | null;
+  readonly backwardReads: number | null;
   /** Acknowledged writes that were checked, and those that are lost at the end. */
   readonly writes: number;
   readonly lostWrites: number | null;
   /** Successful responses that had several versions. */
   readonly siblings: number | null;
-  /** The latency of successful requests, so that a fast rejection does not improve it. */
+  /** The latency of successful requests from when they were due, so that neither a stall nor a fast rejection improves it. */
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
   /** Messages between nodes that served a request. */
@@ -69,28 +74,26 @@ export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
   const { requests, failed, reads, writes } = counts;
   const isTraced = [...loads.all.values()].every(({ plan }) => plan.trace === 'all');
 
-  const latencyMs = (fraction: number) => {
-    // The metrics of an untraced load mix in the latencies of its failures.
-    const us = isTraced || failed === 0 ? quantileUs(latencies, fraction) : undefined;
-    return us === undefined ? null : Math.round(us / 100) / 10;
-  };
-
   const keys = [...view.versions.keys()];
   const hints = groupBy(view.hints.held.values(), ({ key }) => key);
   const hasSiblings = (key: string) => keyStateOf(view, key, undefined, hints.get(key) ?? []).siblings.length > 1;
 
   return {
+    offered: offeredIn(counts),
     requests,
-    unanswered: traffic.open.size,
+    attempts: requests + counts.retries,
+    unanswered: counts.unanswered,
     succeeded: requests - failed,
     failed,
+    unknown: counts.unknown,
     reads,
     staleReads: reads > 0 ? counts.stale : null,
+    backwardReads: reads > 0 ? counts.backward : null,
     writes,
     lostWrites: writes > 0 ? counts.lost : null,
     siblings: requests > failed ? counts.siblings : null,
-    p50Ms: latencyMs(0.5),
-    p99Ms: latencyMs(0.99),
+    p50Ms: quantileMs(latencies, 0.5) ?? null,
+    p99Ms: quantileMs(latencies, 0.99) ?? null,
     messagesPerRequest: isTraced && requests > 0 ? Math.round((100 * messages.request) / requests) / 100 : null,
     repairMessages: isTraced ? messages.repair : null,
     agreementMs: agreementMsOf(traffic),

@@ -1,6 +1,6 @@
 // Follows which keys have differing replicas and which acknowledged writes are lost. Only the keys that have changed are
 // examined, in batches, so the cost does not grow with the length of the run.
-import type { LabTime, RequestId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { isGone } from '../facts/faults';
 import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
@@ -14,8 +14,9 @@ const MAX_KEYS = 10_000;
 export interface LossChange {
   readonly request: RequestId;
   readonly key: string;
-  /** When the write was acknowledged. */
+  /** When the write was acknowledged, and where it had entered. */
   readonly at: LabTime;
+  readonly node: NodeId | 'lab';
   readonly isLost: boolean;
 }
 
@@ -126,11 +127,11 @@ function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossCh
     const { request, acknowledged } = version;
     if (request === undefined || acknowledged === undefined || acknowledged.at < before.openFrom) continue;
 
-    const { at } = acknowledged;
+    const { at, node } = acknowledged;
     const fate = fates.of(version);
     const isLost = isLoss(fate) && !fates.hasSurvivingDuplicate(version);
     if (isLost) lost.push(request);
-    if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, isLost });
+    if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, node, isLost });
 
     latest = Math.max(latest, at);
     const dependsOnDuplicate = isLoss(fate) && !isLost;

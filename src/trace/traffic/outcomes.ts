@@ -1,14 +1,20 @@
-// Decides what a response counts as. Marks, counts, the story and a load's result all use this one definition.
-import { addHistograms } from '../../base/latency-histogram';
-import type { ResponseEvent } from '../events/event';
-import type { MarkKind, RequestView, TrafficCounts, TrafficMark, TrafficTotals, TrafficView } from '../views/views';
+// Decides what a request's record counts as. Marks, counts, the story and a load's result all use this one definition.
+import { addHistograms, bucketOf } from '../../base/latency-histogram';
+import type { LoadCount } from '../../cluster/wire/lab-event';
+import type { MarkKind, RequestRecord, TrafficCounts, TrafficMark, TrafficTotals, TrafficView } from '../views/views';
 
 export const NO_COUNTS: TrafficCounts = {
   requests: 0,
+  unanswered: 0,
+  retries: 0,
   failed: 0,
+  unknown: 0,
+  interrupted: 0,
+  rejected: 0,
   siblings: 0,
   reads: 0,
   stale: 0,
+  backward: 0,
   writes: 0,
   lost: 0,
   unchecked: 0,
@@ -16,22 +22,80 @@ export const NO_COUNTS: TrafficCounts = {
 
 export const NO_TOTALS: TrafficTotals = { counts: NO_COUNTS, latencies: [] };
 
-/** `request` is the request's view after the response, or undefined if that view has been evicted. */
-export function countResponse(response: ResponseEvent, request: RequestView | undefined): TrafficCounts {
-  if (response.outcome !== 'ok') return { ...NO_COUNTS, requests: 1, failed: 1 };
+export const totalsWith = (counts: Partial<TrafficCounts>): TrafficTotals => ({
+  counts: { ...NO_COUNTS, ...counts },
+  latencies: [],
+});
 
-  const hasSiblings = response.merged === undefined && (response.siblings?.length ?? 0) > 1;
-  const counts = { ...NO_COUNTS, requests: 1, siblings: Number(hasSiblings) };
-  if (request === undefined) return { ...counts, unchecked: 1 };
-  if (response.op !== 'get') return { ...counts, writes: 1 };
-  return { ...counts, reads: 1, stale: Number(request.missed !== undefined) };
+/** Every request that has ended or is unanswered. Those that a running node is working on are not counted yet. */
+export const offeredIn = ({ requests, unanswered }: TrafficCounts): number => requests + unanswered;
+
+/** `isFollowed`: whether the views still have enough about a write to follow its fate. */
+export function totalsOfRecord(record: RequestRecord, isFollowed = true): TrafficTotals {
+  const { op, outcome, end, attempts, isInterrupted } = record;
+  if (end === undefined) return totalsWith({ unanswered: Number(outcome === 'unanswered') });
+
+  const counts = { ...NO_COUNTS, requests: 1, retries: attempts - 1 };
+  if (outcome !== 'ok' || end.kind === 'ClientTimedOut') {
+    counts.failed = 1;
+    counts.unknown = Number(outcome === 'unknown');
+    counts.interrupted = Number(isInterrupted === true);
+    counts.rejected = Number(outcome === 'failed' && !isInterrupted);
+    return { counts, latencies: [] };
+  }
+
+  counts.siblings = Number(end.merged === undefined && (end.siblings?.length ?? 0) > 1);
+  counts.stale = Number(record.missed !== undefined);
+  counts.backward = Number(record.wentBack !== undefined);
+  if (op === 'get') counts.reads = 1;
+  else counts[isFollowed ? 'writes' : 'unchecked'] = 1;
+  return { counts, latencies: [[bucketOf(end.at - record.at), 1]] };
 }
 
-/** Returns the worst outcome among the counted responses. */
-export function worstResponse({ failed, stale, siblings }: TrafficCounts): TrafficMark['response'] {
+/** The same totals for requests that are not traced, from their clients' counters. */
+export function totalsOfCount({ ok, refused, unknown, lost, siblings, latencies, details }: LoadCount): TrafficTotals {
+  const { okLatencies = latencies, merged = 0, lostWrites = 0, retries = 0 } = details ?? {};
+  const failed = refused + unknown + lost;
+  const failures = { failed, unknown: unknown + lostWrites, interrupted: lost, rejected: refused };
+
+  return {
+    counts: { ...NO_COUNTS, requests: ok + failed, retries, ...failures, siblings: siblings - merged, unchecked: ok },
+    latencies: okLatencies,
+  };
+}
+
+/** Returns the worst outcome among the counted requests. */
+export function worstResponse({
+  unanswered,
+  failed,
+  stale,
+  backward,
+  siblings,
+}: TrafficCounts): TrafficMark['response'] {
+  if (unanswered > 0) return 'unanswered';
   if (failed > 0) return 'failed';
   if (stale > 0) return 'stale';
+  if (backward > 0) return 'backward';
   return siblings > 0 ? 'siblings' : 'ok';
+}
+
+export function markOf(record: RequestRecord, counts: TrafficCounts): TrafficMark {
+  const { request, op, key, via, attempts, obstacle, end } = record;
+  const at = end?.at ?? record.at;
+  const isTimedOut = end?.kind === 'ClientTimedOut';
+  const response = worstResponse(counts);
+  return {
+    request,
+    op,
+    key,
+    via: isTimedOut ? end.via : via,
+    attempts,
+    obstacle,
+    at,
+    latencyUs: at - record.at,
+    response,
+    isTimedOut,
+  };
 }
 
 /** Overlapping writes cause a few siblings without any fault. Above this share of requests, they are notable. */
@@ -42,27 +106,34 @@ export const hasManySiblings = ({ siblings, requests }: TrafficCounts): boolean 
 
 export const kindOfMark = ({ response, lostAt }: TrafficMark): MarkKind => (lostAt === undefined ? response : 'lost');
 
+/** Whether the request did not succeed, so that it has no latency to compare. */
+export const isUnserved = ({ response }: TrafficMark): boolean => response === 'failed' || response === 'unanswered';
+
 /** Returns the share of gets that succeeded. Undefined if there were none, or if some requests have no mark. */
 export function servedReadShare({ slices }: TrafficView): number | undefined {
-  const gets = slices.flatMap(({ marks }) => marks).filter(({ op }) => op === 'get');
-  if (gets.length === 0 || slices.some(({ marks, counts }) => marks.length < counts.requests)) return undefined;
-  return gets.filter(({ response }) => response !== 'failed').length / gets.length;
+  const gets = slices.flatMap(({ marks }) => marks).filter(({ op = 'get' }) => op === 'get');
+  if (gets.length === 0 || slices.some(({ marks, counts }) => marks.length < offeredIn(counts))) return undefined;
+  return gets.filter((mark) => !isUnserved(mark)).length / gets.length;
 }
 
-export function addTotals(one: TrafficTotals, other: TrafficTotals): TrafficTotals {
-  const a = one.counts;
-  const b = other.counts;
-  return {
-    counts: {
-      requests: a.requests + b.requests,
-      failed: a.failed + b.failed,
-      siblings: a.siblings + b.siblings,
-      reads: a.reads + b.reads,
-      stale: a.stale + b.stale,
-      writes: a.writes + b.writes,
-      lost: a.lost + b.lost,
-      unchecked: a.unchecked + b.unchecked,
-    },
-    latencies: addHistograms([one.latencies, other.latencies]),
-  };
-}
+export const addCounts = (a: TrafficCounts, b: TrafficCounts): TrafficCounts => ({
+  requests: a.requests + b.requests,
+  unanswered: a.unanswered + b.unanswered,
+  retries: a.retries + b.retries,
+  failed: a.failed + b.failed,
+  unknown: a.unknown + b.unknown,
+  interrupted: a.interrupted + b.interrupted,
+  rejected: a.rejected + b.rejected,
+  siblings: a.siblings + b.siblings,
+  reads: a.reads + b.reads,
+  stale: a.stale + b.stale,
+  backward: a.backward + b.backward,
+  writes: a.writes + b.writes,
+  lost: a.lost + b.lost,
+  unchecked: a.unchecked + b.unchecked,
+});
+
+export const addTotals = (one: TrafficTotals, other: TrafficTotals): TrafficTotals => ({
+  counts: addCounts(one.counts, other.counts),
+  latencies: other.latencies.length === 0 ? one.latencies : addHistograms([one.latencies, other.latencies]),
+});

@@ -3,13 +3,14 @@ import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
+import { isLoadRunning } from '../projections/loads';
 import { pushBounded } from '../views/bounded';
 import type { ClusterView, Conditions, NodeFault, TrafficPeriod } from '../views/views';
 import { NO_TOTALS } from './outcomes';
 
 /** Beyond this limit the oldest periods are dropped. Their requests stay in the slices. */
 const MAX_PERIODS = 500;
-/** Finding the sides costs n² for each link that changes, so a larger cluster's cuts are only counted. */
+/** Finding the sides costs n² for each link that changes, so in a larger cluster it waits for the last of them. */
 const MAX_NODES_WITH_SIDES = 16;
 
 const RING_AND_LOAD_EVENTS: ReadonlySet<LabEvent['kind']> = new Set([
@@ -17,6 +18,7 @@ const RING_AND_LOAD_EVENTS: ReadonlySet<LabEvent['kind']> = new Set([
   'RingChangeProposed',
   'RingChangeRefused',
   'LoadStarted',
+  'LoadStopped',
   'LoadEnded',
 ]);
 /** These can make a fault milder or worse without beginning or ending it. */
@@ -33,12 +35,36 @@ export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: C
   if (last && wiped.length === 0 && !ADJUSTMENTS.has(event.kind) && areSame(last.conditions, conditions)) return;
 
   if (last?.from !== event.at) {
-    const empty = { ...NO_TOTALS, earlierLost: 0, markedDown: undefined, overloaded: 0, bottlenecks: [] };
+    const empty = {
+      ...NO_TOTALS,
+      bySide: [],
+      postponed: 0,
+      delayed: 0,
+      earlierLost: 0,
+      markedDown: undefined,
+      overloaded: 0,
+      bottlenecks: [],
+    };
     pushBounded(periods, { ...empty, from: event.at, conditions, wiped }, MAX_PERIODS);
     return;
   }
   periods[periods.length - 1] = { ...last, conditions, wiped: [...last.wiped, ...wiped] };
 }
+
+export const changesCuts = ({ kind }: LabEvent): boolean => kind === 'LinkCut' || kind === 'LinkHealed';
+
+/** Finds the sides of a large cluster. Call it after the last of the links that change at one instant. */
+export function completeSides(periods: TrafficPeriod[], view: ClusterView): void {
+  const last = periods.at(-1);
+  if (last === undefined || view.nodes.size <= MAX_NODES_WITH_SIDES) return;
+  periods[periods.length - 1] = { ...last, conditions: { ...last.conditions, sides: presentSides(view) } };
+}
+
+const presentSides = (view: ClusterView): Conditions['sides'] =>
+  sidesOf(
+    [...view.nodes.keys()].filter((node) => !isGone(view, node)),
+    view,
+  );
 
 export const hasFault = ({ faults, cutLinks, changedLinks }: Conditions): boolean =>
   faults.length + cutLinks + changedLinks > 0;
@@ -50,16 +76,28 @@ function conditionsAfter(event: LabEvent, view: ClusterView, before: Conditions 
   const countLinks = (all: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId }>) =>
     isSmall ? [...all.values()].filter(({ from, to }) => isPresent(from) && isPresent(to)).length : all.size;
 
+  const keptSides = changesCuts(event) ? [] : (before?.sides ?? []);
+
+  const running = [...loads.all.values()].filter(isLoadRunning);
+  const rates = running.filter(({ stoppedAt }) => stoppedAt === undefined).map(({ plan }) => plan.perSecond);
+  const isStopping = running.length > 0 && rates.length === 0;
+
   return {
     faults: faultsAfter(event, view, before?.faults).filter(({ node }) => isPresent(node)),
     cutLinks: countLinks(links.cut),
     changedLinks: countLinks(links.changed),
-    sides: isSmall ? sidesOf([...nodes.keys()].filter(isPresent), view) : [],
+    sides: isSmall || before === undefined ? presentSides(view) : keptSides,
     members: ring.members.length,
     joining: ring.joining,
     leaving: ring.leaving,
-    load: [...loads.all.values()].findLast(({ endedAt }) => endedAt === undefined)?.plan.load,
+    load: running.at(-1)?.plan.load,
+    perSecond: isStopping ? before?.perSecond : totalRate(rates),
   };
+}
+
+function totalRate(rates: readonly (number | undefined)[]): number | undefined {
+  if (rates.length === 0 || rates.includes(undefined)) return undefined;
+  return Math.round(100 * rates.reduce((sum: number, rate = 0) => sum + rate, 0)) / 100;
 }
 
 /** Examines only the event's node where it can, because a cluster may have 10,000. */

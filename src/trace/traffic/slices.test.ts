@@ -13,6 +13,8 @@ function addRequest(series: Series, at: number, request: string, response: 'ok' 
     via: nodeId('n1'),
     at: labTime(at),
     latencyUs: 9,
+    attempts: 1,
+    isTimedOut: false,
     response,
   } as const;
   addToSeries(series, at, { counts: { ...NO_COUNTS, requests: 1 }, latencies: [[9, 1]] }, mark);

@@ -22,31 +22,54 @@ export interface Series {
   backlog: Backlog;
 }
 
-/** Adds requests that were answered at `at`, and records the current backlog. */
+/** Adds requests that ended at `at`, or that were due then and are unanswered, and records the current backlog. */
 export function addToSeries(series: Series, at: number, totals: TrafficTotals, mark?: TrafficMark): void {
   const index = openSlice(series, at);
   const slice = series.slices[index] as TrafficSlice;
   const isMarked = mark !== undefined && slice.marks.length < markLimitFor(mark);
-  const marks = isMarked ? [...slice.marks, mark] : slice.marks;
-  series.slices[index] = { ...slice, ...addTotals(slice, totals), marks, backlog: series.backlog };
+  const marks = isMarked
+    ? slice.marks.toSpliced(slice.marks.findLastIndex((each) => each.at <= at) + 1, 0, mark)
+    : slice.marks;
+  const isLatest = index === series.slices.length - 1;
+  series.slices[index] = {
+    ...slice,
+    ...addTotals(slice, totals),
+    marks,
+    backlog: isLatest ? series.backlog : slice.backlog,
+  };
 
   if (isMarked && ++series.markCount > MAX_MARKS) dropOldestMarks(series);
   if (series.slices.length > MAX_SLICES) mergeOlderHalf(series);
 }
 
-/** Changes the totals and the mark of a write that was acknowledged at `at`. */
-export function amendWrite(
+/** Removes the mark of a request that was due at `at` and is no longer unanswered. */
+export function removeMark(
+  series: Series,
+  { request, at }: { readonly request: RequestId; readonly at: LabTime },
+): void {
+  const index = countWhile(series.slices, ({ to }) => to <= at);
+  const slice = series.slices[index];
+  if (slice === undefined) return;
+
+  const marks = slice.marks.filter((mark) => mark.request !== request);
+  series.markCount -= slice.marks.length - marks.length;
+  series.slices[index] = { ...slice, marks };
+}
+
+/** Changes the mark of a write that was acknowledged at `at`. */
+export function amendMark(
   { slices }: Series,
   { request, at }: { readonly request: RequestId; readonly at: LabTime },
-  change: TrafficTotals,
   lostAt: LabTime | undefined,
 ): void {
   const index = countWhile(slices, ({ to }) => to <= at);
   const slice = slices[index];
   if (slice === undefined) return;
 
-  const marks = slice.marks.map((mark) => (mark.request === request ? { ...mark, lostAt } : mark));
-  slices[index] = { ...slice, ...addTotals(slice, change), marks };
+  slices[index] = {
+    ...slice,
+    marks: slice.marks.map((mark) => (mark.request === request ? { ...mark, lostAt } : mark)),
+  };
 }
 
 /** Merges the slices that begin in the same multiple of `widthUs`. The result has no marks. */

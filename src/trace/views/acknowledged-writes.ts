@@ -1,10 +1,12 @@
-// Tracks acknowledged writes per key, to detect stale reads: gets whose returned context misses one of these writes.
+// The versions of each key that clients know of, to detect the reads that miss one: the writes that have been
+// acknowledged, and the versions that reads have returned.
 import type { LabTime, RequestId } from '../../base/ids';
 import type { Clock, Dot } from '../../protocol/versions/clock';
 import { covers } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import { setBounded } from './bounded';
 
+/** A version, with the request whose response made it known, and the time of that response. */
 export interface AcknowledgedWrite {
   readonly request: RequestId;
   readonly dot: Dot;

@@ -1,35 +1,47 @@
 // View types for traffic: what clients saw over time, and the periods between two changes of the cluster's conditions.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { Histogram } from '../../base/latency-histogram';
-import type { Operation } from '../events/event';
+import type { RequestRecord } from './record-views';
 
-/** `failed` includes unknown outcomes. `lost`: the write was acknowledged, and has been lost or discarded since. */
-export type MarkKind = 'ok' | 'stale' | 'siblings' | 'failed' | 'lost';
+/**
+ * `failed` includes unknown outcomes. `backward`: a read that is not stale, but went backwards. `lost`: the write was
+ * acknowledged, and has been lost or discarded since.
+ */
+export type MarkKind = 'ok' | 'stale' | 'backward' | 'siblings' | 'failed' | 'unanswered' | 'lost';
 
-/** One answered request. */
-export interface TrafficMark {
-  readonly request: RequestId;
-  readonly op: Operation;
-  readonly key: string;
-  readonly via: NodeId | 'lab';
-  /** When the client received the response. */
+/** What is kept of a request's record once it has ended or is unanswered. */
+export interface TrafficMark extends Pick<RequestRecord, 'request' | 'op' | 'key' | 'via' | 'attempts' | 'obstacle'> {
+  /** When the request ended. While it is unanswered, when it was due. */
   readonly at: LabTime;
+  /** From when the request was due. */
   readonly latencyUs: number;
   /** What the response showed. A stale read that has siblings is `stale`. */
   readonly response: Exclude<MarkKind, 'lost'>;
+  /** The client gave up on the last attempt. */
+  readonly isTimedOut: boolean;
   /** Set while the write is lost: a time at which the trace shows that. */
   readonly lostAt?: LabTime | undefined;
 }
 
-/** Counts of the requests that were answered in a span of time. */
+/** Counts of the requests that ended in a span of time, and of those that were due in it and are unanswered. */
 export interface TrafficCounts {
+  /** The requests that ended, however many attempts they took. */
   readonly requests: number;
+  readonly unanswered: number;
+  /** The attempts after each request's first. */
+  readonly retries: number;
+  /** Requests that did not succeed, and the writes among them that may have taken effect. */
   readonly failed: number;
+  readonly unknown: number;
+  /** Of `failed`: those whose node went down before it responded, and the others that had no effect. */
+  readonly interrupted: number;
+  readonly rejected: number;
   /** Responses with more than one version. */
   readonly siblings: number;
-  /** Successful reads that were checked for staleness, and those of them that missed an acknowledged write. */
+  /** Successful reads that were checked, those that missed an acknowledged write, and those that went backwards. */
   readonly reads: number;
   readonly stale: number;
+  readonly backward: number;
   /** Acknowledged writes whose fate is followed, and those of them that are lost now. */
   readonly writes: number;
   readonly lost: number;
@@ -39,7 +51,7 @@ export interface TrafficCounts {
 
 export interface TrafficTotals {
   readonly counts: TrafficCounts;
-  /** Of successful requests. The metrics of an untraced load include its failures. */
+  /** Of successful requests. */
   readonly latencies: Histogram;
 }
 
@@ -71,13 +83,15 @@ export interface Conditions {
   /** The numbers of directed links that are cut, and that have their own latency or loss. */
   readonly cutLinks: number;
   readonly changedLinks: number;
-  /** The sides of a partition. Empty if the cluster is connected or large. */
+  /** The sides of a partition. Empty if the cluster is connected. */
   readonly sides: readonly (readonly NodeId[])[];
   readonly members: number;
   readonly joining: readonly NodeId[];
   readonly leaving: readonly NodeId[];
   /** The newest load that is running. */
   readonly load: RequestId | undefined;
+  /** The total rate of the loads. Undefined if there is none, or if one is a closed loop. */
+  readonly perSecond: number | undefined;
 }
 
 /** A span of time with constant conditions. It ends where the next begins. */
@@ -86,6 +100,12 @@ export interface TrafficPeriod extends TrafficTotals {
   readonly conditions: Conditions;
   /** The nodes whose disks were wiped or replaced at `from`. */
   readonly wiped: readonly NodeId[];
+  /** For each of the partition's sides, the counts of the requests that entered there. */
+  readonly bySide: readonly TrafficCounts[];
+  /** Requests that were unanswered when this period ended, and that ended in a later one, where they are counted. */
+  readonly postponed: number;
+  /** Those that ended in this period. */
+  readonly delayed: number;
   /** Writes of earlier periods that were lost in this one. */
   readonly earlierLost: number;
   /** The first node that gossip marked down in the period. */
@@ -101,8 +121,10 @@ export interface TrafficView {
   readonly slices: readonly TrafficSlice[];
   readonly periods: readonly TrafficPeriod[];
   readonly backlog: Backlog;
-  /** When and where each unanswered request was received. */
-  readonly open: ReadonlyMap<RequestId, { readonly at: LabTime; readonly node: NodeId | 'lab' }>;
+  /** The same as in the `records` view. */
+  readonly open: ReadonlyMap<RequestId, RequestRecord>;
+  /** The totals of each load, by the node where its requests entered. */
+  readonly byLoad: ReadonlyMap<RequestId, ReadonlyMap<NodeId | 'lab', TrafficTotals>>;
   /** The number of lost writes of each load that has had any. */
   readonly lostByLoad: ReadonlyMap<RequestId, number>;
   /** The write that was most recently found to be lost. */

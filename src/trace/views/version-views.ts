@@ -51,11 +51,15 @@ export interface VersionNode {
   readonly acknowledged?: {
     readonly startedAt: LabTime;
     readonly at: LabTime;
+    /** Where the request entered. */
+    readonly node: NodeId | 'lab';
     readonly by: readonly NodeId[];
     readonly needed: number;
   };
   /** The event that last removed this version from a disk. Undefined if a merge has replaced it somewhere since. */
   readonly removal?: Removal | undefined;
+  /** The replicas that stored this version and then lost or removed it, other than by a merge. */
+  readonly formerHolders?: readonly { readonly node: NodeId; readonly removal: Removal }[];
   /** Last-write-wins: the ids of the versions that this write replaced without a context (facts/overwrite.ts). */
   readonly overwrote?: readonly string[];
   /** Last-write-wins: the id of the first write that overwrote this version, or read and then beat it. */

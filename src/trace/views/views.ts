@@ -19,6 +19,7 @@ import type { AcknowledgedWrite } from './acknowledged-writes';
 import type { LoadsView } from './load-views';
 import type { MembershipView, SuspicionsView } from './membership-views';
 import type { MerkleView } from './merkle-views';
+import type { RecordsView } from './record-views';
 import type { RingView, TransferView } from './ring-views';
 import type { StorageView } from './storage-views';
 import type { TrafficView } from './traffic-views';
@@ -27,6 +28,7 @@ import type { HintsView, VersionsView } from './version-views';
 export type * from './load-views';
 export type * from './membership-views';
 export type * from './merkle-views';
+export type * from './record-views';
 export type * from './ring-views';
 export type * from './storage-views';
 export type * from './traffic-views';
@@ -40,6 +42,7 @@ export interface ClusterView {
   readonly messages: MessagesView;
   readonly membership: MembershipView;
   readonly suspicions: SuspicionsView;
+  readonly records: RecordsView;
   readonly requests: RequestsView;
   readonly versions: VersionsView;
   readonly hints: HintsView;
@@ -56,7 +59,7 @@ export interface ClusterView {
 /** The views from which src/trace/facts derives everything. A ClusterView is one. */
 export type FactView = Pick<
   ClusterView,
-  'cluster' | 'nodes' | 'links' | 'requests' | 'versions' | 'hints' | 'ring' | 'transfers'
+  'cluster' | 'nodes' | 'links' | 'records' | 'requests' | 'versions' | 'hints' | 'ring' | 'transfers'
 >;
 
 export type ViewName = keyof ClusterView;
@@ -195,8 +198,9 @@ export interface RequestView {
   readonly overruledBy: TimedDot | undefined;
   /** Set if `overruledBy` simply replaced this write, so that it is not lost (facts/overwrite.ts). */
   readonly isOverwritten?: true;
-  /** For a stale get, the newest previously acknowledged write that it missed. */
+  /** For a stale get and for one that went backwards: as in its RequestRecord. */
   readonly missed: AcknowledgedWrite | undefined;
+  readonly wentBack?: AcknowledgedWrite;
 }
 
 /** A response that gave a client the key's siblings and context. */

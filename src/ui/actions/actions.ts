@@ -193,7 +193,7 @@ function trafficActions(lab: ObservableLab, run: ActionRunner) {
 
   const replaceLoads = async (): Promise<void> => {
     const earlier = sendingLoads(lab.view('loads'));
-    const options = trafficOptions(useWorkload.getState(), [...lab.view('nodes').keys()]);
+    const options = trafficOptions(useWorkload.getState(), lab.config, [...lab.view('nodes').keys()]);
     await lab.startLoad(options);
 
     const stillSending = sendingLoads(lab.view('loads')).filter((plan) =>

@@ -8,7 +8,9 @@ export const MARK_NAMES: Readonly<Record<MarkKind, string>> = {
   ok: 'ok',
   siblings: 'siblings',
   stale: 'stale read',
+  backward: 'went backwards',
   failed: 'failed',
+  unanswered: 'unanswered',
   lost: 'lost write',
 };
 
@@ -16,7 +18,14 @@ const MAX_KEY_CHARACTERS = 24;
 
 /** `get load:22 via n3 · 13 ms · stale read` */
 export function markTitle(mark: TrafficMark): string {
-  const { op, key, via, latencyUs } = mark;
-  const request = `${op} ${truncateMiddle(key, MAX_KEY_CHARACTERS)}${via === 'lab' ? '' : ` via ${via}`}`;
-  return `${request} · ${durationText(latencyUs / 1000)} · ${MARK_NAMES[kindOfMark(mark)]}`;
+  const { op = 'request', key, via, attempts, latencyUs, response, isTimedOut } = mark;
+  const subject = key === undefined ? op : `${op} ${truncateMiddle(key, MAX_KEY_CHARACTERS)}`;
+
+  const parts = [
+    via === 'lab' ? subject : `${subject} via ${via}`,
+    response !== 'unanswered' && durationText(latencyUs / 1000),
+    attempts > 1 && `${attempts} attempts`,
+    isTimedOut ? 'timed out' : MARK_NAMES[kindOfMark(mark)],
+  ];
+  return parts.filter(Boolean).join(' · ');
 }

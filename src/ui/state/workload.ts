@@ -1,13 +1,13 @@
 // The workload that Start traffic sends, as the user has chosen it.
 import { create } from 'zustand';
-import type { LoadOptions } from '../../lab/api/load-options';
-import type { LoadPlan } from '../../trace/events/event';
+import { LOAD_LIMITS, type LoadOptions } from '../../lab/api/load-options';
+import type { LoadPlan, Settings } from '../../trace/events/event';
 import { isLoadRunning } from '../../trace/projections/loads';
 import type { LoadsView } from '../../trace/views/views';
 
 export type Workload = Pick<
   LoadPlan,
-  'reads' | 'keys' | 'prefix' | 'skew' | 'blind' | 'valueBytes' | 'via' | 'trace' | 'quorum'
+  'reads' | 'keys' | 'prefix' | 'skew' | 'blind' | 'valueBytes' | 'via' | 'trace' | 'quorum' | 'timeoutMs' | 'retries'
 > & { readonly perSecond: number };
 
 export const useWorkload = create<Workload>()(() => ({
@@ -26,9 +26,13 @@ export const useWorkload = create<Workload>()(() => ({
 export const sendingLoads = ({ all }: LoadsView): readonly LoadPlan[] =>
   [...all.values()].flatMap((load) => (isLoadRunning(load) && load.stoppedAt === undefined ? load.plan : []));
 
+/** By default a client waits as long as a running node can take, which is two request timeouts for a forwarded write. */
+export const timeoutOf = ({ timeoutMs }: Workload, { requestTimeoutMs }: Settings): number =>
+  timeoutMs ?? Math.min(LOAD_LIMITS.timeoutMs, 2 * requestTimeoutMs);
+
 /** A `via` node that the cluster no longer has is left out. */
-export function trafficOptions(workload: Workload, nodes: readonly string[]): LoadOptions {
-  const { perSecond, reads, keys, prefix, skew, blind, valueBytes, trace, quorum } = workload;
+export function trafficOptions(workload: Workload, settings: Settings, nodes: readonly string[]): LoadOptions {
+  const { perSecond, reads, keys, prefix, skew, blind, valueBytes, trace, quorum, retries = 0 } = workload;
   const via = workload.via?.filter((node) => nodes.includes(node)) ?? [];
   return {
     perSecond,
@@ -41,6 +45,8 @@ export function trafficOptions(workload: Workload, nodes: readonly string[]): Lo
     trace,
     ...quorum,
     ...(via.length > 0 && { via }),
+    timeoutMs: timeoutOf(workload, settings),
+    retries,
     failover: true,
     untilStopped: true,
   };

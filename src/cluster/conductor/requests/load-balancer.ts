@@ -1,20 +1,24 @@
-// Generates the operations of loads with failover, and routes each to a running node. Their times, keys and values depend
-// only on the seed and the load, so the same demand can be offered to clusters of any size or design.
+// Generates the operations of loads with failover, timeouts or retries, and chooses a node for each. An open loop's
+// times, keys and values depend only on the seed and the load, so the same demand can be offered to any cluster.
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../../base/ids';
 import { loadRequestId } from '../../../base/load-request-ids';
 import { type RandomStream, randomStream } from '../../../base/random';
+import { reasonFor } from '../../../base/reasons';
+import type { ClientRequest } from '../../../protocol/inputs';
 import { LAB } from '../../wire/lab-event';
 import {
+  emptyTally,
   type HostLoad,
+  hasLabClients,
   isTracedRequest,
   type LoadOperation,
   type LoadPlan,
-  reportingIntervalOf,
 } from '../../wire/load';
 import { createKeyChooser, sampleGapUs, uniformFraction } from '../../wire/load-sampling';
 import { type LoadTracker, sendingEndOf } from '../state/load-tracker';
 import type { RingTracker } from '../state/ring-tracker';
 import type { Roster } from '../state/roster';
+import type { ClientLoad, LabClients } from './lab-clients';
 import type { RequestRouter } from './request-router';
 
 interface BalancerPorts {
@@ -22,16 +26,20 @@ interface BalancerPorts {
   readonly ring: RingTracker;
   readonly router: RequestRouter;
   readonly loads: LoadTracker;
+  readonly clients: LabClients;
 }
 
 interface Source {
   readonly load: HostLoad;
   readonly random: RandomStream;
   readonly chooseKey: (random: RandomStream) => number;
-  readonly meanGapUs: number;
+  /** Undefined for a closed loop. */
+  readonly meanGapUs: number | undefined;
+  /** Undefined if the nodes run the clients. */
+  readonly clientLoad: ClientLoad | undefined;
   /** The number of operations generated so far. */
   count: number;
-  /** The time of the next operation, which is before the load's end. */
+  /** The time of an open loop's next operation, or of the load's end if that is earlier. */
   nextAt: LabTime;
 }
 
@@ -48,21 +56,29 @@ export class LoadBalancer {
   /** The time of the next operation, or Infinity if there is none. */
   get nextAt(): number {
     let earliest = Number.POSITIVE_INFINITY;
-    for (const { nextAt } of this.#sources.values()) earliest = Math.min(earliest, nextAt);
+    for (const { nextAt, load } of this.#sources.values())
+      if (nextAt < load.until) earliest = Math.min(earliest, nextAt);
     return earliest;
   }
 
-  start(plan: LoadPlan, perSecond: number, at: LabTime): void {
+  start(plan: LoadPlan, at: LabTime): void {
+    for (const [name, { load }] of this.#sources) if (load.until <= at) this.stop(name);
+
+    const until = sendingEndOf(plan, at);
     const source: Source = {
-      load: { plan, until: sendingEndOf(plan, at), clients: 0, gapUs: undefined },
+      load: { plan, until, clients: 0, gapUs: undefined },
       random: randomStream(this.#seed, `${plan.load} operations`),
       chooseKey: createKeyChooser(plan),
-      meanGapUs: 1e6 / perSecond,
+      meanGapUs: plan.perSecond && 1e6 / plan.perSecond,
+      clientLoad: hasLabClients(plan) ? this.#clientLoadOf(plan, until) : undefined,
       count: 0,
       nextAt: at,
     };
     this.#sources.set(plan.load, source);
     this.#scheduleNext(source);
+
+    const nodes = plan.via ?? this.#ports.ring.ring.nodes;
+    for (let i = 0; i < (plan.clients ?? 0); i++) this.#startClosedLoop(source, nodes[i % nodes.length] as NodeId, at);
   }
 
   stop(load: RequestId): void {
@@ -72,32 +88,64 @@ export class LoadBalancer {
   /** Sends the operations that are due at `at`. REQUIRES: all events before `at` have run. */
   sendDueOperations(at: LabTime): void {
     for (const source of this.#sources.values()) {
-      if (source.nextAt !== at) continue;
+      if (source.nextAt !== at || at >= source.load.until) continue;
       this.#route(source, drawOperation(source), at);
       this.#scheduleNext(source);
     }
   }
 
   #scheduleNext(source: Source): void {
-    source.nextAt = addTime(source.nextAt, sampleGapUs(source.random, source.meanGapUs));
-    if (source.nextAt >= source.load.until) this.stop(source.load.plan.load);
+    const { random, meanGapUs, load } = source;
+    source.nextAt = meanGapUs === undefined ? load.until : addTime(source.nextAt, sampleGapUs(random, meanGapUs));
+  }
+
+  #startClosedLoop(source: Source, node: NodeId, at: LabTime): void {
+    const { clients } = this.#ports;
+    const { clientLoad } = source;
+    const performNext = (now: LabTime): void => {
+      if (clientLoad?.isSending(now)) clients.perform(clientLoad, drawOperation(source), node, now, performNext);
+    };
+    clients.schedule(at, () => performNext(at));
+  }
+
+  #clientLoadOf(plan: LoadPlan, until: LabTime): ClientLoad {
+    let requests = 0;
+    return {
+      plan,
+      isSending: (at) => at < until && this.#sources.has(plan.load),
+      nextNumber: () => ++requests,
+      nodeAfter: (failed, number) => {
+        const others = plan.failover ? this.#runningNodes(plan, failed) : [];
+        return others[number % others.length] ?? failed;
+      },
+    };
+  }
+
+  #isRunning(node: NodeId): boolean {
+    const { roster, ring } = this.#ports;
+    return roster.isLive(node) && !roster.isPaused(node) && ring.acceptsRequests(node);
+  }
+
+  /** Returns the load's own nodes that are running or, if there is none, the members that are. */
+  #runningNodes({ via }: LoadPlan, except?: NodeId): readonly NodeId[] {
+    const isCandidate = (node: NodeId) => node !== except && this.#isRunning(node);
+    return via?.some((node) => this.#isRunning(node))
+      ? via.filter(isCandidate)
+      : this.#ports.ring.ring.nodes.filter(isCandidate);
   }
 
   #route(source: Source, operation: LoadOperation, at: LabTime): void {
-    const { roster, ring } = this.#ports;
-    const { load, random } = source;
-    const members = ring.ring.nodes;
-    const preferred = load.plan.via ?? members;
+    const { roster, ring, clients } = this.#ports;
+    const { load, random, clientLoad } = source;
 
     // Both numbers are always drawn, so that a fault does not change the later operations.
-    const own = pickAt(preferred, uniformFraction(random)) as NodeId;
+    const own = pickAt(load.plan.via ?? ring.ring.nodes, uniformFraction(random)) as NodeId;
     const secondChoice = uniformFraction(random);
+    const staysPut = !load.plan.failover || this.#isRunning(own);
+    const node = staysPut ? own : pickAt(this.#runningNodes(load.plan), secondChoice);
 
-    const isRunning = (node: NodeId) => roster.isLive(node) && !roster.isPaused(node) && ring.acceptsRequests(node);
-    const pickRunning = (nodes: readonly NodeId[]) => pickAt(nodes.filter(isRunning), secondChoice);
-    const node = isRunning(own) ? own : (pickRunning(preferred) ?? pickRunning(members));
-
-    if (node === undefined) this.#reject(source, operation, own, at);
+    if (clientLoad !== undefined) clients.perform(clientLoad, operation, node ?? own, at);
+    else if (node === undefined) this.#reject(source, operation, own, at);
     else roster.enqueue(roster.recordOf(node), { kind: 'LoadOperation', at, load, operation });
   }
 
@@ -106,14 +154,15 @@ export class LoadBalancer {
     const { router, loads } = this.#ports;
     const { load, trace, blind, quorum } = source.load.plan;
 
-    const count = reportingIntervalOf(at);
-    loads.addTallies(node, [{ load, count, asked: 1, ok: 0, refused: 1, unknown: 0, siblings: 0, latencies: [0] }]);
+    loads.addTally(node, { ...emptyTally(load, at), asked: 1, refused: 1, otherLatencies: [0] });
     if (!isTracedRequest(trace, source.count)) return;
 
     const common = { request: loadRequestId(load, LAB, source.count, true), key, quorum };
-    if (blind && text !== undefined)
-      router.reject({ ...common, op: 'put', value: { type: 'string', text }, context: undefined }, undefined, at);
-    else router.reject({ ...common, op: 'get' }, undefined, at);
+    const request: ClientRequest =
+      blind && text !== undefined
+        ? { ...common, op: 'put', value: { type: 'string', text }, context: undefined }
+        : { ...common, op: 'get' };
+    router.reject(request, reasonFor('all-nodes-down'), node, at);
   }
 }
 

@@ -34,6 +34,8 @@ interface OpenRequest {
   readonly via: NodeId;
   /** Whether RequestReceived has been traced. A node that crashes may lose that event. */
   received: boolean;
+  /** Whether RequestStalled has been traced. */
+  isStalled: boolean;
   /** The first reply, if any. The request stays open until its final reply. */
   answer: ClientReply | undefined;
 }
@@ -125,19 +127,31 @@ export class RequestRouter {
     const request =
       original.op === 'get' ? original : { ...original, context: this.#contexts.resolveContext(original) };
     const via = wanted ?? this.#firstAvailableNode(request.key);
-    if (via !== undefined && this.#roster.isLive(via)) {
-      this.#open.set(request.request, { request, via, received: false, answer: undefined });
-      this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
-      return;
-    }
-    this.reject(request, via, at);
+    if (via === undefined) this.reject(request, reasonFor('all-nodes-down'), undefined, at);
+    else this.sendTo(request, via, at);
   }
 
-  /** Fails a request because its node is down or, without `via`, because every node is. */
-  reject(request: ClientRequest, via: NodeId | undefined, at: LabTime): void {
-    const reason = via === undefined ? reasonFor('all-nodes-down') : reasonFor('node-down', via);
-    this.#traceReceived(request, at);
+  /** Sends a request to a node, or fails it if the node is down. */
+  sendTo(request: ClientRequest, via: NodeId, at: LabTime): void {
+    if (!this.#roster.isLive(via)) {
+      this.reject(request, reasonFor('node-down', via), via, at);
+      return;
+    }
+
+    this.#open.set(request.request, { request, via, received: false, isStalled: false, answer: undefined });
+    this.#roster.enqueue(this.#roster.recordOf(via), { kind: 'Client', at, request });
+    if (this.#roster.isPaused(via)) this.#traceStalled(this.#open.get(request.request) as OpenRequest, at);
+  }
+
+  /** Fails a request that no node can take. `via` is the node that its client tried. */
+  reject(request: ClientRequest, reason: Reason, via: NodeId | undefined, at: LabTime): void {
+    this.#traceReceived(request, via, at);
     this.#respondOnBehalfOfNode(request, nodeId(LAB), 'failed', reason, at);
+  }
+
+  /** Traces the requests that were sent to the node just before it paused, and that it has not received. */
+  handleNodePaused(node: NodeId, at: LabTime): void {
+    for (const open of this.#open.values()) if (open.via === node && !open.received) this.#traceStalled(open, at);
   }
 
   /**
@@ -153,7 +167,7 @@ export class RequestRouter {
         op === 'put'
           ? { request, key, op, value: PLACEHOLDER_VALUE, context: undefined, quorum }
           : { request, key, op, context: undefined, quorum };
-      this.#open.set(request, { request: original, via, received: true, answer: undefined });
+      this.#open.set(request, { request: original, via, received: true, isStalled: false, answer: undefined });
     } else if (event.kind === 'RequestAnswered' && open !== undefined) {
       open.answer = emptyReply(event.request, event.node, { outcome: event.outcome, reason: event.reasonData });
     } else this.#removeOpenRequest(event.request);
@@ -172,7 +186,7 @@ export class RequestRouter {
   closeRequestsOfDownNode(node: NodeId, undelivered: ReadonlySet<RequestId>, at: LabTime): void {
     for (const { request, via, received, answer } of this.#open.values()) {
       if (via !== node) continue;
-      if (!received) this.#traceReceived(request, at);
+      if (!received) this.#traceReceived(request, node, at);
       if (!received && !undelivered.has(request.request)) probe('receipt-forgotten');
       if (answer !== undefined) this.#closeRequest(request, answer, at);
       else if (undelivered.has(request.request)) {
@@ -196,7 +210,16 @@ export class RequestRouter {
     return preference.find(isAvailable) ?? ring.nodes.find(isAvailable) ?? ring.nodes.find(isLiveAndUnpaused);
   }
 
-  #traceReceived(request: ClientRequest, at: LabTime): void {
+  #traceStalled(open: OpenRequest, at: LabTime): void {
+    if (open.isStalled) return;
+    open.isStalled = true;
+
+    const { request, op, key } = open.request;
+    const event = { kind: 'RequestStalled', request, via: open.via, because: 'paused', op, key } as const;
+    this.#recorder.recordDerivedEvent({ at, node: LAB }, event);
+  }
+
+  #traceReceived(request: ClientRequest, via: NodeId | undefined, at: LabTime): void {
     const { key, op } = request;
     const token = this.#ring.ring.displayed(this.#ring.ring.tokenOf(key)).toString();
     const value = request.op === 'put' ? summarise(request.value) : undefined;
@@ -212,6 +235,7 @@ export class RequestRouter {
       context,
       client,
       ...quorumField(op, request.quorum),
+      ...(isTracedLoadRequest(id) && { via }),
     });
   }
 

@@ -15,7 +15,7 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import { checkQuorum } from '../../../protocol/quorum-levels';
 import type { DiskLatency } from '../../../protocol/settings';
 import type { LinkChange } from '../../wire/link';
-import type { LoadPlan } from '../../wire/load';
+import { hasLabClients, type LoadPlan } from '../../wire/load';
 import { ACCURATE_CLOCK, applyClockChange, type ClockChange } from '../../wire/node-clock';
 import type { Command, Link, MessageFate } from '../commands/command';
 import type { DiskImage } from '../disk-images/disk-image';
@@ -163,9 +163,9 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
 
 function beginLoad({ roster, recorder, loads, balancer }: ClusterState, plan: LoadPlan, at: LabTime): void {
   recorder.recordLabEvent(at, { kind: 'LoadStarted', ...plan });
-  if (plan.failover && plan.perSecond !== undefined) {
+  if (plan.failover || hasLabClients(plan)) {
     loads.startLoad(plan, [], at);
-    balancer.start(plan, plan.perSecond, at);
+    balancer.start(plan, at);
     return;
   }
 

@@ -129,11 +129,8 @@ export class ClusterRun {
 
   /** The paused node, if any, that keeps a request or load from finishing. */
   blockingPausedNode(request: RequestId): NodeId | undefined {
-    const { router, loads, roster } = this.#state;
-    return (
-      router.blockingPausedNode(request) ??
-      loads.pausedNodeBlockingLoad(request, this.#now, (node) => roster.isPaused(node))
-    );
+    const { router, loads } = this.#state;
+    return router.blockingPausedNode(request) ?? loads.pausedNodeBlockingLoad(request, this.#now);
   }
 
   /** Returns the hex SHA-256 of the trace so far, without messages from outside the lab. REQUIRES: hashing is on. */
@@ -311,7 +308,8 @@ export class ClusterRun {
   }
 
   get #requestAt(): number {
-    return Math.min(this.#state.router.nextAt, this.#state.balancer.nextAt);
+    const { router, balancer, clients } = this.#state;
+    return Math.min(router.nextAt, balancer.nextAt, clients.nextAt);
   }
 
   #isConductorActionDue(at: number): boolean {
@@ -335,12 +333,13 @@ export class ClusterRun {
   }
 
   #sendNextRequest(): void {
-    const { router, balancer } = this.#state;
+    const { router, balancer, clients } = this.#state;
     const at = labTime(this.#requestAt);
     this.#state.emitDueEvents(at, at);
     this.#advanceClockTo(at);
     this.#insideInstant = true;
     if (router.nextAt === at) router.sendNextHeldRequest(at);
+    else if (clients.nextAt === at) clients.runDueActions(at);
     else balancer.sendDueOperations(at);
   }
 

@@ -11,6 +11,7 @@ import { LAB, type LabEvent } from '../../wire/lab-event';
 import type { NodeClock } from '../../wire/node-clock';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import type { Journal } from '../journal/journal';
+import { LabClients } from '../requests/lab-clients';
 import { LoadBalancer } from '../requests/load-balancer';
 import { RequestRouter } from '../requests/request-router';
 import { DataLossTracker } from '../state/data-loss-tracker';
@@ -21,6 +22,7 @@ import { LoadTracker } from '../state/load-tracker';
 import { ResurrectionTracker } from '../state/resurrection-tracker';
 import { RingTracker } from '../state/ring-tracker';
 import { type NodeRecord, Roster } from '../state/roster';
+import { StalledClients } from '../state/stalled-clients';
 import { TraceRecorder } from '../state/trace-recorder';
 
 export interface RunOptions {
@@ -75,7 +77,9 @@ export class ClusterState {
   readonly dataLoss: DataLossTracker;
   readonly resurrections: ResurrectionTracker;
   readonly hints = new HeldHints();
-  readonly loads = new LoadTracker();
+  readonly stalled: StalledClients;
+  readonly loads: LoadTracker;
+  readonly clients: LabClients;
   readonly balancer: LoadBalancer;
   /** Crashes waiting to be traced, in trace order; at most one per node. */
   readonly crashes: Crash[] = [];
@@ -112,6 +116,9 @@ export class ClusterState {
     for (const { from, to, state } of standing?.links ?? []) this.links.set(from, to, state);
     for (const host of standing?.hosts ?? []) this.#restoreHost(host);
     this.router = new RequestRouter(settings, this.roster, this.recorder, this.ring, this.links);
+    this.stalled = new StalledClients({ seed: options.seed, session: this.session }, this.recorder);
+    this.loads = new LoadTracker(this.roster, this.stalled, this.recorder);
+    this.clients = new LabClients(this);
     this.balancer = new LoadBalancer(options.seed, this);
   }
 
@@ -176,8 +183,8 @@ export class ClusterState {
   }
 
   /**
-   * Emits the events that no node reports: load metrics and crashes up to `time`, and MessageLost for messages that are
-   * due at a dead node before `undeliverableBefore`.
+   * Emits the events that no node reports: load metrics, stalled requests and crashes up to `time`, and MessageLost for
+   * messages that are due at a dead node before `undeliverableBefore`.
    */
   emitDueEvents(time: number, undeliverableBefore: number): void {
     for (;;) {
@@ -188,7 +195,7 @@ export class ClusterState {
         (crash === undefined || countAt <= crash.at) &&
         countAt <= this.inFlight.nextUndeliverableAt
       ) {
-        this.loads.emitIntervalMetrics(this.recorder);
+        this.loads.emitIntervalMetrics();
         continue;
       }
       if (crash !== undefined && crash.at <= time && crash.at <= this.inFlight.nextUndeliverableAt) {
@@ -196,31 +203,38 @@ export class ClusterState {
         this.#emitCrash(crash);
         continue;
       }
-      if (!this.emitLossAtDeadNode(undeliverableBefore)) return;
+      if (!this.emitLossAtDeadNode(undeliverableBefore)) break;
     }
+    this.stalled.traceRequestsDueBefore(time);
   }
 
-  /** Emits load metrics for every reporting interval that ends by `time`. */
+  /** Emits load metrics for every reporting interval that ends by `time`, and the requests that stalled before it. */
   emitLoadMetrics(time: number): void {
-    while (this.loads.nextAt <= time) this.loads.emitIntervalMetrics(this.recorder);
+    while (this.loads.nextAt <= time) this.loads.emitIntervalMetrics();
+    this.stalled.traceRequestsDueBefore(time);
   }
 
   /** Emits the loss of one message due at a dead node before `time`. Returns false if there is none. */
   emitLossAtDeadNode(time: number): boolean {
     const lost = this.inFlight.dropNextUndeliverable(time);
-    if (lost !== undefined) this.#emitMessageLost(lost, lost.due);
-    return lost !== undefined;
+    if (lost === undefined) return false;
+
+    this.stalled.traceRequestsDueBefore(lost.due);
+    this.#emitMessageLost(lost, lost.due);
+    return true;
   }
 
   /** Drops messages to the node and closes its requests. REQUIRES: the kill or crash event has been recorded. */
   handleNodeDown(record: NodeRecord, at: LabTime): void {
-    const undelivered = record.pending.flatMap((command) =>
-      command.kind === 'Client' ? [command.request.request] : [],
+    const undelivered = new Set(
+      record.pending.flatMap((command) => (command.kind === 'Client' ? [command.request.request] : [])),
     );
     this.roster.markStopped(record, 'down');
     this.#isDirty = true;
     for (const message of this.inFlight.dropAllTo(record.node)) this.#emitMessageLost(message, at);
-    this.router.closeRequestsOfDownNode(record.node, new Set(undelivered), at);
+    this.router.closeRequestsOfDownNode(record.node, undelivered, at);
+    this.clients.handleNodeDown(record.node, undelivered, at);
+    this.stalled.stallNode(record.node, 'down', at);
     this.loads.countOpenRequestsAsLost(record.node, at);
     for (const command of record.pending) if (command.kind === 'ChangeRing') this.submitRingChange(command.change, at);
   }
@@ -269,6 +283,7 @@ export class ClusterState {
   #emitCrash({ at, record, failure }: Crash): void {
     const { node: subject } = record;
     const { code, reason } = failure;
+    this.stalled.traceRequestsDueBefore(at);
     if (code === LEFT) this.recorder.recordLabEvent(at, { kind: 'NodeLeft', subject });
     else this.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
     this.handleNodeDown(record, at);

@@ -189,11 +189,14 @@ export function pauseNode(state: ClusterState, record: NodeRecord, at: LabTime):
   if (record.state !== 'live' || record.paused) return;
   state.roster.markPaused(record);
   state.recorder.recordLabEvent(at, { kind: 'NodePaused', subject: record.node });
+  state.router.handleNodePaused(record.node, at);
+  state.stalled.stallNode(record.node, 'paused', at);
 }
 
 export function resumeNode(state: ClusterState, record: NodeRecord, at: LabTime): void {
   if (!record.paused) return;
   state.roster.markResumed(record, at);
+  state.stalled.resumeNode(record.node);
   state.recorder.recordLabEvent(at, { kind: 'NodeResumed', subject: record.node });
 }
 
@@ -240,7 +243,7 @@ function buildStartSpec(state: ClusterState, record: NodeRecord, at: LabTime): S
     lastNumbers: [...record.lastNumbers],
     source: record.source,
     joining: joinSpecWithLiveSeed(state, record),
-    loads: state.loads.loadsOn(record.node, at),
+    loads: state.loads.restartLoadsOn(record, at),
     contact: contactForRemovedNode(state, record),
     otherContacts: fallbackContactsForJoin(state, record),
     newestRing: state.ring.outline,

@@ -3,6 +3,7 @@
 import TinyQueue from 'tinyqueue';
 import { insertByTime } from '../../../base/collections';
 import { addTime, type LabTime, type NodeId } from '../../../base/ids';
+import { isLoadRequest } from '../../../base/load-request-ids';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import { DISK_FULL } from '../../../storage/disk/disk';
 import { type Grant, type HostFailure, type HostReport, LEFT, type TimedReply } from '../../wire/grant';
@@ -54,7 +55,7 @@ function applyReport(
   from: LabTime,
 ): void {
   roster.applyReport(record, report);
-  loads.addTallies(record.node, report.loads);
+  loads.addNodeTallies(record, report.loads, from);
   record.nextSeq = (report.events.at(-1)?.seq ?? record.nextSeq - 1) + 1;
   if (report.foreign === undefined) return;
   recorder.recordForeignTraffic(from, { kind: 'ForeignMessageIgnored', channel: record.node, ...report.foreign });
@@ -63,7 +64,7 @@ function applyReport(
 function traceReportsInOrder(state: ClusterState, reports: readonly HostReport[], { until, maxEvents }: Span): void {
   visitInTimeOrder<TimedReply>(
     reports.map(({ replies }) => replies),
-    (reply) => state.router.forwardReply(reply),
+    (timed) => (isLoadRequest(timed.reply.request) ? state.clients.onReply(timed) : state.router.forwardReply(timed)),
   );
   visitInTimeOrder<LabEvent>(
     reports.map(({ events }) => events),

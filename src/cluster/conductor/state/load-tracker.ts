@@ -3,33 +3,42 @@
 
 import { getOrInsert } from '../../../base/collections';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId, usFromMs } from '../../../base/ids';
-import { histogramOf } from '../../../base/latency-histogram';
-import type { LoadCount } from '../../wire/lab-event';
-import { COUNT_EVERY_US, type HostLoad, type LoadPlan, type LoadTally, reportingIntervalOf } from '../../wire/load';
+import { addHistograms, histogramOf } from '../../../base/latency-histogram';
+import { LAB, type LoadCount } from '../../wire/lab-event';
+import {
+  COUNT_EVERY_US,
+  type HostLoad,
+  hasLabClients,
+  type LoadPlan,
+  type LoadTally,
+  reportingIntervalOf,
+} from '../../wire/load';
+import type { NodeRecord, Roster } from './roster';
+import type { StalledClients } from './stalled-clients';
 import type { TraceRecorder } from './trace-recorder';
 
-/** One node's metrics for one reporting interval. */
-interface IntervalCount {
-  asked: number;
-  ok: number;
-  refused: number;
-  unknown: number;
-  lost: number;
-  siblings: number;
-  readonly latencies: Map<number, number>;
-}
+const COUNTERS = ['asked', 'ok', 'refused', 'unknown', 'lost', 'lostWrites', 'retries', 'siblings', 'merged'] as const;
+
+/** One node's metrics for one reporting interval. The maps count latencies by histogram bucket. */
+type IntervalCount = Pick<LoadTally, (typeof COUNTERS)[number]> & {
+  readonly okLatencies: Map<number, number>;
+  readonly otherLatencies: Map<number, number>;
+};
 
 interface RunningLoad {
-  /** Empty for a load with failover, whose clients belong to no node. */
+  readonly plan: LoadPlan;
+  /** Empty if the conductor routes the load's operations, so that its clients belong to no node. */
   readonly hosts: ReadonlyMap<NodeId, HostLoad>;
   /** When the clients stop sending requests. */
   until: LabTime;
-  /** Number of unanswered requests per node, as of that node's last report. */
-  readonly open: Map<NodeId, number>;
+  /** The unanswered requests per node, and the writes among them, as of that node's last report. */
+  readonly open: Map<NodeId, { requests: number; writes: number }>;
   /** Unanswered requests on all nodes, as of the last traced interval. */
   openReported: number;
   /** Metrics not yet traced, by interval number. */
   readonly counts: Map<number, Map<NodeId, IntervalCount>>;
+  /** By node: the count in the last LoadStalled event. */
+  readonly stalledReported: Map<NodeId, number>;
 }
 
 export const sendingEndOf = (plan: LoadPlan, startedAt: LabTime): LabTime =>
@@ -39,6 +48,12 @@ export class LoadTracker {
   readonly #running = new Map<RequestId, RunningLoad>();
   /** When metrics are traced next; Infinity while no load is running. */
   nextAt = Number.POSITIVE_INFINITY;
+
+  constructor(
+    private readonly roster: Roster,
+    private readonly stalled: StalledClients,
+    private readonly recorder: TraceRecorder,
+  ) {}
 
   get isEmpty(): boolean {
     return this.#running.size === 0;
@@ -63,7 +78,10 @@ export class LoadTracker {
         { plan, until, clients: Math.floor((clients + nodes.length - 1 - i) / nodes.length), gapUs },
       ]),
     );
-    this.#running.set(plan.load, { hosts, until, open: new Map(), openReported: 0, counts: new Map() });
+    for (const [node, host] of hosts) this.stalled.follow(host, this.roster.recordOf(node), at);
+
+    const metrics = { open: new Map(), openReported: 0, counts: new Map(), stalledReported: new Map() };
+    this.#running.set(plan.load, { plan, hosts, until, ...metrics });
     if (this.nextAt === Number.POSITIVE_INFINITY) this.nextAt = (reportingIntervalOf(at) + 1) * COUNT_EVERY_US;
     return hosts;
   }
@@ -71,42 +89,69 @@ export class LoadTracker {
   stop(load: RequestId, at: LabTime): void {
     const running = this.#running.get(load);
     if (running !== undefined && running.until > at) running.until = at;
+    this.stalled.stop(load);
   }
 
-  /** Returns this node's share of each running load, so that its clients resume when it restarts. */
-  loadsOn(node: NodeId, at: LabTime): readonly HostLoad[] {
-    return [...this.#running.values()].flatMap(({ hosts, until }) => (until > at ? (hosts.get(node) ?? []) : []));
+  /** Returns the share of each running load that a starting node takes, so that its clients resume. */
+  restartLoadsOn(record: NodeRecord, at: LabTime): readonly HostLoad[] {
+    const sending = [...this.#running.values()].filter(({ until }) => until > at);
+    for (const running of sending) {
+      const { plan, hosts } = running;
+      if (this.stalled.isFollowing(plan.load, record.node))
+        this.stalled.follow(hosts.get(record.node) ?? routedShareOf(running), record, at);
+    }
+    return sending.flatMap(({ hosts }) => hosts.get(record.node) ?? []);
   }
 
-  addTallies(node: NodeId, tallies: readonly LoadTally[]): void {
-    for (const { load, count: number, asked, ok, refused, unknown, siblings, latencies } of tallies) {
-      const running = this.#running.get(load);
+  /** Adds what a node reports of its own clients. */
+  addNodeTallies(record: NodeRecord, tallies: readonly LoadTally[], at: LabTime): void {
+    for (const tally of tallies) {
+      const running = this.#running.get(tally.load);
       if (running === undefined) continue;
-      const count = intervalMetricsFor(running, number, node);
-      count.asked += asked;
-      count.ok += ok;
-      count.refused += refused;
-      count.unknown += unknown;
-      count.siblings += siblings;
-      for (const bucket of latencies) count.latencies.set(bucket, (count.latencies.get(bucket) ?? 0) + 1);
-      running.open.set(node, (running.open.get(node) ?? 0) + asked - latencies.length);
+
+      const isNew = running.hosts.size === 0 && !this.stalled.isFollowing(tally.load, record.node);
+      if (isNew) this.stalled.follow(routedShareOf(running), record, at);
+      this.stalled.addTally(record.node, tally);
+      this.addTally(record.node, tally);
     }
   }
 
-  /** Counts the unanswered requests of a node that went down as lost. */
+  addTally(node: NodeId, tally: LoadTally): void {
+    const running = this.#running.get(tally.load);
+    if (running === undefined) return;
+
+    const count = intervalMetricsFor(running, tally.count, node);
+    for (const name of COUNTERS) count[name] += tally[name];
+    addBuckets(count.okLatencies, tally.okLatencies);
+    addBuckets(count.otherLatencies, tally.otherLatencies);
+
+    const open = getOrInsert(running.open, node, () => ({ requests: 0, writes: 0 }));
+    open.requests += tally.asked - tally.ok - tally.refused - tally.unknown - tally.lost;
+    open.writes += tally.openWrites;
+  }
+
+  /** Counts the unanswered requests of a node that went down as lost. The lab's own clients may still retry theirs. */
   countOpenRequestsAsLost(node: NodeId, at: LabTime): void {
     for (const running of this.#running.values()) {
-      const lost = running.open.get(node) ?? 0;
-      if (lost > 0) intervalMetricsFor(running, reportingIntervalOf(at), node).lost += lost;
+      const open = running.open.get(node);
+      if (open === undefined || open.requests === 0 || hasLabClients(running.plan)) continue;
+
+      const count = intervalMetricsFor(running, reportingIntervalOf(at), node);
+      count.lost += open.requests;
+      count.lostWrites += open.writes;
       running.open.delete(node);
     }
   }
 
   /** Emits each load's metrics for the interval that ends at `nextAt`. REQUIRES: its tallies have all been added. */
-  emitIntervalMetrics(recorder: TraceRecorder): void {
+  emitIntervalMetrics(): void {
     const at = labTime(this.nextAt);
     const number = reportingIntervalOf(at) - 1;
+    this.stalled.traceRequestsDueBefore(at);
+
     for (const [load, running] of this.#running) {
+      if (running.plan.trace !== 'all') this.#emitStalledCounts(running, at);
+
       const counted = running.counts.get(number) ?? new Map<NodeId, IntervalCount>();
       running.counts.delete(number);
       if (counted.size > 0) {
@@ -116,23 +161,42 @@ export class LoadTracker {
         const nodes = order.flatMap((node) => toLoadCounts(node, counted.get(node)));
         for (const { asked, ok, refused, unknown, lost } of nodes)
           running.openReported += asked - ok - refused - unknown - lost;
-        recorder.recordLabEvent(at, { kind: 'LoadCounted', load, from, nodes });
+        this.recorder.recordLabEvent(at, { kind: 'LoadCounted', load, from, nodes });
       } else if (at >= running.until && running.openReported === 0) {
         // Wait for one idle interval before ending the load, so that work after the last response can finish.
         this.#running.delete(load);
-        recorder.recordLabEvent(at, { kind: 'LoadEnded', load });
+        this.stalled.forget(load);
+        this.recorder.recordLabEvent(at, { kind: 'LoadEnded', load });
       }
     }
     this.nextAt = this.#running.size === 0 ? Number.POSITIVE_INFINITY : at + COUNT_EVERY_US;
   }
 
   /** The paused node, if any, that keeps a load from finishing. */
-  pausedNodeBlockingLoad(load: RequestId, now: LabTime, isPaused: (node: NodeId) => boolean): NodeId | undefined {
+  pausedNodeBlockingLoad(load: RequestId, now: LabTime): NodeId | undefined {
     const running = this.#running.get(load);
-    if (running === undefined || now < running.until) return undefined;
-    const open = [...running.open].flatMap(([node, count]) => (count > 0 ? node : []));
-    return open.every(isPaused) ? open[0] : undefined;
+    if (running === undefined || now < running.until || running.plan.timeoutMs !== undefined) return undefined;
+    const open = [...running.open].flatMap(([node, { requests }]) => (requests > 0 ? node : []));
+    return open.every((node) => this.roster.isPaused(node)) ? open[0] : undefined;
   }
+
+  #emitStalledCounts({ plan: { load }, open, stalledReported }: RunningLoad, at: LabTime): void {
+    for (const via of [...new Set([...this.stalled.nodesOf(load), ...open.keys()])].sort()) {
+      const waiting = this.roster.isPaused(via) ? (open.get(via)?.requests ?? 0) : 0;
+      const unanswered = this.stalled.unsent(load, via) + waiting;
+      if (unanswered === (stalledReported.get(via) ?? 0)) continue;
+
+      stalledReported.set(via, unanswered);
+      this.recorder.recordDerivedEvent({ at, node: LAB }, { kind: 'LoadStalled', load, via, unanswered });
+    }
+  }
+}
+
+/** With `failover`, a node has no clients of its own, but it sends the write that follows a read. */
+const routedShareOf = ({ plan, until }: RunningLoad): HostLoad => ({ plan, until, clients: 0, gapUs: undefined });
+
+function addBuckets(counts: Map<number, number>, buckets: readonly number[]): void {
+  for (const bucket of buckets) counts.set(bucket, (counts.get(bucket) ?? 0) + 1);
 }
 
 function intervalMetricsFor({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
@@ -143,13 +207,22 @@ function intervalMetricsFor({ counts }: RunningLoad, number: number, node: NodeI
     refused: 0,
     unknown: 0,
     lost: 0,
+    lostWrites: 0,
+    retries: 0,
     siblings: 0,
-    latencies: new Map(),
+    merged: 0,
+    okLatencies: new Map(),
+    otherLatencies: new Map(),
   }));
 }
 
 function toLoadCounts(node: NodeId, count: IntervalCount | undefined): LoadCount[] {
   if (count === undefined) return [];
-  const { asked, ok, refused, unknown, lost, siblings, latencies } = count;
-  return [{ node, asked, ok, refused, unknown, lost, siblings, latencies: histogramOf(latencies) }];
+
+  const { asked, ok, refused, unknown, lost, siblings, merged, lostWrites, retries } = count;
+  const okLatencies = histogramOf(count.okLatencies);
+  const hasFailures = count.otherLatencies.size > 0;
+  const latencies = hasFailures ? addHistograms([okLatencies, histogramOf(count.otherLatencies)]) : okLatencies;
+  const details = { okLatencies, merged, lostWrites, retries };
+  return [{ node, asked, ok, refused, unknown, lost, siblings, latencies, details }];
 }

@@ -29,12 +29,16 @@ const REASON_FIELDS: Partial<Record<LabEvent['kind'], string>> = {
 
 /**
  * Replaces the event's user-facing reason text with a fixed text, so that rewording does not change the hash.
- * Omits a ring's `extras`, a hint's `clock` and unused newer settings, which earlier releases did not trace.
+ * Omits the fields and the unused settings that earlier releases did not trace.
  */
 function hashedFormOf(event: LabEvent): object {
   if (event.kind === 'LabOpened') return { ...event, settings: hashedSettings(event.settings) };
   if (event.kind === 'RingAdopted') return { ...event, extras: undefined };
   if (event.kind === 'HintStored') return { ...event, clock: undefined };
+  if (event.kind === 'RequestReceived' && event.via !== undefined) return { ...event, via: undefined };
+  if (event.kind === 'LoadCounted')
+    return { ...event, nodes: event.nodes.map((count) => ({ ...count, details: undefined })) };
+
   const field = REASON_FIELDS[event.kind];
   if (field === undefined) return event;
   const reason = 'reasonData' in event ? event.reasonData : undefined;
@@ -75,8 +79,8 @@ export class TraceRecorder {
     this.record(stampEvent(event, at, LAB, --this.#foreignSeq));
   }
 
-  /** Records an event inferred from `source`, with the same node and time. The event is not hashed. */
-  recordDerivedEvent(source: LabEvent, event: EventBody): void {
+  /** Records an event that follows from the hashed ones, with the node and time of `source`. It is not hashed. */
+  recordDerivedEvent(source: Pick<LabEvent, 'at' | 'node'>, event: EventBody): void {
     this.#buffered.push(stampEvent(event, source.at, source.node, --this.#derivedSeq));
   }
 

@@ -1,5 +1,4 @@
-// Goals about quorums: stale reads, rejections by a minority and per-request quorums. A read is stale if it succeeds
-// with a value older than a write that was acknowledged before it began.
+// Goals about quorums: stale reads, rejections by a minority and per-request quorums.
 
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
@@ -24,17 +23,18 @@ import {
 
 type StaleRead = SuccessfulRequest & { readonly missed: AcknowledgedWrite };
 
-const isStale = (get: SuccessfulRequest): get is StaleRead =>
+/** The goals ask for a stale read that returns an old value, not for one that finds nothing. */
+const returnsOldValue = (get: SuccessfulRequest): get is StaleRead =>
   get.missed !== undefined && returnedValues(get).length > 0;
 
 export const hasStaleRead: Goal = (attempt) => {
-  const stale = successfulGets(attempt).find(isStale);
+  const stale = successfulGets(attempt).find(returnsOldValue);
   return stale === undefined ? whyNotStale(attempt) : staleReadResult(attempt, stale);
 };
 
 /** Met by a stale read despite R + W > N, which only a sloppy quorum allows. */
 export const hasStaleQuorumRead: Goal = (attempt) => {
-  const stale = successfulGets(attempt).find(isStale);
+  const stale = successfulGets(attempt).find(returnsOldValue);
   if (stale !== undefined) return staleReadResult(attempt, stale);
   const puts = successfulWrites(attempt);
   const get = successfulGets(attempt).at(-1);

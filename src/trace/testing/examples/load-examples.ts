@@ -39,6 +39,28 @@ export const LOAD_EXAMPLES: readonly Example[] = [
     },
     'load1: 42 requests ok, 2 refused, 3 lost in the last 100 ms',
   ],
+  [
+    'lab',
+    { kind: 'LoadStalled', load, via: node('n2'), unanswered: 12 },
+    'load1: 12 requests via n2 without a response',
+  ],
+  [
+    'lab',
+    { kind: 'RequestStalled', request: requestId('load1/n2/7'), via: node('n2'), because: 'paused' },
+    'request load1/n2/7 is due, but n2 is paused',
+  ],
+  [
+    'lab',
+    {
+      kind: 'ClientTimedOut',
+      request: requestId('load1/lab/7'),
+      op: 'put',
+      key: 'load:3',
+      via: node('n2'),
+      afterMs: 500,
+    },
+    'the client of put load1/lab/7 gives up after 500 ms without a response from n2',
+  ],
   ['lab', { kind: 'LoadStopped', load }, 'load1 is stopped: its clients send no new requests'],
   ['lab', { kind: 'LoadEnded', load }, 'load1 has ended: all of its requests have finished'],
 ];

@@ -1,7 +1,7 @@
 // The name and counts of each period, above its band. Pressing one selects the period.
 
 import type { LabTime } from '../../../base/ids';
-import { hasManySiblings } from '../../../trace/traffic/outcomes';
+import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
 import { useScreen } from '../../session/use-screen';
 import type { Band, PlotScene } from './plot-scene';
@@ -60,11 +60,12 @@ export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, sele
 const isZero = (text: string): boolean => Number.parseInt(text, 10) === 0;
 
 function countTexts(counts: TrafficCounts, room: number): readonly string[] {
-  if (counts.requests === 0) return [];
-  const { lost, failed, stale, siblings, reads } = counts;
+  if (offeredIn(counts) === 0) return [];
+  const { lost, unanswered, failed, stale, siblings, reads } = counts;
 
   const texts = [
     lost > 0 && `${lost} lost`,
+    unanswered > 0 && `${unanswered} unanswered`,
     `${failed} failed`,
     reads > 0 && `${stale} stale`,
     siblings > 1 && hasManySiblings(counts) && `${siblings} siblings`,

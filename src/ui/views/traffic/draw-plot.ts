@@ -2,7 +2,7 @@
 import { curveStepAfter, group, line } from 'd3';
 import { quantileUs } from '../../../base/latency-histogram';
 import { isLoadRequest } from '../../../base/load-request-ids';
-import { kindOfMark } from '../../../trace/traffic/outcomes';
+import { kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficSlice } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import type { ResolvedTheme } from '../common/use-theme';
@@ -26,6 +26,7 @@ export function drawPlot(context: Context, scene: PlotScene, theme: ResolvedThem
 
   drawPanels(context, scene, theme);
   drawAxes(context, scene, theme);
+  if (scene.only !== 'repairs') drawLane(context, scene, theme);
   if (scene.namesFaults) drawFaultNames(context, scene, theme);
   else drawDetections(context, scene, theme);
   if (scene.only !== 'latency') drawBacklog(context, scene, theme);
@@ -92,6 +93,15 @@ function drawAxes(
   }
 }
 
+function drawLane(context: Context, { left, right, lane }: PlotScene, theme: ResolvedTheme): void {
+  context.fillStyle = theme.lineStrong;
+  context.fillRect(left, Math.round(lane.bottom), right - left, 1);
+
+  context.textAlign = 'right';
+  context.fillStyle = theme.bad;
+  context.fillText('failed', left - 6, (lane.top + lane.bottom) / 2);
+}
+
 function drawFaultNames(context: Context, { bands, x, right, latency }: PlotScene, theme: ResolvedTheme): void {
   const named = bands.filter(({ kind }) => kind !== 'healthy');
   context.textAlign = 'left';
@@ -106,7 +116,7 @@ function drawFaultNames(context: Context, { bands, x, right, latency }: PlotScen
 }
 
 /** Shows when gossip noticed a fault, because from then on coordinators skip the node instead of waiting for it. */
-function drawDetections(context: Context, { bands, x, right, latency }: PlotScene, theme: ResolvedTheme): void {
+function drawDetections(context: Context, { bands, x, right, latency, lane }: PlotScene, theme: ResolvedTheme): void {
   context.textAlign = 'left';
   context.fillStyle = theme.ink2;
   context.strokeStyle = theme.ink2;
@@ -120,10 +130,10 @@ function drawDetections(context: Context, { bands, x, right, latency }: PlotScen
     const room = (i === bands.length - 1 ? right : x(to)) - at - 6;
     if (context.measureText(DETECTED).width > room) continue;
 
-    context.fillText(DETECTED, at + 4, latency.top + 1.6 * FONT_PX * theme.scale);
+    context.fillText(DETECTED, at + 4, lane.bottom + 1.6 * FONT_PX * theme.scale);
     context.setLineDash([4, 4]);
     context.beginPath();
-    context.moveTo(at, latency.top);
+    context.moveTo(at, lane.bottom);
     context.lineTo(at, latency.bottom);
     context.stroke();
     context.setLineDash([]);
@@ -150,10 +160,10 @@ function drawBacklog(context: Context, { backlog, x, repairs }: PlotScene, theme
   context.setLineDash([]);
 }
 
-/** A grey bar from the median to the 99th percentile, above a stack with each anomaly's share of the requests. */
+/** A grey bar from the median to the 99th percentile, above a stack with each anomaly's share. Failures fill the lane. */
 function drawAggregate(
   context: Context,
-  { x, latency, markSize }: PlotScene,
+  { x, latency, lane, markSize }: PlotScene,
   slice: TrafficSlice,
   theme: ResolvedTheme,
 ): void {
@@ -170,8 +180,15 @@ function drawAggregate(
     context.fillRect(left, latency.y(median) - 1, width, 2);
   }
 
+  const unserved = counts.failed + counts.unanswered;
+  if (unserved > 0) {
+    const height = Math.max(2, ((lane.bottom - lane.top) * unserved) / offeredIn(counts));
+    context.fillStyle = markColour('failed', theme);
+    context.fillRect(left, lane.bottom - height, width, height);
+  }
+
   let base = latency.bottom;
-  for (const kind of ['failed', 'stale', 'siblings'] as const) {
+  for (const kind of ['stale', 'siblings'] as const) {
     if (counts[kind] === 0) continue;
     const height = Math.max(2, (ANOMALY_BAR_SHARE * (latency.bottom - latency.top) * counts[kind]) / counts.requests);
     base -= height;

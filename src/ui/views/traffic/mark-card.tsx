@@ -15,6 +15,7 @@ export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readon
   const { trace } = lab;
   const diagnosis = useMemo(() => diagnoseMark(trace, mark, beatsOfRequest(trace, mark)), [trace, mark]);
   const isRetained = mark.at - mark.latencyUs >= trace.beginsAt;
+  const wasReceived = mark.response !== 'unanswered' && !mark.isTimedOut;
 
   return (
     <section
@@ -33,7 +34,7 @@ export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readon
           <Button
             size="small"
             look="primary"
-            disabled={!isRetained}
+            disabled={!isRetained || !wasReceived}
             onClick={() => watchRequest(lab, mark, beatsOfRequest(trace, mark))}
           >
             Watch this request

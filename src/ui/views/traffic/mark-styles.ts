@@ -3,10 +3,13 @@ import type { MarkKind } from '../../../trace/views/views';
 import type { ResolvedTheme } from '../common/use-theme';
 
 /** In drawing order, so that the worst outcomes are on top. */
-export const MARK_KINDS: readonly MarkKind[] = ['ok', 'siblings', 'stale', 'failed', 'lost'];
+export const MARK_KINDS: readonly MarkKind[] = ['ok', 'siblings', 'stale', 'backward', 'unanswered', 'failed', 'lost'];
 
-export const markColour = (kind: MarkKind, theme: ResolvedTheme): string =>
-  ({ ok: theme.ink2, siblings: theme.siblings, stale: theme.stale, failed: theme.bad, lost: theme.bad })[kind];
+export function markColour(kind: MarkKind, theme: ResolvedTheme): string {
+  if (kind === 'ok') return theme.ink2;
+  if (kind === 'siblings') return theme.siblings;
+  return kind === 'stale' || kind === 'backward' ? theme.stale : theme.bad;
+}
 
 interface Point {
   readonly x: number;
@@ -45,6 +48,14 @@ export function drawMark(
     case 'stale':
       trace([0, -4.5], [4.5, 3.5], [-4.5, 3.5]);
       context.fill();
+      return;
+    case 'backward':
+      trace([-6, 0], [4.5, -5.5], [4.5, 5.5]);
+      context.closePath();
+      context.stroke();
+      return;
+    case 'unanswered':
+      context.strokeRect(x - 2.8 * size, y - 2.8 * size, 5.6 * size, 5.6 * size);
       return;
     case 'failed':
       trace([-3.3, -3.3], [3.3, 3.3]);

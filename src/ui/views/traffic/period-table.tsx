@@ -9,10 +9,11 @@ const COLUMNS = [
   'From',
   'Requests',
   'Failed',
+  'Unanswered',
   'Stale reads',
   'With siblings',
   'Lost writes',
-  'Median latency',
+  'Median latency of successful requests',
   '99th percentile',
   'Most hints waiting',
   'Most keys whose replicas differ',
@@ -49,14 +50,15 @@ export function PeriodTable({ data }: { readonly data: PlotData }) {
 }
 
 function cellsOf({ period, from, to }: Band, { backlog }: PlotData): readonly (string | number | undefined)[] {
-  const { requests, failed, stale, reads, siblings, lost, writes, unchecked } = period.counts;
+  const { requests, failed, unanswered, stale, reads, siblings, lost, writes, unchecked } = period.counts;
   const share = (part: number, whole: number) => (whole === 0 && unchecked > 0 ? undefined : `${part} of ${whole}`);
   const levels = backlog.filter(({ at }, i) => at <= to && (backlog[i + 1]?.at ?? to) >= from);
 
   return [
     labTimeText(period.from),
-    requests,
+    requests + unanswered,
     failed,
+    unanswered,
     share(stale, reads),
     siblings,
     share(lost, writes),

@@ -2,7 +2,7 @@
 import { least, max, type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3';
 import { quantileUs } from '../../../base/latency-histogram';
 import { namePeriod, type PeriodName, type TrafficFacts } from '../../../trace/story/traffic-text';
-import { kindOfMark } from '../../../trace/traffic/outcomes';
+import { isUnserved, kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
 import { mergeSlices, sliceWidthFor } from '../../../trace/traffic/slices';
 import type { Backlog, TrafficMark, TrafficPeriod, TrafficSlice, TrafficView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
@@ -55,6 +55,8 @@ export interface PlotScene extends PlotData {
   readonly right: number;
   readonly x: Scale;
   readonly latency: Panel;
+  /** The top of the latency panel, for the requests that did not succeed. They have no latency to compare. */
+  readonly lane: Omit<Panel, 'y'>;
   readonly repairs: Panel;
   readonly isNarrow: boolean;
   readonly markSize: number;
@@ -67,13 +69,13 @@ const MIN_SPAN_US = 30_000_000;
 const HEADROOM_US = 4_000_000;
 export const RECENT_US = 120_000_000;
 
-/** Faster responses, such as immediate rejections, are drawn at this latency. */
+/** Faster responses are drawn at this latency. */
 export const MIN_LATENCY_US = 1_000;
 const MIN_TOP_LATENCY_US = 1_000_000;
 const MIN_BACKLOG = 10;
 
 /** In px at the default text size. */
-const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8, rowLabels: 14 };
+const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8, rowLabels: 16, lane: 18 };
 const NARROW_PX = 560;
 const AGGREGATE_PX = 5;
 const HIT_RADIUS_PX = 16;
@@ -107,7 +109,7 @@ export function plotDataOf(view: TrafficFacts, range: TimeRange, at: number, mar
   const visible = slices.filter(({ to }) => to > range.from);
   const retained = visible.flatMap(({ marks }) => ((marks[0]?.at ?? 0) >= marksFrom ? marks : []));
   const isComplete = ({ marks, counts }: TrafficSlice) =>
-    counts.requests === 0 || (marks.length >= counts.requests && (marks[0]?.at ?? 0) >= marksFrom);
+    offeredIn(counts) === 0 || (marks.length >= offeredIn(counts) && (marks[0]?.at ?? 0) >= marksFrom);
 
   const before = slices.findLast(({ to }) => to <= range.from);
   return {
@@ -143,10 +145,12 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
   const latencyBottom = row ? bottom : repairsTop - MARGIN.between * scale;
   const headroom = namesFaults ? MARGIN.rowLabels * scale : 0;
 
+  const lane = { top: top + headroom, bottom: top + headroom + MARGIN.lane * scale };
+
   const scaled = row?.all ?? [{ ...data, aggregates }];
   const latencyY = scaleLog(
     [MIN_LATENCY_US, Math.max(MIN_TOP_LATENCY_US, ...scaled.map(slowestUsOf))],
-    [latencyBottom - MARGIN.inner, top + MARGIN.inner + headroom],
+    [latencyBottom - MARGIN.inner, lane.bottom + MARGIN.inner],
   ).clamp(true);
   const repairsY = scaleLinear(
     [0, Math.max(MIN_BACKLOG, ...scaled.map(peakBacklogOf))],
@@ -162,6 +166,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     right,
     x,
     latency: { top, bottom: latencyBottom, y: latencyY },
+    lane,
     repairs: { top: repairsTop, bottom, y: repairsY },
     isNarrow,
     markSize: (isNarrow || namesFaults ? 0.75 : 1) * scale,
@@ -170,16 +175,16 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
 
 const slowestUsOf = ({ marks, aggregates }: PlotData): number =>
   Math.max(
-    max(marks, ({ latencyUs }) => latencyUs) ?? 0,
+    max(marks, (mark) => (isUnserved(mark) ? 0 : mark.latencyUs)) ?? 0,
     max(aggregates, ({ latencies }) => quantileUs(latencies, 0.99)) ?? 0,
   );
 
 const peakBacklogOf = ({ backlog }: PlotData): number =>
   max(backlog, ({ hints, differing = 0 }) => Math.max(hints, differing)) ?? 0;
 
-export const positionOf = ({ x, latency }: PlotScene, mark: TrafficMark) => ({
+export const positionOf = ({ x, latency, lane }: PlotScene, mark: TrafficMark) => ({
   x: x(mark.at),
-  y: latency.y(mark.latencyUs),
+  y: isUnserved(mark) ? (lane.top + lane.bottom) / 2 : latency.y(mark.latencyUs),
 });
 
 /** Returns the mark that a click at this point selects. */

@@ -7,9 +7,12 @@ import {
   describeCounts,
   latencyText,
   mainFact,
+  sidesText,
+  sidesWithClients,
   slowdownText,
   type TrafficFacts,
 } from '../../../trace/story/traffic-text';
+import { offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
@@ -20,7 +23,7 @@ import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { BusyNodes } from './busy-nodes';
 import { MarkCard } from './mark-card';
-import { MarkLegend } from './mark-legend';
+import { absentKinds, MarkLegend } from './mark-legend';
 import { PeriodTable } from './period-table';
 import { plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
 import { TrafficPlot } from './traffic-plot';
@@ -56,7 +59,7 @@ export function TrafficView() {
 
   const selected = data.bands.find(({ period }) => period.from === selectedFrom)?.period;
   const period =
-    selected ?? view.traffic.periods.findLast(({ counts, earlierLost }) => counts.requests + earlierLost > 0);
+    selected ?? view.traffic.periods.findLast(({ counts, earlierLost }) => offeredIn(counts) + earlierLost > 0);
   const detail = period && otherFacts(view, period);
 
   return (
@@ -85,7 +88,7 @@ export function TrafficView() {
         {mark && <MarkCard mark={mark} onClose={() => selectMark()} />}
       </TrafficPlot>
       <div className="flex flex-wrap items-center justify-between gap-x-4 pt-1">
-        <MarkLegend />
+        <MarkLegend hidden={absentKinds([data])} />
         <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
           {data.marks.length > 0 && (
             <span className="@max-3xl:hidden">Select a mark to see why, or a node to kill it.</span>
@@ -119,8 +122,8 @@ function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
   const sentences = [
     unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,
     bottleneckText(period),
-    describeCounts(period).others,
-    slowdownText(view, period) ?? (median && `The median latency was ${median}.`),
+    sidesText(sidesWithClients(period)) ?? describeCounts(period).others,
+    slowdownText(view, period) ?? (median && `The median latency of successful requests was ${median}.`),
   ];
   return sentences.filter(Boolean).join(' ');
 }

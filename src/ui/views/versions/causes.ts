@@ -72,7 +72,7 @@ export function explainStaleRead(read: Read, model: KeyModel): Explanation | und
     lost === undefined
       ? responders.slice(0, 3).map((node) => version && findWhyReplicaLackedVersion(version, node, read, model))
       : [lost.kind === 'lost' && lost.loss ? { at: lost.loss.at, text: fateText(lost, byLabel) } : undefined];
-  return buildExplanation(lost === undefined ? 'Why the read was stale' : `Why the read missed ${label}`, [
+  return buildExplanation(request.missed === undefined ? 'Why the read went backwards' : 'Why the read was stale', [
     version && describeWriteAsCause(version, model, undefined),
     ...reasons,
     { at: missed.at, text: visible, request: missed.request?.request },

@@ -24,7 +24,8 @@ export function keyHeadline(model: KeyModel): Headline {
   if (staleRead?.missed !== undefined) {
     const returned = labelsWithValue(key, staleRead.returned);
     const missed = labelsWithValue(key, [staleRead.missed.id]);
-    const headline = `A ${staleRead.missed.lost === undefined ? 'stale ' : ''}read of ${KEY} returned ${returned} and missed ${missed}`;
+    const read = staleRead.request.missed === undefined ? `read of ${KEY} went backwards: it` : `stale read of ${KEY}`;
+    const headline = `A ${read} returned ${returned} and missed ${missed}`;
     return { headline, detail: `${staleRead.missed.explanation}.` };
   }
   const newest = [...key.versions.values()].findLast(

@@ -8,7 +8,7 @@ import { withStoredRecords } from '../../../lab/inspection/stored-versions';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { versionId } from '../../../trace/events/causality';
 import type { RingChange, Settings } from '../../../trace/events/event';
-import { diagnoseRead, respondersOf, versionMissedSince } from '../../../trace/facts/read-diagnosis';
+import { diagnoseRead, respondersOf } from '../../../trace/facts/read-diagnosis';
 import { KeyFates, type WriteFate } from '../../../trace/facts/write-fate';
 import { type Frame, type Holding, type KeyPast, KeyTrace, laneId, sameIds } from '../../../trace/log/key-trace';
 import { anomalyOf } from '../../../trace/story/anomaly-text';
@@ -24,17 +24,17 @@ export interface Read {
   readonly returned: readonly string[];
   /** The nodes whose responses formed the quorum. */
   readonly responders: readonly NodeId[];
-  /** Set for a stale read. */
+  /** Set for a stale read, and for one that went backwards. */
   readonly missed: MissedVersion | undefined;
 }
 
 interface MissedVersion {
   readonly id: string;
-  /** The request that proves the read stale: this version's acknowledged write, or an earlier read that returned it. */
+  /** What made the version known: its acknowledged write, or an earlier read that returned it. */
   readonly request: RequestView | undefined;
   readonly at: LabTime;
   readonly explanation: string;
-  /** Set if no node had the version any more. The read is then not stale: no quorum could have returned it. */
+  /** Set if no node had the version any more, so that no quorum could have returned it. */
   readonly lost?: WriteFate | undefined;
 }
 
@@ -131,7 +131,7 @@ function buildModel(
 function selectedStaleRead(selected: RequestId | undefined, view: ClusterView, key: KeyView): Read | undefined {
   const request = selected && view.requests.recent.get(selected);
   if (request?.key !== key.key || request.missed === undefined || request.answeredAt === undefined) return undefined;
-  return buildRead(request, request.answeredAt, [], view, key);
+  return buildRead(request, request.answeredAt, view, key);
 }
 
 function buildDiagramSteps(
@@ -143,14 +143,12 @@ function buildDiagramSteps(
 ): readonly Step[] {
   const recent = frames.slice(Math.max(first, end - MAX_FRAMES), end);
   const steps: Step[] = [];
-  const reads: Read[] = [];
   let at: LabTime | undefined;
   for (const [i, frame] of recent.entries()) {
     at ??= frame.at;
     if (recent[i + 1]?.step === frame.step) continue;
     const request = frame.read === undefined ? undefined : view.requests.recent.get(frame.read);
-    const read = request === undefined ? undefined : buildRead(request, frame.at, reads, view, key);
-    if (read !== undefined) reads.push(read);
+    const read = request === undefined ? undefined : buildRead(request, frame.at, view, key);
     const step = { ...frame, at, read };
     at = undefined;
     const before = steps.at(-1);
@@ -174,13 +172,13 @@ const stepsLookSame = (a: Step, b: Step, home: readonly NodeId[]): boolean =>
 const isRepeatedRead = (a: Read | undefined, b: Read | undefined): boolean =>
   a !== undefined && b !== undefined && a.missed?.id === b.missed?.id && sameIds(a.returned, b.returned);
 
-function buildRead(request: RequestView, at: LabTime, earlier: readonly Read[], view: ClusterView, key: KeyView): Read {
+function buildRead(request: RequestView, at: LabTime, view: ClusterView, key: KeyView): Read {
   return {
     request,
     at,
     returned: request.siblings?.map(({ dot }) => versionId(dot)) ?? [],
     responders: respondersOf(request).map(({ node }) => node),
-    missed: findMissedAcknowledgedWrite(request, view) ?? findMissedPreviouslyReadVersion(request, earlier, key),
+    missed: findMissedAcknowledgedWrite(request, view) ?? findMissedPreviouslyReadVersion(request, view, key),
   };
 }
 
@@ -200,15 +198,15 @@ function findMissedAcknowledgedWrite(request: RequestView, view: ClusterView): M
 }
 
 function findMissedPreviouslyReadVersion(
-  request: RequestView,
-  earlier: readonly Read[],
+  { wentBack }: RequestView,
+  view: ClusterView,
   key: KeyView,
 ): MissedVersion | undefined {
-  const before = earlier.findLast(({ at, missed }) => at <= request.startedAt && missed === undefined);
-  const id = before && versionMissedSince(before.request, request, key);
-  if (before === undefined || id === undefined) return undefined;
+  if (wentBack === undefined) return undefined;
+
+  const id = versionId(wentBack.dot);
   const explanation = `An earlier read had already returned ${key.versions.get(id)?.label ?? id}, so the reads are not linearizable`;
-  return { id, request: before.request, at: before.at, explanation };
+  return { id, request: view.requests.recent.get(wentBack.request), at: wentBack.at, explanation };
 }
 
 /** Appends a step for the current state if the replicas or hints have changed since the last traced step. */

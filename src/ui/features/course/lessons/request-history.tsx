@@ -1,6 +1,5 @@
 // The latest requests as their clients saw them, oldest first.
 
-import { versionMissedSince } from '../../../../trace/facts/read-diagnosis';
 import { anomalyOf } from '../../../../trace/story/anomaly-text';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
@@ -154,16 +153,7 @@ function outcomeLabel(request: RequestView, all: readonly RequestView[], view: C
   if (request.outcome === 'failed' && request.needed > request.answered && request.quorum !== undefined)
     return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);
-  const key = view.versions.get(request.key);
-  const newer = all.findLast(
-    (read) =>
-      read.op === 'get' &&
-      read.key === request.key &&
-      read.outcome === 'ok' &&
-      (read.answeredAt ?? Number.POSITIVE_INFINITY) <= request.startedAt &&
-      key !== undefined &&
-      versionMissedSince(read, request, key) !== undefined,
-  );
+  const newer = all.find(({ request: id }) => id === request.wentBack?.request);
   if (newer === undefined) return verdictOf(request);
   return { text: `not linearizable: misses what ${clientNameOf(newer)} read earlier`, tone: 'bad' };
 }

@@ -4,14 +4,14 @@ import { useMemo, useState } from 'react';
 import type { LabTime } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
 import { mainFact } from '../../../../trace/story/traffic-text';
-import { addTotals, NO_TOTALS, servedReadShare } from '../../../../trace/traffic/outcomes';
+import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '../../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficView } from '../../../../trace/views/views';
 import { useLab, useView } from '../../../context/lab-context';
 import { type ActiveLesson, displayedStep } from '../../../session/active-lesson';
 import { RingDiagram } from '../../../views/ring/ring-diagram';
 import { BusyNodes } from '../../../views/traffic/busy-nodes';
 import { MarkCard } from '../../../views/traffic/mark-card';
-import { MarkLegend } from '../../../views/traffic/mark-legend';
+import { absentKinds, MarkLegend } from '../../../views/traffic/mark-legend';
 import { PeriodTable } from '../../../views/traffic/period-table';
 import { plotDataOf, type RowLayout, timeRangeOf } from '../../../views/traffic/plot-scene';
 import { TrafficPlot } from '../../../views/traffic/traffic-plot';
@@ -31,7 +31,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
   const layout = useMemo((): RowLayout => ({ panel: 'latency', all: [data], hasBandLabels: true }), [data]);
 
   const mark = data.marks.find(({ request }) => request === selectedMark?.request);
-  const periods = view.traffic.periods.filter(({ counts }) => counts.requests > 0);
+  const periods = view.traffic.periods.filter(({ counts }) => offeredIn(counts) > 0);
   const lastFault = at < to ? undefined : data.bands.findLast(({ kind }) => kind === 'fault')?.period;
   const period = periods.find(({ from }) => from === selectedFrom) ?? lastFault ?? periods.at(-1);
 
@@ -63,7 +63,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
         {mark && <MarkCard mark={mark} onClose={() => setSelectedMark(undefined)} />}
       </TrafficPlot>
       <div className="flex justify-between gap-x-4">
-        <MarkLegend hidden={show?.hide} />
+        <MarkLegend hidden={[...absentKinds([data]), ...(show?.hide ?? [])]} />
         <span className="text-xs text-ink-2 @max-3xl:hidden">Select a mark to see why.</span>
       </div>
       <PeriodTable data={data} />
@@ -73,11 +73,12 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
 
 /** The totals in `goals` are emphasized, also before the learner's first move. */
 function Totals({ traffic, goals }: { readonly traffic: TrafficView; readonly goals: readonly DiagramPart[] }) {
-  const { requests, failed, lost, stale } = traffic.slices.reduce(addTotals, NO_TOTALS).counts;
+  const { requests, failed, unanswered, lost, stale } = traffic.slices.reduce(addTotals, NO_TOTALS).counts;
+  const unserved = failed + unanswered;
   const served = servedReadShare(traffic);
 
   const totals = [
-    ['failed', 'Failed requests', failed, failed > 0 && 'text-bad'],
+    ['failed', unanswered > 0 ? 'Failed or unanswered' : 'Failed requests', unserved, unserved > 0 && 'text-bad'],
     ['lost', 'Lost writes', lost, lost > 0 && 'text-bad'],
     ['stale', 'Stale reads', stale, stale > 0 && 'text-warn'],
     ['served', 'Reads served', served === undefined ? '–' : `${Math.round(100 * served)} %`, false],
@@ -94,7 +95,9 @@ function Totals({ traffic, goals }: { readonly traffic: TrafficView; readonly go
             className={`rounded-lg border-2 py-1 @xl:py-2 ${goals.includes(part) ? 'border-accent bg-panel' : 'border-transparent text-ink-2'}`}
           >
             <dt className="mx-auto text-xs leading-tight @max-xl:w-min @xl:text-sm">{name}</dt>
-            <dd className={`font-semibold tabular-nums @xl:text-2xl ${tone || ''}`}>{requests === 0 ? '–' : value}</dd>
+            <dd className={`font-semibold tabular-nums @xl:text-2xl ${tone || ''}`}>
+              {requests + unanswered === 0 ? '–' : value}
+            </dd>
           </div>
         ))}
       </dl>

@@ -11,6 +11,7 @@ import { contrastingDesign } from '../../../../analysis/comparison/designs';
 import { summarise } from '../../../../analysis/comparison/report';
 import type { Run } from '../../../../lab/runs/run-file';
 import { Button } from '../../../components/button';
+import { Checkbox } from '../../../components/fields';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { countText } from '../../../format/numbers';
 import { DesignDialog } from './design-dialog';
@@ -38,6 +39,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
   const { scenario, designs, about, plot = 'requests' } = comparison;
   /** The index of the design in the form. One past the last adds a design. */
   const [edited, setEdited] = useState<number>();
+  const [showsAll, setShowsAll] = useState(false);
   const summary = summarise(comparison, results.rows);
   const isFinished = results.status === 'finished';
   const isTable = !hasLoad(scenario) && results.rows.every(({ drawn }) => !drawn || drawn.outcomes !== undefined);
@@ -75,7 +77,15 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
             {isFinished && <p className="sm:text-[0.9375rem]">{summary.tradeOff}</p>}
             {isFinished && <SeedsNote seeds={seedsOf(comparison)} noise={summary.noise} />}
           </div>
-          {isTable ? <OutcomeTable {...picture} /> : <DesignRows {...picture} plot={plot} />}
+          {isTable ? (
+            <OutcomeTable {...picture} />
+          ) : (
+            <DesignRows
+              {...picture}
+              summary={showsAll ? summary : { ...summary, metrics: summary.columns }}
+              plot={plot}
+            />
+          )}
         </div>
       </main>
       <footer className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line bg-bg px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3 max-sm:text-xs">
@@ -84,6 +94,11 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
         <span className="ml-auto text-xs text-ink-2 max-lg:hidden">
           {!isTable && plot === 'requests' && 'Select a mark or a figure to see its request in the lab.'}
         </span>
+        {!isTable && (
+          <Checkbox className="gap-1 text-xs" checked={showsAll} onChange={setShowsAll}>
+            All figures
+          </Checkbox>
+        )}
         {!isTable && (
           <SegmentedControl
             small
@@ -110,10 +125,11 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
 }
 
 function SeedsNote({ seeds, noise }: { readonly seeds: readonly number[]; readonly noise: string | undefined }) {
-  if (seeds.length === 1) return null;
   return (
     <p className="text-xs text-ink-2">
-      The figures are medians and ranges of {seeds.length} seeds; the picture is seed {seeds[0]}. {noise}
+      {seeds.length > 1 &&
+        `The figures are medians and ranges of ${seeds.length} seeds; the picture is seed ${seeds[0]}. `}
+      {noise}
     </p>
   );
 }

@@ -9,8 +9,8 @@ interface DesignCardProps {
 }
 
 export function DesignCard({ design: { name, differences }, actions }: DesignCardProps) {
-  const inName = name.split(', ');
-  const others = differences.filter((difference) => !inName.includes(difference));
+  const inName = name.toLowerCase().split(', ');
+  const others = differences.filter((difference) => !inName.includes(difference.toLowerCase()));
   return (
     <div className="min-w-0 text-left font-normal wrap-anywhere">
       <h3 className="text-base leading-tight font-semibold">{name}</h3>
@@ -23,9 +23,8 @@ export function DesignCard({ design: { name, differences }, actions }: DesignCar
 }
 
 /** Says what the figures leave out. */
-export function Omissions({ design: { skipped, figures } }: { readonly design: DesignSummary }) {
+export function Omissions({ design: { skipped } }: { readonly design: DesignSummary }) {
   const [first, ...more] = skipped;
-  const unanswered = Math.round(figures?.unanswered ?? 0);
   return (
     <div className="col-span-full text-left text-xs font-normal wrap-anywhere empty:hidden">
       {first !== undefined && <p className="text-warn">Skipped {first}</p>}
@@ -34,9 +33,6 @@ export function Omissions({ design: { skipped, figures } }: { readonly design: D
           <summary>{countText(more.length, 'more skipped command')}</summary>
           <p className="max-h-32 overflow-y-auto whitespace-pre-line">{more.join('\n')}</p>
         </details>
-      )}
-      {unanswered > 0 && (
-        <p className="text-ink-2">Not counted: {countText(unanswered, 'request')} still open at the end.</p>
       )}
     </div>
   );

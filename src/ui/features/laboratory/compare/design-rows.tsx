@@ -2,12 +2,15 @@
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { figureText, type Metric, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
+import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
 import type { DesignSummary, Summary } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
+import { labTime } from '../../../../base/ids';
+import { sidesText } from '../../../../trace/story/traffic-text';
+import { labTimeText } from '../../../../trace/text/units';
 import type { MarkKind, TrafficMark } from '../../../../trace/views/views';
 import { markTitle } from '../../../format/traffic-marks';
-import { MarkLegend } from '../../../views/traffic/mark-legend';
+import { absentKinds, MarkLegend } from '../../../views/traffic/mark-legend';
 import { type PlotData, plotDataOf, type RowLayout } from '../../../views/traffic/plot-scene';
 import { TrafficPlot } from '../../../views/traffic/traffic-plot';
 import { DesignCard, Omissions } from './design-card';
@@ -21,10 +24,12 @@ export interface PictureProps {
   readonly onOpen?: (design: number, target: Target) => void;
 }
 
+const MAX_PARTITIONS = 3;
+
 /** Wide: name, plot and figures in one line. Medium: the figures go below the plot. Narrow: one column. */
 const GRID = 'grid gap-x-3 @2xl:grid-cols-[10rem_minmax(0,1fr)] @6xl:grid-cols-[10rem_minmax(0,1fr)_auto]';
 const FIGURES =
-  'grid grid-cols-4 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),5.25rem)]';
+  'grid grid-cols-4 @2xl:col-span-2 @2xl:grid-cols-[repeat(var(--figures),minmax(0,1fr))] @6xl:col-span-1 @6xl:grid-cols-[repeat(var(--figures),6.25rem)]';
 
 export function DesignRows({ summary, results, plot, actionsOf, onOpen }: PictureProps & Pick<Comparison, 'plot'>) {
   const { designs, metrics } = summary;
@@ -45,7 +50,7 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
     <div className="@container flex grow flex-col" style={{ '--figures': metrics.length } as CSSProperties}>
       <div aria-hidden className={`${GRID} items-end pb-1`}>
         <div className="flex @2xl:col-span-2 @2xl:justify-end">
-          {plot === 'replicas' ? <BacklogLegend /> : <MarkLegend />}
+          {plot === 'replicas' ? <BacklogLegend /> : <MarkLegend hidden={absentKinds(plots)} />}
         </div>
         <div className={`${FIGURES} items-end text-right text-xs leading-tight font-semibold @max-6xl:hidden`}>
           {metrics.map(({ name, label, definition }) => (
@@ -85,6 +90,7 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
                   />
                 ))}
             </div>
+            {plot !== 'replicas' && <Sides design={design} />}
             <Omissions design={design} />
           </section>
         );
@@ -99,6 +105,23 @@ function plotsOf(drawn: readonly (Measurement | undefined)[]): readonly (PlotDat
   const lastChange = slices.reduce((last, slice) => Math.max(last, slice.to), from + 1);
   const to = Math.min(lastChange, Math.max(...drawn.map((each) => each?.run.until ?? 0)));
   return drawn.map((each) => each && plotDataOf(each.facts, { from, to }, each.run.until ?? to, 0));
+}
+
+/** What the clients on each side of a partition saw. */
+function Sides({ design: { partitions = [] } }: { readonly design: DesignSummary }) {
+  return partitions.slice(0, MAX_PARTITIONS).map(({ fromMs, sides }) => (
+    <p
+      key={fromMs}
+      data-sides=""
+      className="col-span-full pb-1 text-xs text-ink-2 @6xl:col-span-2 @6xl:col-start-2 @6xl:pl-12"
+    >
+      <b className="font-semibold text-ink">
+        {partitions.length > 1 ? `Partition at ${labTimeText(labTime(Math.round(1000 * fromMs)))}` : 'In the partition'}
+        :
+      </b>{' '}
+      {sidesText(sides)}
+    </p>
+  ));
 }
 
 const BacklogLegend = () => (
@@ -147,7 +170,9 @@ export const MARK_TONES: Readonly<Record<MarkKind, string>> = {
   ok: '',
   failed: 'text-bad',
   lost: 'text-bad',
+  unanswered: 'text-bad',
   stale: 'text-warn',
+  backward: 'text-warn',
   siblings: 'text-(--node-2-ink)',
 };
 
@@ -182,7 +207,7 @@ function Figure({ metric, design: { figures, samples }, differs, onOpen }: Figur
       >
         {text ?? NOT_MEASURED}{' '}
       </span>
-      {text !== undefined && <span>{metric.basis(figures)} </span>}
+      {text !== undefined && <span>{basisText(metric, figures)} </span>}
       {range !== undefined && <span className="whitespace-normal text-ink">{range}</span>}
     </button>
   );

@@ -5,7 +5,7 @@ import type { Cell } from '../../../../analysis/comparison/outcomes';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import { labTime } from '../../../../base/ids';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
-import { kindOfMark } from '../../../../trace/traffic/outcomes';
+import { isUnserved, kindOfMark } from '../../../../trace/traffic/outcomes';
 import type { TrafficMark } from '../../../../trace/views/views';
 import { navigate } from '../../../browser/address';
 import { DESIGN_ROUTE, isDesignRoute } from '../../../state/routes';
@@ -24,7 +24,7 @@ export function markFor({ name, mark: kind }: Metric, { facts, figures }: Measur
   if (kind !== undefined) return marks.find((mark) => kindOfMark(mark) === kind);
   if (name !== 'p50Ms' && name !== 'p99Ms') return undefined;
 
-  const successes = marks.filter(({ response }) => response !== 'failed');
+  const successes = marks.filter((mark) => !isUnserved(mark));
   return least(successes, ({ latencyUs }) => Math.abs(latencyUs - 1000 * (figures[name] ?? 0)));
 }
 

@@ -1,7 +1,7 @@
 // A short, hand-made run as a table: a line for each request or fault, and a column for each design.
 
 import { useState } from 'react';
-import { figureText, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
+import { basisText, figureText, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
 import { type Cell, type OutcomeLine, outcomeLines } from '../../../../analysis/comparison/outcomes';
 import { Button } from '../../../components/button';
 import { countText } from '../../../format/numbers';
@@ -17,7 +17,6 @@ const TONES: Readonly<Record<Cell['kind'], string>> = {
   ...MARK_TONES,
   fault: 'text-ink-2',
   skipped: 'text-warn',
-  unanswered: 'text-warn',
 };
 const LABEL = 'px-2 py-1.5 text-left align-top font-normal';
 const CELL = 'block w-full px-2 py-1.5 text-left -outline-offset-2 hover:bg-raised';
@@ -96,7 +95,7 @@ export function OutcomeTable({ summary: { designs, metrics }, results, actionsOf
                       onClick={() => onOpen?.(i, { mark: markFor(metric, drawn) })}
                     >
                       <b className="mr-1 font-semibold text-ink">{text ?? NOT_MEASURED}</b>{' '}
-                      {text && metric.basis(figures)}
+                      {text && basisText(metric, figures)}
                       {range && ` (${range})`}
                     </button>
                   </td>

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { create } from 'zustand';
 import { type Comparison, seedsOf } from '../../../../analysis/comparison/comparison';
 import { DesignPool, isFinished, jobId, type PoolState } from '../../../../analysis/comparison/design-pool';
-import type { DesignResult } from '../../../../analysis/comparison/report';
+import { type DesignResult, resultOf } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 
 const pool: DesignPool = new DesignPool((state) => usePool.setState(state));
@@ -42,8 +42,7 @@ export function useResults(comparison: Comparison): Results {
     const error = counted.find((state) => state?.error !== undefined)?.error;
     if (error !== undefined) return { samples: [], skipped: [], error, drawn: undefined };
 
-    const skipped = new Set(counted.flatMap((state) => state?.skipped ?? []));
-    return { samples: counted.flatMap((state) => state?.figures ?? []), skipped: [...skipped], drawn: row[0]?.drawn };
+    return { ...resultOf(counted.flatMap((state) => state?.result ?? [])), drawn: row[0]?.drawn };
   });
 
   const unfinished = runner.isCancelled && jobs ? 'cancelled' : 'running';

@@ -4,8 +4,9 @@ import { nodeId } from '../../../../base/ids';
 import { LOAD_LIMITS } from '../../../../lab/api/load-options';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, Labelled, Select } from '../../../components/fields';
+import { useLab } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
-import type { Workload } from '../../../state/workload';
+import { timeoutOf, type Workload } from '../../../state/workload';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 
 interface WorkloadFormProps {
@@ -24,6 +25,7 @@ const TRACING = [
 ] as const;
 
 export function WorkloadForm({ workload, onApply }: WorkloadFormProps) {
+  const { config } = useLab();
   const nodes = useNodes();
   const [quorum, setQuorum] = useState(workload.quorum ?? {});
 
@@ -64,6 +66,26 @@ export function WorkloadForm({ workload, onApply }: WorkloadFormProps) {
             defaultValue={workload.valueBytes}
           />
         </Labelled>
+        <Labelled small label="Client timeout, ms">
+          <Input
+            name="timeoutMs"
+            type="number"
+            required
+            min={1}
+            max={LOAD_LIMITS.timeoutMs}
+            defaultValue={timeoutOf(workload, config)}
+          />
+        </Labelled>
+        <Labelled small label="Retries">
+          <Input
+            name="retries"
+            type="number"
+            required
+            min={0}
+            max={LOAD_LIMITS.retries}
+            defaultValue={workload.retries ?? 0}
+          />
+        </Labelled>
         <Labelled small label="Via">
           <Select name="via" options={[['', 'all nodes'], ...nodes]} defaultValue={workload.via?.[0] ?? ''} />
         </Labelled>
@@ -90,6 +112,8 @@ function readFields(fields: FormData): Partial<Workload> {
     skew: fields.get('skew') === 'zipf' ? 'zipf' : 'uniform',
     reads: Number(fields.get('reads')) / 100,
     valueBytes: Number(fields.get('valueBytes')),
+    timeoutMs: Number(fields.get('timeoutMs')),
+    retries: Number(fields.get('retries')),
     via: via === '' ? undefined : [nodeId(via)],
     trace: TRACING.find(([value]) => String(value) === fields.get('trace'))?.[0] ?? 'all',
     blind: fields.has('blind'),

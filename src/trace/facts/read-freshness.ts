@@ -1,0 +1,93 @@
+// The one definition of a stale read, and of a read that went backwards.
+import type { LabTime } from '../../base/ids';
+import { versionId } from '../events/causality';
+import type { Dot, LabEvent, ResponseEvent } from '../events/event';
+import {
+  type Acknowledged,
+  type AcknowledgedWrite,
+  dropObsoleteWrites,
+  newestMissedWrite,
+  recordAcknowledgedWrite,
+} from '../views/acknowledged-writes';
+import type { FactView, RequestRecord } from '../views/views';
+
+/** What clients have been told of each key. */
+export interface KnownVersions {
+  readonly acknowledged: Acknowledged;
+  readonly returned: Acknowledged;
+}
+
+/** What clients had been told of one key when a read of it began. */
+export interface Expected {
+  readonly acknowledged: readonly AcknowledgedWrite[];
+  readonly returned: readonly AcknowledgedWrite[];
+}
+
+export const expectedOf = ({ acknowledged, returned }: KnownVersions, key: string): Expected => ({
+  acknowledged: acknowledged.get(key) ?? [],
+  returned: returned.get(key) ?? [],
+});
+
+export function forgetObsoleteVersions({ acknowledged, returned }: KnownVersions, event: LabEvent): void {
+  dropObsoleteWrites(acknowledged, event);
+  dropObsoleteWrites(returned, event);
+}
+
+/** Checks a successful read against what was known when it began, and notes what it returned. */
+export function judgeRead(
+  { returned }: KnownVersions,
+  expected: Expected,
+  response: ResponseEvent,
+  view: FactView,
+): Pick<RequestRecord, 'missed' | 'wentBack'> {
+  const { request, key, context, at, siblings = [] } = response;
+  const newestMissed = (versions: readonly AcknowledgedWrite[]) =>
+    newestMissedWrite(context, withoutOutdated(versions, response, view));
+
+  for (const { dot } of siblings) {
+    const isKnown = returned.get(key)?.some((seen) => seen.dot.actor === dot.actor && seen.dot.counter >= dot.counter);
+    if (!isKnown) recordAcknowledgedWrite(returned, key, { request, dot, at });
+  }
+
+  return { missed: newestMissed(expected.acknowledged), wentBack: newestMissed(expected.returned) };
+}
+
+/** Notes a write whose client has been told that it succeeded. `dot` is the version that it created. */
+export function noteAcknowledgedWrite(
+  known: KnownVersions,
+  { request, key, at }: ResponseEvent,
+  { receivedAt, dot }: { readonly receivedAt: LabTime; readonly dot: Dot | undefined },
+  { cluster, requests }: FactView,
+): void {
+  // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
+  if (cluster.settings?.consistency === 'cp') {
+    for (const versions of [known.acknowledged, known.returned]) {
+      const later = versions.get(key)?.filter((version) => version.at > receivedAt);
+      if (later !== undefined) versions.set(key, later);
+    }
+  }
+  if (dot === undefined) return;
+
+  // Only an actor's last write is tracked, so one that lost to the same actor's earlier write must not displace it.
+  const winner = requests.recent.get(request)?.overruledBy?.dot;
+  if (winner?.actor !== dot.actor || winner.counter > dot.counter)
+    recordAcknowledgedWrite(known.acknowledged, key, { request, dot, at });
+}
+
+/** Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. */
+function withoutOutdated(
+  writes: readonly AcknowledgedWrite[],
+  { key, siblings: [result] = [] }: ResponseEvent,
+  { cluster, versions }: FactView,
+): readonly AcknowledgedWrite[] {
+  if (cluster.settings?.conflicts !== 'last-write-wins' || result === undefined) return writes;
+
+  const known = versions.get(key)?.versions;
+  const returned = known?.get(versionId(result.dot));
+  return writes.filter(({ dot }) => {
+    const write = known?.get(versionId(dot));
+    if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
+    const isOutdated = write.mintedAt < returned.mintedAt || write.overruled !== undefined;
+    return !isOutdated || write.writtenMs >= returned.writtenMs;
+  });
+}

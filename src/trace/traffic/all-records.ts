@@ -1,0 +1,33 @@
+// Every request's final record in a whole trace. The views keep only totals and the open requests.
+import { firstAttemptOf } from '../../base/attempts';
+import type { LabEvent } from '../events/event';
+import { FactTracker } from '../projections/fact-tracker';
+import type { FactView, RequestRecord } from '../views/views';
+
+export interface RecordedRun {
+  /** In the order in which they were due. */
+  readonly records: readonly RequestRecord[];
+  /** The view after the last event. */
+  readonly view: FactView;
+}
+
+/** `onEnd` is called as each request ends, while the views still have its details. */
+export function recordsIn(
+  events: readonly LabEvent[],
+  onEnd?: (record: RequestRecord, view: FactView) => void,
+): RecordedRun {
+  const tracker = new FactTracker();
+  const records = new Map<string, RequestRecord>();
+
+  for (const event of events) {
+    if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered') continue;
+    tracker.apply(event);
+
+    for (const { after } of tracker.view.records.changes) {
+      records.set(firstAttemptOf(after.request), after);
+      if (after.end !== undefined) onEnd?.(after, tracker.view);
+    }
+  }
+
+  return { records: [...records.values()], view: tracker.view };
+}
