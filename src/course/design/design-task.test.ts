@@ -50,8 +50,8 @@ describe('a limit', () => {
     [{ figure: 'staleReads', max: 7, percent: true }, { staleReads: 7, reads: 99 }, false],
     [{ figure: 'failed', max: 0 }, { failed: 0 }, true],
     [{ figure: 'failed', max: 0 }, { failed: 0, unanswered: 1 }, false],
-    [{ figure: 'failed', max: 10, percent: true }, { failed: 0, requests: 50, unanswered: 20 }, false],
-    [{ figure: 'failed', max: 0 }, { failed: 0, requests: 0 }, false],
+    [{ figure: 'failed', max: 10, percent: true }, { failed: 0, requests: 50, unanswered: 20, offered: 70 }, false],
+    [{ figure: 'failed', max: 0 }, { failed: 0, requests: 0, offered: 0 }, false],
     [{ figure: 'agreementMs', max: 9000 }, { agreementMs: null, differingKeys: 2 }, false],
   ])('%j with %j is met: %s', (limit, figures, isMet) => {
     expect(checkLimit(limit, figuresWith(figures)).isMet).toBe(isMet);

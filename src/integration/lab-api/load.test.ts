@@ -64,7 +64,7 @@ describe('generated load', () => {
   it('gives the same metrics in metrics-only mode, where the guarantees cannot be checked', async () => {
     const traced = await create({}, { seed: 6 });
     const metricsOnly = await create({}, { seed: 6 });
-    const { staleReads, lostWrites: _checked, ...figures } = await underFault(traced, LOAD);
+    const { staleReads, lostWrites: _lost, backwardReads: _backward, ...figures } = await underFault(traced, LOAD);
     const result = await underFault(metricsOnly, { ...LOAD, trace: 'counts' });
     expect(staleReads).toBeTypeOf('number');
     expect(result.staleReads).toBeUndefined();

@@ -41,7 +41,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
     problem: 'The network splits',
     exercises: ['refused', 'read-quorums'],
     topics: ['linearizability', 'per-request-quorums'],
-    experiment: 'partition',
+    experiment: 'backward-reads',
   },
   'hinted-handoff': {
     problem: 'A write fails while a replica is down',

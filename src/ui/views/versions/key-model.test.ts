@@ -127,7 +127,7 @@ describe('the explanation of a key’s versions', () => {
     expect(story(model())).toMatchObject({ headline: 'An acknowledged write of {key} is lost', detail: lost });
     await lab.get('k');
     expect(story(model())).toMatchObject({
-      headline: 'A read of {key} returned nothing and missed D2 (ink)',
+      headline: 'A stale read of {key} returned nothing and missed D2 (ink)',
       causes: expect.arrayContaining([lost]),
     });
     await lab.close();
