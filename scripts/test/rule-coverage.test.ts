@@ -62,5 +62,5 @@ test('uncoveredRules lists the rules that no test names', () => {
   const all = Array.from({ length: RULE_COUNT }, (_, i) => `rule ${i + 1}`);
   expect(uncoveredRules(all)).toEqual([]);
   expect(uncoveredRules(all.filter((name) => name !== 'rule 5' && name !== 'rule 37'))).toEqual([5, 37]);
-  expect(uncoveredRules(['rules 1–44'])).toEqual([45, 46, 47]);
+  expect(uncoveredRules(['rules 1–44'])).toEqual([45, 46, 47, 48]);
 });

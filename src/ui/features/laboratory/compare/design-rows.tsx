@@ -78,7 +78,7 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
             ) : (
               <RowPlot data={data} layout={layout} onOpen={onOpen && ((mark) => onOpen(i, { mark }))} />
             )}
-            <div className={`${FIGURES} items-end self-center @6xl:items-start @6xl:pb-4`}>
+            <div className={`${FIGURES} items-end self-center @6xl:items-start @6xl:pb-2`}>
               {measurement &&
                 metrics.map((metric) => (
                   <Figure
@@ -89,8 +89,8 @@ export function DesignRows({ summary, results, plot, actionsOf, onOpen }: Pictur
                     onOpen={onOpen && (() => onOpen(i, { mark: markFor(metric, measurement) }))}
                   />
                 ))}
+              {plot !== 'replicas' && <Sides design={design} />}
             </div>
-            {plot !== 'replicas' && <Sides design={design} />}
             <Omissions design={design} />
           </section>
         );
@@ -113,7 +113,7 @@ function Sides({ design: { partitions = [] } }: { readonly design: DesignSummary
     <p
       key={fromMs}
       data-sides=""
-      className="col-span-full pb-1 text-xs text-ink-2 @6xl:col-span-2 @6xl:col-start-2 @6xl:pl-12"
+      className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-4 @6xl:text-right"
     >
       <b className="font-semibold text-ink">
         {partitions.length > 1 ? `Partition at ${labTimeText(labTime(Math.round(1000 * fromMs)))}` : 'In the partition'}
