@@ -102,7 +102,7 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
   expect(await downloadText(page, 'CSV')).toContain(`"'${name}"`);
   const picture = await downloadText(page, 'Save comparison as SVG');
   expect(picture).toContain('partition n1 n2');
-  expect(picture.match(/>lost writes/g)).toHaveLength(1); // not the labels that are only for screen readers
+  expect(picture.match(/>stale reads/g)).toHaveLength(1); // not the labels that are only for screen readers
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
   const embed = /src="([^"]+)"/.exec(await page.getByLabel('Embed code').inputValue())?.[1] ?? '';
   for (const address of [embed, link]) {

@@ -24,8 +24,8 @@ const LARGE_SHARE = 0.1;
 /** The latencies and messages of fewer requests say little. */
 const MIN_REQUESTS = 20;
 /** More columns than this do not fit beside the plot. */
-const MAX_COLUMNS = 5;
-const USUAL_COLUMNS: readonly string[] = ['failed', 'staleReads', 'lostWrites', 'p50Ms', 'p99Ms'];
+const MAX_COLUMNS = 4;
+const USUAL_COLUMNS: readonly string[] = ['failed', 'staleReads', 'lostWrites', 'p99Ms'];
 
 const valuesOf = (metric: Metric, { samples }: Contender) => samples.map((figures) => comparedValue(metric, figures));
 

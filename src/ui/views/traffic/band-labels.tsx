@@ -30,7 +30,7 @@ export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, sele
 
     const isSelected = period.from === selected;
     const shown = hidesStale ? { ...period.counts, reads: 0 } : period.counts;
-    const counts = countTexts(shown, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
+    const counts = countTexts(shown, period.postponed, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
     return (
       <button
         key={period.from}
@@ -59,13 +59,14 @@ export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, sele
 
 const isZero = (text: string): boolean => Number.parseInt(text, 10) === 0;
 
-function countTexts(counts: TrafficCounts, room: number): readonly string[] {
-  if (offeredIn(counts) === 0) return [];
+function countTexts(counts: TrafficCounts, postponed: number, room: number): readonly string[] {
+  if (offeredIn(counts) + postponed === 0) return [];
   const { lost, unanswered, failed, stale, siblings, reads } = counts;
 
   const texts = [
     lost > 0 && `${lost} lost`,
     unanswered > 0 && `${unanswered} unanswered`,
+    postponed > 0 && `${postponed} waited`,
     `${failed} failed`,
     reads > 0 && `${stale} stale`,
     siblings > 1 && hasManySiblings(counts) && `${siblings} siblings`,

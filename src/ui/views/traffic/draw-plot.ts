@@ -75,13 +75,17 @@ function drawAxes(
   context.fillStyle = theme.ink2;
 
   const topUs = only === 'repairs' ? 0 : (latency.y.domain()[1] ?? 0);
+  const isCrowded = latency.y(MIN_LATENCY_US) - latency.y(10 * MIN_LATENCY_US) < FONT_PX * theme.scale;
   for (let us = MIN_LATENCY_US; us <= topUs; us *= 10) {
     const y = Math.round(latency.y(us));
     context.fillStyle = theme.line;
     context.fillRect(left, y, right - left, 1);
+    if (isCrowded && Math.round(Math.log10(us)) % 2 === 1) continue;
+
     context.fillStyle = theme.ink2;
     context.fillText(`${us === MIN_LATENCY_US ? '≤' : ''}${durationText(us / 1000)}`, labelX, y);
   }
+  context.fillStyle = theme.ink2;
   if (!namesFaults) context.fillText('latency', labelX, latency.top - FONT_PX * theme.scale);
   if (only !== 'latency')
     for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));

@@ -70,7 +70,7 @@ export function TrafficView() {
         period === undefined ? (
           INVITATION
         ) : (
-          <span title={detail} className="line-clamp-1 @max-xl:sr-only">
+          <span title={detail} className="line-clamp-2 min-h-[2lh] text-xs @max-xl:sr-only">
             {detail}
           </span>
         )
@@ -117,12 +117,14 @@ export function TrafficView() {
 /** Returns what the headline leaves out. */
 function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
   const { unchecked } = period.counts;
+  const sides = sidesWithClients(period);
   const median = latencyText(period, 0.5);
 
   const sentences = [
     unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,
     bottleneckText(period),
-    sidesText(sidesWithClients(period)) ?? describeCounts(period).others,
+    describeCounts(period).others,
+    sides.length > 1 && sidesText(sides),
     slowdownText(view, period) ?? (median && `The median latency of successful requests was ${median}.`),
   ];
   return sentences.filter(Boolean).join(' ');

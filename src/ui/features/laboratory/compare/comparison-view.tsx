@@ -74,7 +74,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
             {about !== undefined && <p className="text-ink-2">{about}</p>}
           </div>
           <div role="status" className="mt-0.5 mb-2 min-h-6 wrap-anywhere">
-            {isFinished && <p className="sm:text-[0.9375rem]">{summary.tradeOff}</p>}
+            {isFinished && <p className="sm:text-[0.9375rem]">{summary.tradeOff?.replaceAll(' %', '\u00a0%')}</p>}
             {isFinished && <SeedsNote seeds={seedsOf(comparison)} noise={summary.noise} />}
           </div>
           {isTable ? (

@@ -110,16 +110,16 @@ function plotsOf(drawn: readonly (Measurement | undefined)[]): readonly (PlotDat
 /** What the clients on each side of a partition saw. */
 function Sides({ design: { partitions = [] } }: { readonly design: DesignSummary }) {
   return partitions.slice(0, MAX_PARTITIONS).map(({ fromMs, sides }) => (
-    <p
-      key={fromMs}
-      data-sides=""
-      className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-4 @6xl:text-right"
-    >
+    <p key={fromMs} data-sides="" className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-5">
       <b className="font-semibold text-ink">
         {partitions.length > 1 ? `Partition at ${labTimeText(labTime(Math.round(1000 * fromMs)))}` : 'In the partition'}
         :
       </b>{' '}
-      {sidesText(sides)}
+      {sides.map((side) => (
+        <span key={side.nodes[0]} className="block">
+          {sidesText([side])}{' '}
+        </span>
+      ))}
     </p>
   ));
 }
