@@ -1,13 +1,12 @@
 // Seed search: finding, shrinking and opening a run, cancelling, and reporting no result.
-import { client, inPage, openQuiet, operations } from './support/lab-page';
+import { client, inPage, openQuiet, operations, runCommand } from './support/lab-page';
 import { expect, test } from './support/test';
 
 test('seed search finds a stale read for R = W = 1, shrinks it to at most six commands, and opens the run', async ({
   page,
 }) => {
   await openQuiet(page);
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Find a seed' }).click();
+  await runCommand(page, 'Find a seed');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('R', { exact: true }).getByText('1', { exact: true }).click();
   await dialog.getByLabel('W', { exact: true }).getByText('1', { exact: true }).click();

@@ -19,15 +19,8 @@ const guarantee = (page: Page, name: string) => details(page).locator('[data-pro
 test('the indicator says that replicas differ, and that a write is lost once all are wiped', async ({ page }) => {
   await openQuiet(page, { hintedHandoff: false });
   const indicator = guaranteeIndicator(page);
-  await expect(indicator).toHaveText('Guarantees not checked');
-  await indicator.click();
-  await expect(details(page).locator('summary')).toHaveText([
-    'nothing acknowledged is lost not checked',
-    'contexts honoured not checked',
-    'replicas agree not checked',
-    'available not checked',
-  ]);
-  await page.keyboard.press('Escape');
+  await expect(indicator).toHaveAttribute('data-indicator', 'not-checked');
+  await expect(indicator).toBeHidden();
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
   await expect(indicator).toHaveAttribute('data-indicator', 'holds');
   await clickOnRing(page, ringLink(page, 'n1-n3'));

@@ -23,7 +23,7 @@ import { toValueInput } from '../format/values';
 import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
-import { changeForm, formOptions } from '../state/clients';
+import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { resetRequestQuorum } from '../state/request-quorum';
@@ -157,7 +157,8 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         op: 'put',
         key,
         dedupeKey: [toValueInput(value), options],
-        work: (by) => by.put(key, value, { ...formOptions(lab, client, 'put'), ...options }),
+        work: (by) =>
+          by.put(key, value, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'put'), ...options }),
         follow: (form, result, merged) => {
           const isBlind = lab.view('requests').recent.get(result.request)?.given === undefined;
           return formAfterPut(form, key, value, result, merged, isBlind);
@@ -169,7 +170,8 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         client,
         op: 'get',
         key,
-        work: (by) => by.get(key, { ...formOptions(lab, client, 'get'), ...options }),
+        work: (by) =>
+          by.get(key, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'get'), ...options }),
         follow: (form, result, merged) => formAfterRead(form, key, result, merged),
       }),
     remove: (client: string, key: string, options: ClientPutOptions) =>
@@ -178,7 +180,8 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         op: 'delete',
         key,
         dedupeKey: options,
-        work: (by) => by.delete(key, { ...formOptions(lab, client, 'delete'), ...options }),
+        work: (by) =>
+          by.delete(key, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'delete'), ...options }),
         follow: formAfterDelete,
       }),
     loadSamples: () => writeSamples(SAMPLES),

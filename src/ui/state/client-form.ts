@@ -31,7 +31,7 @@ export interface ClientForm {
 
 export const DEFAULT_FORM: ClientForm = {
   key: 'cart:alice',
-  text: '["pen","ink","cup"]',
+  text: '["pen","ink"]',
   type: 'auto',
   via: 'auto',
   blind: false,
@@ -39,6 +39,15 @@ export const DEFAULT_FORM: ClientForm = {
   typed: false,
   given: undefined,
 };
+
+/** The items that tell the first carts of the clients apart, so that a first conflict can be read. */
+const FIRST_ITEMS = ['ink', 'cup', 'map', 'tea', 'oil', 'jam', 'gum', 'nut'];
+
+/** The form with which the client at this position in the list of clients starts. */
+export const firstFormOf = (position: number): ClientForm => ({
+  ...DEFAULT_FORM,
+  text: JSON.stringify(['pen', FIRST_ITEMS[position] ?? FIRST_ITEMS[0]]),
+});
 
 /** More client tabs would not fit in the panel. */
 export const MAX_CLIENTS = 8;

@@ -1,18 +1,23 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
 import { omitUndefined } from '../../base/collections';
-import { nodeId } from '../../base/ids';
+import { type NodeId, nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { quorumField } from '../../lab/settings/quorum-queries';
+import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Operation } from '../../trace/events/event';
-import { type ClientForm, DEFAULT_FORM, MAX_CLIENTS, validateClientName } from './client-form';
+import { isResponsive } from '../../trace/facts/faults';
+import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
 export const KEY_INPUT_ID = 'client-key';
 const NAMES = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', 'robot'] as const;
 
-const formOf = ({ forms }: UiState, client: string): ClientForm => forms.get(client) ?? DEFAULT_FORM;
+const FIRST_FORMS = NAMES.map((_, position) => firstFormOf(position));
+
+export const formOf = ({ forms, clients }: UiState, client: string): ClientForm =>
+  forms.get(client) ?? FIRST_FORMS[clients.indexOf(client)] ?? DEFAULT_FORM;
 
 export const useActiveClientForm = (): ClientForm => useUiStore((ui) => formOf(ui, ui.client));
 
@@ -22,6 +27,19 @@ export function formOptions(lab: ObservableLab, client: string | undefined, op: 
   const { via, quorum } = formOf(useUiStore.getState(), client);
   // The node may have left, or may have been chosen in another cluster.
   return { ...(lab.view('nodes').has(nodeId(via)) && { via }), ...quorumField(op, quorum)?.quorum };
+}
+
+/**
+ * With `via auto`, the second client enters through the key's second running replica, the third through the third, and
+ * so on. Without a `via` in the result, the lab chooses, as it does for the first client.
+ */
+export function automaticVia(lab: ObservableLab, client: string | undefined, key: string): { readonly via?: NodeId } {
+  const position = useUiStore.getState().clients.indexOf(client ?? '');
+  const view = lab.trace.latest();
+  if (position < 1 || view.ring.change !== undefined) return {};
+
+  const running = preferenceListOf(lab.config, key, view.ring.changes).filter((node) => isResponsive(view, node));
+  return omitUndefined({ via: running[position % running.length] });
 }
 
 export function changeForm(client: string, change: (form: ClientForm) => ClientForm): void {

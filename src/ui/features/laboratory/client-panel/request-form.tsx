@@ -160,7 +160,7 @@ function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (
       }
     >
       <MenuItem checked={via === 'auto'} onSelect={() => onChange('auto')}>
-        auto: a live node in the preference list
+        auto: a live replica, another for each client
       </MenuItem>
       <ViaNodeMenuItems via={via} onChange={onChange} />
     </Menu>

@@ -10,8 +10,8 @@ import { TERMS } from '../../../components/glossary/terms';
 import { speedText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
 import { summarizeKey } from '../../../selectors/key-summary';
-import { DEFAULT_FORM, MAX_CLIENTS } from '../../../state/client-form';
-import { activateClient, addClient, focusClientForm } from '../../../state/clients';
+import { MAX_CLIENTS } from '../../../state/client-form';
+import { activateClient, addClient, focusClientForm, formOf } from '../../../state/clients';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
 import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../../state/ui-store';
@@ -169,8 +169,8 @@ const shortLabel = (text: string): string => isolateRtl(truncateMiddle(text, MAX
 const openResolveDialog = (selectedKey: string) => openDialog('resolve', { selectedKey });
 
 function clientItems({ lab, actions, canAct }: PaletteContext): readonly PaletteItem[] {
-  const { client, clients, forms } = useUiStore.getState();
-  const form = forms.get(client) ?? DEFAULT_FORM;
+  const { client, clients } = useUiStore.getState();
+  const form = formOf(useUiStore.getState(), client);
   const { put, get, remove, read } = clientRequestHandlers(lab, actions, client, form);
   const disabled = !canAct || form.key === '';
   const key = shortLabel(form.key);

@@ -7,7 +7,7 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
-import { useUiStore } from '../../../state/ui-store';
+import { openDialog, useUiStore } from '../../../state/ui-store';
 import { NodePicker } from './node-picker';
 
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
@@ -45,6 +45,9 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
       }
     >
       <NodePicker multiple focusFirst label="One side" nodes={nodes} chosen={side} onChoose={setChosen} />
+      <Button look="link" className="mt-3" onClick={() => openDialog('what-if')}>
+        Predict which keys each side can read and write…
+      </Button>
     </DialogFrame>
   );
 }

@@ -28,7 +28,7 @@ const STYLES: Readonly<Record<GuaranteeState['state'], Style>> = {
     icon: Hourglass,
     ink: 'text-warn',
     word: 'pending',
-    look: 'border-warn bg-warn-soft font-medium text-warn',
+    look: `${PLAIN} font-medium text-ink`,
   },
   exempt: { icon: TriangleAlert, ink: 'text-warn', word: 'exception applied', look: `${PLAIN} text-warn` },
   undecided: { icon: CircleHelp, ink: 'text-ink-2', word: 'inconclusive', look: `${PLAIN} text-ink-2` },
@@ -49,6 +49,9 @@ export function GuaranteeIndicator() {
   const hasTraffic = useViewSelector(({ view }) => sendingLoads(view.loads).length > 0);
   const { state, text } = guaranteeHeadline(guarantees, losses, hasTraffic);
   const { icon: Icon, look } = STYLES[state];
+  // With nothing to report there is no indicator, or only a tick that opens what was checked.
+  const isAbsent = state === 'not-checked' && without === undefined;
+  const isQuiet = state === 'holds' && !hasTraffic;
 
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">
@@ -60,10 +63,11 @@ export function GuaranteeIndicator() {
             type="button"
             data-indicator={state}
             title={text}
-            className={`inline-flex min-h-7 min-w-0 items-center gap-1.5 rounded-full border px-2.5 text-xs ${look} ${stale ? 'border-dashed' : ''}`}
+            hidden={isAbsent}
+            className={`inline-flex min-h-7 min-w-0 items-center gap-1.5 justify-center rounded-full text-xs ${isQuiet ? 'px-1.5 text-ink-2 hover:bg-raised' : `border px-2.5 ${look} ${stale ? 'border-dashed' : ''}`}`}
           >
             <Icon aria-hidden size="0.875rem" className="shrink-0" />
-            <span className="line-clamp-2 text-left leading-tight">{text}</span>
+            <span className={isQuiet ? 'sr-only' : 'line-clamp-2 text-left leading-tight'}>{text}</span>
           </button>
         }
       >

@@ -3,12 +3,13 @@ import { X } from 'lucide-react';
 import { ownershipOf } from '../../../../analysis/placement/ownership';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { shortKey } from '../../../../trace/text/short-value';
+import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { NodeName } from '../../../components/node-name';
 import { useLab, useView } from '../../../context/lab-context';
 import { isResponsive } from '../../../selectors/node-conditions';
-import { useUiStore } from '../../../state/ui-store';
+import { openDialog, useUiStore } from '../../../state/ui-store';
 import { explainOwnership } from './ownership-text';
 
 export function OwnershipCard() {
@@ -42,7 +43,10 @@ export function OwnershipCard() {
         </strong>{' '}
         <span className="text-ink-2">
           <GlossaryText text={explainOwnership(config, ring, ownership, token).join(' ')} />
-        </span>
+        </span>{' '}
+        <Button look="link" onClick={() => openDialog('placement')}>
+          Compare placement strategies
+        </Button>
       </p>
       <IconButton icon={X} label="Close the explanation" small onClick={() => choose({ explained: undefined })} />
     </aside>

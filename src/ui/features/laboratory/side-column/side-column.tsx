@@ -2,8 +2,11 @@
 
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { navigate } from '../../../browser/address';
 import { prefetchedComponent } from '../../../browser/lazy-component';
-import { useShows } from '../../../session/use-screen';
+import { Button } from '../../../components/button';
+import { useScreen, useShows } from '../../../session/use-screen';
+import { COURSE_ROUTE, DEMO_ROUTE } from '../../../state/routes';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
 import { RequestForm } from '../client-panel/request-form';
@@ -50,6 +53,7 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
 export function SideTabs() {
   const tab = useUiStore((ui) => ui.sideTab);
   const choose = useUiStore((ui) => ui.choose);
+  const hasLinks = useScreen(({ shows }) => shows['course-links'] && !shows['course-card']);
   return (
     <Tabs.Root
       value={tab}
@@ -58,17 +62,29 @@ export function SideTabs() {
       className="flex h-full flex-1 flex-col bg-panel"
     >
       <SelectionCards />
-      <Tabs.List aria-label="Side column" className="flex shrink-0 gap-0.5 px-2.5 pt-1.5">
-        {SIDE_TABS.map((value) => (
-          <Tabs.Trigger
-            key={value}
-            value={value}
-            className="rounded-md px-2 py-1 text-ink-2 hover:text-ink data-[state=active]:font-semibold data-[state=active]:text-ink"
-          >
-            {LABELS[value]}
-          </Tabs.Trigger>
-        ))}
-      </Tabs.List>
+      <div className="flex shrink-0 items-center gap-3 pt-1.5 pr-3.5 pl-2.5">
+        <Tabs.List aria-label="Side column" className="flex flex-1 gap-0.5">
+          {SIDE_TABS.map((value) => (
+            <Tabs.Trigger
+              key={value}
+              value={value}
+              className="rounded-md px-2 py-1 text-ink-2 hover:text-ink data-[state=active]:font-semibold data-[state=active]:text-ink"
+            >
+              {LABELS[value]}
+            </Tabs.Trigger>
+          ))}
+        </Tabs.List>
+        {hasLinks && (
+          <>
+            <Button look="link" onClick={() => navigate(DEMO_ROUTE)}>
+              Demo
+            </Button>
+            <Button look="link" onClick={() => navigate(COURSE_ROUTE)}>
+              Course
+            </Button>
+          </>
+        )}
+      </div>
       <Tabs.Content value="story" tabIndex={-1} className="flex min-h-24 flex-1 flex-col data-[state=inactive]:hidden">
         <StoryList />
       </Tabs.Content>

@@ -72,6 +72,7 @@ interface BeatListProps {
 const BEAT_CLASS =
   'block w-full py-0.5 pr-2 pl-5 text-left text-xs text-ink-2 wrap-anywhere aria-[current]:text-ink aria-[current]:shadow-[inset_3px_0_var(--accent)]';
 
+/** The caption shows the current beat in full, so the list leaves it out, or shortens it if later beats follow. */
 export function BeatList({ beats, currentId, isChosen }: BeatListProps) {
   return (
     // A short story list keeps its room for the lines.
@@ -89,7 +90,8 @@ export function BeatList({ beats, currentId, isChosen }: BeatListProps) {
             key={beat.id}
             data-beat={beat.kind}
             aria-current={beat.id === currentId ? 'step' : undefined}
-            className={BEAT_CLASS}
+            className={`${BEAT_CLASS} ${beat.id !== currentId ? '' : beat === beats.at(-1) ? 'sr-only' : 'truncate'}`}
+            title={beat.id === currentId ? beat.text : undefined}
           >
             {beat.text}
           </p>
@@ -114,7 +116,7 @@ const BeatButton = ({ beat, isCurrent, className }: BeatButtonProps) => (
     onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(beat))}
     className={className}
   >
-    <span className={beat.kind === 'traffic-period' ? 'font-semibold' : ''}>
+    <span className={beat.kind === 'traffic-period' ? 'font-semibold' : isCurrent ? 'line-clamp-1' : ''}>
       {beat.text}
       {beat.kind === 'traffic-period' && beat.detail && <span className="font-normal text-ink-2"> {beat.detail}</span>}
     </span>
