@@ -15,12 +15,12 @@ async function predict(page: Page, step: string, go: string): Promise<void> {
 
 const nodeLooks = (page: Page) =>
   page
-    .locator('[data-ring] [data-disc]')
-    .evaluateAll((discs) =>
-      discs.map((disc) => [
-        disc.parentElement?.dataset.node,
-        disc.getAttribute('stroke'),
-        disc.parentElement?.getAttribute('transform'),
+    .locator('[data-ring] [data-node]')
+    .evaluateAll((cards: HTMLElement[]) =>
+      cards.map(({ dataset, style, offsetLeft, offsetWidth }) => [
+        dataset.node,
+        style.borderColor,
+        offsetLeft + offsetWidth / 2,
       ]),
     );
 

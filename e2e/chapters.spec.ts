@@ -259,15 +259,12 @@ test('on a phone, both customers’ cards show their ticket, each with an arrow 
   await expect(page.locator('[data-request-arrow]')).toHaveCount(2);
 });
 
-test('on a phone, a card keeps off its node’s links, and the deepest Merkle tree fits', async ({ page }) => {
+test('on a phone, a client stands above the nodes, and the deepest Merkle tree fits', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#chapter=11/1');
   await button(page, 'Get the price').click();
   await expect
-    .poll(
-      async () =>
-        (await topOf(page, '[data-ring-client=customer]')) - (await topOf(page, '[data-node=n2] [data-disc]')),
-    )
+    .poll(async () => (await topOf(page, '[data-node=n2]')) - (await topOf(page, '[data-ring-client=customer]')))
     .toBeGreaterThan(0);
   const [, , built, tree] = stepsOf('merkle-trees');
   const steps = [
@@ -313,7 +310,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
 test('a node keeps its place between a step with controls and one without', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#chapter=5/1');
-  const place = () => topOf(page, '[data-node=n2] [data-disc]');
+  const place = () => topOf(page, '[data-node=n2]');
   await expect(button(page, 'Put price = 12')).toBeVisible();
   const before = await place();
   await page.goto('/#chapter=5/2');

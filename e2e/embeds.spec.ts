@@ -106,7 +106,10 @@ test('five embeds work on one cross-origin page while browser storage is blocked
     await scrollToEmbed(ring);
     await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
     await expect(ring.locator('[data-stage=ring]')).toBeVisible();
-    await expect(ring.locator('[data-ring] [data-node=tokyo] text')).toHaveText(['tokyo']);
+    await expect(ring.locator('[data-ring] [data-node=tokyo]').getByText('tokyo', { exact: true })).toBeVisible();
+    expect(
+      await ring.locator('[data-node=tokyo] [title=tokyo]').evaluate((name) => name.scrollWidth - name.clientWidth),
+    ).toBe(0);
     await button(ring, 'Choose rome').click();
     await expect(ring.locator('[data-act]')).toHaveAttribute('data-act', 'solved');
     await button(ring, 'Next').click();

@@ -15,7 +15,7 @@ import {
   ringLink,
   ringNode,
 } from './support/lab-page';
-import { ringDiameter } from './support/ring-size';
+import { cardFontPx } from './support/ring-size';
 import { expect, test } from './support/test';
 
 test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
@@ -26,7 +26,7 @@ const visibleControls = (page: Page) =>
     .locator(CONTROLS)
     .evaluateAll((all) =>
       all
-        .filter((one) => one.checkVisibility() && one.closest('.sr-only') === null)
+        .filter((one) => one.checkVisibility({ opacityProperty: true }) && one.closest('.sr-only') === null)
         .map((one) => one.ariaLabel ?? one.textContent),
     );
 
@@ -124,7 +124,7 @@ test('a cluster that is created on the first screen shows its settings at once',
   await expect(page.getByRole('banner')).toContainText('linearizable');
 });
 
-test('with a write on each side of a partition, a laptop shows a large ring and at most 62 controls', async ({
+test('with a write on each side of a partition, a laptop shows large cards and at most 60 controls', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -142,7 +142,7 @@ test('with a write on each side of a partition, a laptop shows a large ring and 
   await putByHand(page, 'cart:alice', '["pen","ink","cup","stapler"]');
   await expect(operations(page).last()).toContainText(/stapler.*1 hint/);
   await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
-  expect(await ringDiameter(page)).toBeGreaterThanOrEqual(420);
+  expect(await cardFontPx(page)).toBeGreaterThanOrEqual(15);
   const controls = await visibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(62);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
 });

@@ -6,11 +6,13 @@ import {
   client,
   clientTab,
   inPage,
+  nodeName,
   nodeRow,
   openLanes,
   openQuiet,
   operations,
   ringNode,
+  runCommand,
   showTab,
   stageView,
   viewTab,
@@ -126,7 +128,7 @@ test('the node menu, history banner and projector mode do not cover any node', a
       await expectNoOverlaps(page, `${at}, past`);
       await page.keyboard.press('Escape');
       await expectNoOverlaps(page, at);
-      await clickOnRing(page, ringNode(page, 'n4').locator('circle').first());
+      await clickOnRing(page, nodeName(page, 'n4'));
       await expect
         .poll(() => nodesUnder(page, 'Actions for n4'), { message: `${at}: nodes under the menu` })
         .toEqual([]);
@@ -235,9 +237,8 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toBeHidden();
   }
-  for (const item of ['New cluster…', 'Add a node…', 'All settings', 'Share…', 'Open a run…']) {
-    await page.getByRole('button', { name: 'Cluster' }).click();
-    await page.getByRole('menuitem', { name: item }).click();
+  for (const item of ['New cluster…', 'Add a node…', 'All settings', 'Share this run…', 'Open a run…']) {
+    await runCommand(page, item);
     await expect(page.getByRole('dialog')).toBeVisible();
     await expect(page.getByText('Preparing the run…')).toBeHidden(); // wait for the progress dialog to close
     await check(item, page.getByRole('dialog'));

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } from './support/lab-page';
-import { LAPTOP, ringDiameter } from './support/ring-size';
+import { cardFontPx, LAPTOP, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
 const stage = (page: Page) => page.locator('[data-stage]');
@@ -116,7 +116,7 @@ test.describe('on a laptop screen', () => {
     await expect(operations(page)).toContainText([/put .*1 hint/, /put .*1 hint/, /2 siblings/, /put .*ok/]);
     expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
     await expect(page.getByTitle('Kill n3')).toBeInViewport();
-    expect(await ringDiameter(page)).toBeGreaterThanOrEqual(380);
+    expect(await cardFontPx(page)).toBeGreaterThanOrEqual(15);
   });
 
   test('a lesson step hides unrelated panels, and “Open the lab” opens a form with its key and value', async ({
@@ -156,17 +156,14 @@ test.describe('on a laptop screen', () => {
     await expect(page).toHaveURL(/#stage=gossip$/);
   });
 
-  test('a lesson step that hides token ranges enlarges the nodes, and “Open the lab” shows the ranges', async ({
+  test('a lesson step that hides token ranges has no hash ring, and “Open the lab” shows the ranges', async ({
     page,
   }) => {
-    const nodeWidth = async () => (await page.locator('[data-ring] [data-node=n4]').boundingBox())?.width;
     await page.goto('/#lesson=sloppy-quorums/2');
     await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
     await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
-    const enlarged = (await nodeWidth()) ?? 0;
     await press(page, 'Open the lab');
     await expect(page.locator('[data-band]')).toHaveCount(5);
-    expect(await nodeWidth()).toBeLessThan(enlarged);
     await expect(page.locator('[data-side]')).toHaveCount(2);
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });

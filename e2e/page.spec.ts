@@ -6,7 +6,6 @@ import {
   inPage,
   lasso,
   liveNodes,
-  middleOf,
   nodeRow,
   openPage,
   openQuiet,
@@ -120,11 +119,8 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   await expect(link).toHaveAttribute('data-cut', 'no');
   expect(await cutLinks()).toEqual([]);
 
-  const [middle, tip] = await Promise.all([middleOf(link), middleOf(ringNode(page, 'n3'))]);
-  const length = Math.hypot(tip.x - middle.x, tip.y - middle.y);
-  const radius = ((await ringNode(page, 'n3').boundingBox())?.width ?? 0) / 2;
-  const part = (length - radius - 12) / length; // a point just outside n3's circle
-  await page.mouse.click(middle.x + (tip.x - middle.x) * part, middle.y + (tip.y - middle.y) * part);
+  const { x = 0, y = 0, width = 0, height = 0 } = (await link.locator('path').nth(1).boundingBox()) ?? {};
+  await page.mouse.click(x + 0.94 * width, y + 0.94 * height); // just outside n3's card, below and right of n1's
   await expect(link).toHaveAttribute('data-cut', 'forth');
   expect(await cutLinks()).toEqual(['n1>n3']);
   await page.keyboard.press('u');
@@ -134,12 +130,11 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
 
 test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
   await openQuiet(page);
-  const one = await middleOf(ringLink(page, 'n1-n2'));
-  const other = await middleOf(ringLink(page, 'n1-n5'));
-  const beyond = { x: one.x + (one.x - other.x) * 0.1, y: one.y - 4 };
-  await page.mouse.move(beyond.x, beyond.y);
+  const { x = 0, y = 0, width = 0, height = 0 } = (await ringNode(page, 'n1').boundingBox()) ?? {};
+  await page.mouse.move(x + width + 15, y);
   await page.mouse.down();
-  await page.mouse.move(other.x - (one.x - other.x) * 0.1, other.y - 4, { steps: 10 });
+  await page.mouse.move(x + width + 15, y + height + 15, { steps: 5 });
+  await page.mouse.move(x, y + height + 15, { steps: 5 });
   await page.mouse.up();
   await expect(page.locator('[data-link^="n1-"][data-cut=both]')).toHaveCount(4);
   await expect(page.locator('[data-cut=both]')).toHaveCount(4);

@@ -33,11 +33,11 @@ test('on a phone, the ring shows which side of a partition can write and what th
 test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await writeOnBothSides(page, 'ap');
-  await expect(nodeRow(page, 'n2')).toContainText(/hint for n1.*cup/);
+  await expect(nodeRow(page, 'n2')).toContainText(/cup.*for n1/);
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('select cart:alice');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['ink sibling', 'ink sibling', 'cup sibling']);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['ink', 'ink', 'cup']);
   await inPage(page, async (lab) => {
     await lab.heal();
     const isSent = () =>
@@ -51,7 +51,7 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save ring .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['◆ hint for n1', 'cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
+  for (const text of ['hint for n1', 'cup', 'hint to n1', 'laptop']) expect(svg).toContain(`>${text}<`);
 
   await inPage(page, (lab) => lab.runFor(10_000));
   await expect(page.locator('[data-hints]')).toHaveCount(0);

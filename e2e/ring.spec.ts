@@ -1,8 +1,11 @@
-// The ring as the main picture: the nodes' cards, labelled messages, timers and the client's slots.
-import type { Page } from '@playwright/test';
+// The main picture: the nodes' cards, the hash ring, labelled messages, timers and the client's slots.
+import type { Locator, Page } from '@playwright/test';
 import {
   clickOnRing,
+  client,
+  clientTab,
   inPage,
+  middleOf,
   nodeRow,
   openQuiet,
   putByHand,
@@ -12,7 +15,7 @@ import {
   showTab,
 } from './support/lab-page';
 import { watchCanvases } from './support/readable';
-import { ringDiameter } from './support/ring-size';
+import { cardFontPx, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
 const drawnTexts = (page: Page) =>
@@ -52,24 +55,22 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   });
   const slots = page.locator('[data-ring-client=phone] [data-slot]');
   await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', '…']);
-  await expect.poll(() => drawnTexts(page)).toContain('waiting');
+  await expect.poll(() => drawnTexts(page)).toContainEqual(expect.stringMatching(/^n3: \d+ ms left$/));
   await inPage(page, (lab) => lab.runFor(45));
   await expect.poll(() => drawnTexts(page)).toEqual(expect.arrayContaining(['hint for n3', 'pen, cup']));
-  expect(await drawnTexts(page)).not.toContain('waiting');
+  expect((await drawnTexts(page)).join()).not.toContain('left');
   await expect(ringNode(page, 'n2')).toHaveAttribute('data-emphasis', 'active');
   await expect(ringNode(page, 'n5')).not.toHaveAttribute('data-emphasis', 'active');
   await inPage(page, (lab) => lab.runFor(100));
   await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', 'n2 ✓']);
 });
 
-test('cards show what differs between siblings, keep their slots, and open the whole value', async ({ page }) => {
+test('a partition opens a gap that closes again, and cards show what differs and open the whole value', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
-  const corner = async () => {
-    const { x, y } = (await nodeRow(page, 'n4').boundingBox()) ?? {};
-    return { x, y };
-  };
-  const before = await corner();
+  const before = await middleOf(ringNode(page, 'n4'));
   await inPage(page, async (lab) => {
     await lab.partition([['n1', 'n2']]);
     await lab.client('phone').put('cart:alice', { name: 'Alice', qty: 2, city: 'Oslo' }, { via: 'n1' });
@@ -77,10 +78,69 @@ test('cards show what differs between siblings, keep their slots, and open the w
     await lab.runFor(300);
   });
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText([/qty: 2/, /qty: 3/, /qty: 3/]);
-  expect(await corner()).toEqual(before);
-  expect(await ringDiameter(page)).toBeGreaterThanOrEqual(420);
+  const [upper, lower] = await Promise.all(
+    ['A', 'B'].map((side) => page.locator(`[data-region="Side ${side}"]`).boundingBox()),
+  );
+  expect((upper?.y ?? 0) + (upper?.height ?? 0)).toBeLessThan(lower?.y ?? 0);
+  expect((await middleOf(ringNode(page, 'n3'))).y).toBeGreaterThan(lower?.y ?? Number.NaN);
+
+  const colourOf = (part: Locator) => part.evaluate((element) => getComputedStyle(element).color);
+  const [two, three] = await Promise.all(['n1', 'n4'].map((node) => colourOf(page.locator(`[data-replica=${node}]`))));
+  expect(two).not.toBe(three);
+  expect(await colourOf(page.locator('[data-ring-client=laptop]').getByTitle('qty: 3', { exact: true }))).toBe(three);
+
   await page.locator('[data-replica=n4]').click();
   await expect(page.getByRole('dialog', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'heal 6 links' }).click();
+  await expect.poll(async () => (await middleOf(ringNode(page, 'n4'))).x).toBeCloseTo(before.x, -1);
+  await showTab(page, 'Versions');
+  expect(await colourOf(page.locator('[data-version] [data-differs]', { hasText: '3' }))).toBe(three);
+});
+
+test('the hash ring names the key’s owners, and takes the stage on a click and during a ring change', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openQuiet(page);
+  await putByHand(page, 'cart:alice', 'pen');
+  await expect(page.locator('[data-rank] text')).toHaveText(['n1', 'n3', 'n4']);
+  const small = await ringDiameter(page);
+
+  await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
+  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['pen', 'pen', 'pen']);
+  await page.getByRole('button', { name: 'Shrink the hash ring' }).click();
+  await expect.poll(() => ringDiameter(page)).toBe(small);
+
+  await inPage(page, async (lab) => {
+    await lab.pause();
+    void lab.addNode();
+    while (lab.view('ring').change === undefined) await lab.runFor(2);
+  });
+  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);
+  await inPage(page, (lab) => lab.runFor(30_000));
+  await expect.poll(() => ringDiameter(page)).toBe(small);
+});
+
+test('the two clients start with different values and replicas, and each card has a heartbeat', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openQuiet(page);
+  for (const name of ['phone', 'laptop']) {
+    await clientTab(page, name).click();
+    await client(page).getByRole('button', { name: 'Put' }).click();
+    await expect(page.locator(`[data-ring-client=${name}]`)).toHaveAttribute(
+      'data-via',
+      name === 'phone' ? 'n1' : 'n3',
+    );
+  }
+  await inPage(page, (lab) => lab.runFor(3000));
+  await expect(page.locator('[data-replica=n4]')).toHaveText(['pen, ink', 'pen, cup']);
+  await expect(page.locator('[data-heartbeat]:not([data-heartbeat="0"])')).toHaveCount(5);
+
+  await runCommand(page, 'Projector on');
+  await expect.poll(() => cardFontPx(page)).toBeGreaterThanOrEqual(20);
 });
 
 test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', async ({ page }) => {

@@ -9,7 +9,7 @@ import { expect, test } from './support/test';
 
 const STAGE = '[data-stage=ring]';
 const SIZES = [
-  [1280, 600],
+  [1024, 768],
   [1366, 650],
   [1920, 950],
   [390, 700],
@@ -18,7 +18,8 @@ const CLUSTERS = {
   '3 nodes': { nodes: 3 },
   '5 nodes': { nodes: 5 },
   '8 nodes': { nodes: 8 },
-  '16 nodes': { nodes: 16 },
+  '12 nodes': { nodes: 12 },
+  '32 nodes': { nodes: 32 },
   'two datacenters': TWO_REGIONS,
 };
 
@@ -34,10 +35,13 @@ async function actAtRandom(lab: Lab, seed: number): Promise<void> {
   const one = pick(live);
   const other = pick(live);
   const split = () => lab.partition([[...new Set([one, other])]]);
+  const interleave = (sides: number) => () =>
+    lab.partition(Array.from({ length: sides - 1 }, (_, side) => live.filter((_, i) => i % sides === side)));
   const dead = nodes.find((node) => node.state !== 'live')?.node;
   await pick([
     split,
-    split,
+    interleave(2),
+    interleave(3),
     () => (dead === undefined ? lab.kill(one) : lab.start(dead)),
     () => (lab.view('links').cut.size > 0 ? lab.heal() : lab.cut(one, live.find((node) => node !== one) ?? one)),
   ])();

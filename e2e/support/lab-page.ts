@@ -66,6 +66,8 @@ export function inPage<Result, Given = undefined>(
 
 export const liveNodes = (page: Page): Locator => page.locator('[data-ring] [data-node][data-state=live]');
 export const ringNode = (page: Page, node: string): Locator => page.locator(`[data-ring] [data-node="${node}"]`);
+/** A click on a node's name opens its menu, whereas one on its values shows them whole. */
+export const nodeName = (page: Page, node: string): Locator => ringNode(page, node).getByText(node, { exact: true });
 /** Locates a link on the ring by its name, such as `n1-n2` (nodes in configuration order). */
 export const ringLink = (page: Page, link: string): Locator => page.locator(`[data-ring] [data-link="${link}"]`);
 export const client = (page: Page): Locator => page.getByRole('form', { name: 'Client' });

@@ -124,18 +124,14 @@ export const coveredNodes = (page: Page): Promise<readonly string[]> =>
     }),
   );
 
-/** Returns the nodes whose circles the named menu overlaps, ignoring decorations around the circles. */
+/** Returns the nodes whose cards the named menu overlaps. */
 export const nodesUnder = (page: Page, name: string): Promise<readonly string[]> =>
   page.getByRole('menu', { name }).evaluate((element) => {
     const menu = element.getBoundingClientRect();
     return [...document.querySelectorAll('[data-ring] [data-node]')].flatMap((node) => {
-      const disc =
-        node.querySelector('circle:not([fill=none])')?.getBoundingClientRect() ?? node.getBoundingClientRect();
-      const x = disc.x + disc.width / 2;
-      const y = disc.y + disc.height / 2;
-      const nearX = Math.min(Math.max(x, menu.left), menu.right);
-      const nearY = Math.min(Math.max(y, menu.top), menu.bottom);
-      return Math.hypot(x - nearX, y - nearY) > disc.width / 2 ? [] : [node.getAttribute('data-node') ?? '?'];
+      const { left, right, top, bottom } = node.getBoundingClientRect();
+      const isUnder = left < menu.right && menu.left < right && top < menu.bottom && menu.top < bottom;
+      return isUnder ? [node.getAttribute('data-node') ?? '?'] : [];
     });
   });
 

@@ -26,7 +26,7 @@ import { beatsOf } from '../../trace/story/story';
 import type { FactView } from '../../trace/views/views';
 import { isOutage } from '../../ui/views/messages/sequence';
 import { storySequence } from '../../ui/views/messages/sequence-scope';
-import { cardValues } from '../../ui/views/ring/cards/card-content';
+import { cardValues } from '../../ui/views/ring/cards/card-values';
 import { createModelSelector } from '../../ui/views/versions/key-model';
 import { layoutLanes } from '../../ui/views/versions/lane-layout';
 
@@ -169,10 +169,14 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     compared.set(topic, (compared.get(topic) ?? 0) + 1);
 
     const view = trace.atIndex(index + 1);
-    const cards = cardValues(view, key, node, true, { lines: 1, characters: 40, naming: 'version' });
+    const cards = cardValues(view, key, node, true, { lines: 1, characters: 40, naming: 'version' }).flat();
     if (isResponse && cards.some(({ status }) => status === 'hint')) continue; // a response includes the node's hints
     seen.add(`${held.status} replica`);
-    check((cards[0]?.status ?? 'empty') === held.status, `the ring says ${cards[0]?.status}`);
+    // A card calls a stale replica pending while a write is still on its way to it.
+    check(
+      (cards[0]?.status.replace('pending', 'stale') ?? 'empty') === held.status,
+      `the ring says ${cards[0]?.status}`,
+    );
     const lane = layoutLanes(selectModel(view, undefined), 0).lanes.find(({ id }) => id === node);
     if (lane?.status !== undefined) check(lane.status.status === held.status, `Versions says ${lane.status.status}`);
 

@@ -98,6 +98,19 @@ export interface ReplicaStatus {
 export const replicaStatus = (state: KeyState, node: NodeId): ReplicaStatus =>
   statusOf(state, state.key?.holders.get(node)?.holds ?? []);
 
+/** Whether a current version that the node lacks is still on its way there: its write has not given up on the node. */
+export function awaitsWrite(view: FactView, state: KeyState, node: NodeId): boolean {
+  const { lacks } = replicaStatus(state, node);
+
+  return state.siblings.some(({ id, request }) => {
+    const write = request === undefined ? undefined : view.requests.recent.get(request);
+    if (!lacks.includes(id) || write === undefined || write.closedAt !== undefined) return false;
+
+    const replica = write.replicas.find((each) => each.node === node);
+    return replica === undefined ? write.targets.some((target) => target.node === node) : replica.state === 'waiting';
+  });
+}
+
 /** Like `replicaStatus`, for what the node would respond to a read: its replica merged with its hints. */
 export function responseStatus(view: FactView, name: string, node: NodeId): ReplicaStatus {
   const state = keyStateOf(view, name);

@@ -1,6 +1,7 @@
 // Resolves the theme's CSS variables for canvas drawing. Updates when the theme, projector mode or system colour scheme
 // changes.
-import { createContext, useContext, useMemo, useSyncExternalStore } from 'react';
+import { useSyncExternalStore } from 'react';
+import { VERSION_COLOURS } from '../../format/version-colours';
 
 export interface ResolvedTheme {
   /** Root font size relative to the default; above 1 in projector mode. */
@@ -20,6 +21,8 @@ export interface ResolvedTheme {
   readonly accentSoft: string;
   readonly stale: string;
   readonly siblings: string;
+  /** By colour index. */
+  readonly versions: readonly { readonly ink: string; readonly soft: string }[];
   readonly sans: string;
 }
 
@@ -49,6 +52,10 @@ function readTheme(): ResolvedTheme {
     accentSoft: cssVariable('--accent-soft'),
     stale: cssVariable('--stale'),
     siblings: cssVariable('--node-2-ink'),
+    versions: Array.from({ length: VERSION_COLOURS }, (_, i) => ({
+      ink: cssVariable(`--version-${i}`),
+      soft: cssVariable(`--version-${i}-soft`),
+    })),
     sans: cssVariable('--font-sans') || 'sans-serif',
   };
 }
@@ -96,11 +103,4 @@ function getThemeSnapshot(): ResolvedTheme {
   return current;
 }
 
-/** Raises `theme.scale` to at least this value. A diagram enlarges its text only if it has room. */
-export const LabelScale = createContext(0);
-
-export function useTheme(): ResolvedTheme {
-  const theme = useSyncExternalStore(subscribe, getThemeSnapshot);
-  const least = useContext(LabelScale);
-  return useMemo(() => (least > theme.scale ? { ...theme, scale: least } : theme), [theme, least]);
-}
+export const useTheme = (): ResolvedTheme => useSyncExternalStore(subscribe, getThemeSnapshot);

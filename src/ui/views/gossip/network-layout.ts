@@ -29,7 +29,10 @@ const tableHeight = (count: number): number => count * TABLE_ROW + 2 * TABLE_PAD
 export const minNetworkHeight = (count: number): number =>
   Math.ceil(count / 2) * (Math.max(72, tableHeight(count)) + TABLE_GAP);
 
-/** Nodes go clockwise from the top left. `minScale` is above 1 in projector mode, and yields to a narrow space. */
+/**
+ * Nodes go clockwise from the top left, in the places that they have in the main picture. `minScale` is above 1 in
+ * projector mode, and yields to a narrow space.
+ */
 export function layOutNetwork(nodes: readonly NodeId[], size: Size, minScale: number): NetworkLayout {
   const fitting = Math.min(MAX_SCALE, size.width / FULL_WIDTH, size.height / minNetworkHeight(nodes.length));
   const scale = Math.max(fitting, Math.min(minScale, size.width / 350));
@@ -44,10 +47,11 @@ export function layOutNetwork(nodes: readonly NodeId[], size: Size, minScale: nu
   const left = [...nodes.slice(0, 1), ...nodes.slice(1 + right.length).reverse()];
   const placeColumn = (column: readonly NodeId[], side: number) =>
     column.map((node, i) => {
-      const level = column.length === 1 ? 0 : (2 * i) / (column.length - 1) - 1;
+      const level = right.length <= 1 ? 0 : (2 * i) / (right.length - 1) - 1;
       // With three in a column, the outer two move inwards so that their link passes the middle one.
       const inset = nodes.length > 4 && level !== 0 ? Math.max(0, Math.min(110, reach - 100)) : 0;
-      const x = width / 2 + side * (reach - inset);
+      const isBelowMiddle = level === 1 && left.length < right.length;
+      const x = width / 2 + (isBelowMiddle ? 0 : side * (reach - inset));
       const y = height / 2 + level * rise;
       const corner = { x: side < 0 ? x - radius - gap - table.width : x + radius + gap, y: y - table.height / 2 };
       return [node, { x, y, table: corner }] as const;

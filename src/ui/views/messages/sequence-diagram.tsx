@@ -6,6 +6,7 @@ import { frameClock, useFrame } from '../../browser/frame-clock';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { WholeValue } from '../../components/whole-value';
+import { versionColours } from '../../format/version-colours';
 import { textWidth, truncateToWidth } from '../ring/geometry/text-fit';
 import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
 import {
@@ -322,7 +323,9 @@ function withMarks(text: string, [first, ...others]: readonly QuotedValue[]): Re
   return (
     <>
       {text.slice(0, start)}
-      <MarkedText short={first.short} isSvg />
+      <tspan fill={first.colour === undefined ? undefined : versionColours(first.colour).ink}>
+        <MarkedText short={first.short} isSvg />
+      </tspan>
       {withMarks(text.slice(start + first.short.text.length), others)}
     </>
   );

@@ -29,6 +29,8 @@ export interface QuotedValue {
   readonly key: string;
   readonly value: ValueSummary;
   readonly short: ShortText;
+  /** The index of its version's colour, if the trace has the version. */
+  readonly colour: number | undefined;
 }
 
 interface Part {

@@ -1,9 +1,11 @@
 // Quotes values in the labels of a sequence diagram, each shortened against its key's other values.
 
 import { getOrInsert } from '../../../base/collections';
-import type { SiblingSummary } from '../../../trace/events/event';
+import { versionId } from '../../../trace/events/causality';
+import type { Dot, SiblingSummary, ValueSummary } from '../../../trace/events/event';
 import { type OtherValues, shortKey, shortValue, valuesOfKey } from '../../../trace/text/short-value';
 import type { FactView } from '../../../trace/views/views';
+import { versionColourIndex } from '../../format/version-colours';
 import type { QuotedValue } from './sequence';
 
 const MAX_KEY_CHARACTERS = 14;
@@ -11,7 +13,7 @@ const MAX_QUOTED = 2;
 
 export class ValueLabels {
   private readonly values = new Map<string, OtherValues>();
-  /** By `digest key`. */
+  /** By `digest dot key`. */
   private readonly quoted = new Map<string, QuotedValue>();
   private readonly keys = new Map<string, string>();
 
@@ -22,15 +24,31 @@ export class ValueLabels {
   }
 
   /** Names up to two versions between `before` and `after`, and counts more. */
-  quote(key: string, siblings: readonly Pick<SiblingSummary, 'value'>[], before = '', after = '') {
+  quote(
+    key: string,
+    siblings: readonly (Pick<SiblingSummary, 'value'> & Partial<SiblingSummary>)[],
+    before = '',
+    after = '',
+  ) {
     if (siblings.length > MAX_QUOTED) return { text: `${before}${siblings.length} siblings${after}`, quoted: [] };
     const others = getOrInsert(this.values, key, () => valuesOfKey(this.view, key));
-    const all = siblings.map(
-      ({ value }) =>
-        value &&
-        getOrInsert(this.quoted, `${value.digest} ${key}`, () => ({ key, value, short: shortValue(value, others) })),
-    );
+    const all = siblings.map(({ value, dot }) => {
+      if (value === undefined) return undefined;
+
+      const quoted = () => ({ key, value, short: shortValue(value, others), colour: this.colourOf(key, value, dot) });
+      return getOrInsert(this.quoted, `${value.digest} ${dot && versionId(dot)} ${key}`, quoted);
+    });
     const text = all.map((one) => (one === undefined ? 'tombstone' : `“${one.short.text}”`)).join(' and ') || 'nothing';
     return { text: `${before}${text}${after}`, quoted: all.filter((one) => one !== undefined) };
+  }
+
+  /** A put's value has no dot yet. It takes the colour of the newest version with that value. */
+  private colourOf(key: string, { digest }: ValueSummary, dot: Dot | undefined): number | undefined {
+    const versions = this.view.versions.get(key)?.versions;
+    const version =
+      dot === undefined
+        ? [...(versions?.values() ?? [])].findLast(({ value }) => value?.digest === digest)
+        : versions?.get(versionId(dot));
+    return version && versionColourIndex(version.label);
   }
 }

@@ -1,4 +1,4 @@
-// Everything around the ring's drawing that has text: the labels, the cards and the toolbar.
+// What surrounds the nodes: the labels, the clients, the toolbar and the hash ring's button.
 
 import type { ClusterView } from '../../../trace/views/views';
 import { useLab } from '../../context/lab-context';
@@ -7,22 +7,29 @@ import { shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
-import { RingCards } from './cards/ring-cards';
+import { ClientLayer } from './cards/client-layer';
+import { requestArrows } from './cards/client-routes';
+import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
+import { boxAround } from './geometry/label-placement';
 import { RingLabels } from './labels/ring-labels';
 import { annotationsOf, withoutUserText } from './scene/annotations';
-import type { RingFrame, RingScene } from './scene/use-ring-scene';
+import type { Network } from './scene/use-network';
+import type { RingFrame } from './scene/use-ring-frame';
+import type { RingScene } from './scene/use-ring-scene';
 import { useStableValue } from './scene/use-stable-value';
 
 interface RingAnnotationsProps {
   readonly frame: RingFrame;
   readonly scene: RingScene;
   readonly view: ClusterView;
-  readonly scale: number;
+  readonly network: Network;
+  /** Gives the hash ring the stage, or takes it away. */
+  readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
-export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsProps) {
+export function RingAnnotations({ frame, scene, view, network, onEnlarge }: RingAnnotationsProps) {
   const config = useRequestSettings(useLab().config);
   const hidesAvailability = !useShows('availability');
   const hasOtherRequests = useShows('other-requests');
@@ -35,22 +42,38 @@ export function RingAnnotations({ frame, scene, view, scale }: RingAnnotationsPr
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
     since: lesson?.story.steps[lesson.step]?.from,
-    keepsEarlier: frame.cards?.kind === 'pair',
+    keepsEarlier: frame.stage.shape === 'wide',
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,
-    clientCount: frame.cards?.clientSlots.length ?? 1,
+    clientCount: frame.isCompact ? 1 : frame.stage.clientSlots.length,
+    characters: network.characters,
     isStill: isGuided,
   });
   const annotations = useStableValue(scene.hidesUserText ? withoutUserText(shown) : shown);
   const isAlone = lesson === undefined || visibleComparisonRuns(lesson).length === 0;
+
+  const { clients } = annotations;
+  const { centre, outer } = frame.layout;
+  const ring = frame.hasBand && !frame.isPlacement ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
+  const arrows = requestArrows(
+    frame.stage,
+    frame.isHeat ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
+    clients,
+    ring,
+  );
+
   return (
     <>
-      {scene.heat === undefined && (
-        <RingLabels {...{ frame, scene, annotations, hidden, scale, isAlone }} isLesson={lesson !== undefined} />
+      <ClientLayer {...{ frame, network, view, clients, arrows }} hasQuorums={scene.quorums.length > 0} />
+      {!frame.isHeat && (
+        <RingLabels
+          {...{ frame, scene, network, annotations, arrows, hidden, isAlone }}
+          isLesson={lesson !== undefined}
+        />
       )}
-      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, view }} />}
-      {frame.cards !== undefined && <RingCards {...{ frame, scene, view, annotations, hidden }} area={frame.cards} />}
+      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+      <RingButton {...{ frame, scene, hidden, onEnlarge }} />
       <TokenHandle frame={frame} />
     </>
   );

@@ -1,5 +1,4 @@
-// The interactive ring diagram: token ownership, node and link status, in-flight messages and the selected key's
-// preference list.
+// The main picture: the network, in which each node is a card with its data, beside the clients and the hash ring.
 
 import { useCallback, useContext, useEffect, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
@@ -8,7 +7,7 @@ import { shortKey } from '../../../trace/text/short-value';
 import type { ClusterView } from '../../../trace/views/views';
 import { frameClock } from '../../browser/frame-clock';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useSize } from '../../browser/use-size';
+import { type Size, useSize } from '../../browser/use-size';
 import { useActions, useStatus, useView } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { useScreen, useShows } from '../../session/use-screen';
@@ -16,29 +15,26 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
+import { NodeCard } from './cards/node-card';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
-import { fadeOutDurationUs, labelPosition, type MessageSprite, spritesAt } from './messages/message-sprites';
-import { RingDrawing } from './ring-drawing';
+import { fadeOutDurationUs, type MessageSprite, spritesAt } from './messages/message-sprites';
+import { GestureStroke, RingDrawing } from './ring-drawing';
 import { MovableTokenContext } from './scene/movable-token';
 import { nodeStatus } from './scene/node-status';
-import { type RingFrame, type RingScene, useRingFrame, useRingScene } from './scene/use-ring-scene';
+import { useNetwork } from './scene/use-network';
+import { useRingFrame } from './scene/use-ring-frame';
+import { useRingScene } from './scene/use-ring-scene';
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-/** `compact` draws the small ring beside another view, without cards or labels. */
+/** `compact` draws the small picture beside another view, with tiles for nodes and no labels. */
 export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
   const [container, size] = useSize<HTMLDivElement>();
-  const { view, live } = useView();
-  const [hoveredNode, setHoveredNode] = useState<NodeId>();
-  const selectedNode = useUiStore((ui) => ui.selectedNode);
-  const { scale } = useTheme();
-  const frame = useRingFrame(size, view, scale, compact);
-  const scene = useRingScene(frame, view, hoveredNode ?? selectedNode);
   // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
   const [settledSize, setSettledSize] = useState(size);
   useEffect(() => {
@@ -49,24 +45,14 @@ export function RingDiagram({ compact = false }: { readonly compact?: boolean })
   return (
     <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
-        {frame !== undefined && scene !== undefined && (
-          <RingLayers frame={frame} scene={scene} view={view} live={live} onHoverNode={setHoveredNode} />
-        )}
+        {size !== undefined && <RingLayers size={size} isCompact={compact} />}
       </div>
     </div>
   );
 }
 
-interface RingLayersProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly view: ClusterView;
-  readonly live: boolean;
-  readonly onHoverNode: (node: NodeId | undefined) => void;
-}
-
-function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) {
-  const { layout, points, paths } = frame;
+function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
+  const { view, live } = useView();
   const theme = useTheme();
   const actions = useActions();
   const { pace } = useStatus();
@@ -77,9 +63,32 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
+  const [hoveredNode, setHoveredNode] = useState<NodeId>();
+  const selectedNode = useUiStore((ui) => ui.selectedNode);
+
+  // The user's choice lasts until a ring change begins or ends, or the lesson moves on.
+  const occasion = `${view.ring.change === undefined} ${lesson?.step}`;
+  const [choice, setChoice] = useState<{ readonly occasion: string; readonly isEnlarged: boolean }>();
+  if (choice !== undefined && choice.occasion !== occasion && (lesson !== undefined || !choice.isEnlarged))
+    setChoice(undefined);
+  const enlarge = (isEnlarged: boolean) => setChoice({ occasion, isEnlarged });
+
+  const frame = useRingFrame(size, view, isCompact, choice?.isEnlarged);
+  const scene = useRingScene(frame, view);
+  // A tile must not become a card, and move, while its menu is open.
+  const network = useNetwork(
+    frame,
+    scene,
+    view,
+    selectedNode === menuNode ? undefined : selectedNode,
+    hoveredNode ?? selectedNode,
+  );
+  const { layout, isPlacement } = frame;
+  const { boxes, points, links } = network;
 
   const click = (target: Target | undefined) => {
     setMenuNode(live && target?.kind === 'node' ? target.node : undefined);
+    if (target?.kind === 'ring') enlarge(true);
     selectTarget(target);
     if (target?.kind !== 'link' || !live) return;
     const { act, from, to } = target.intent;
@@ -87,22 +96,22 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
     else void actions.cutLink(from, to, act === 'cut-one-way');
   };
   const drawn = (stroke: Stroke) => {
-    const meaning = interpretStroke(stroke, scene.links, points);
+    const meaning = interpretStroke(stroke, links, points);
     if (meaning.kind === 'lasso' && meaning.inside.length > 0) void actions.partition([meaning.inside]);
     if (meaning.kind === 'knife' && meaning.links.length > 0)
       void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
   };
   const sprites = () => (hasMessages ? clickableMessages(view, pace) : []);
   const gestures = useRingGestures({
-    scene: { ...scene, layout, points, paths, sprites, tokens: frame.ring.tokens },
+    scene: { ...scene, ...network, layout, isPlacement, sprites, tokens: frame.ring.tokens },
     canDraw: live,
     click,
-    hover: (next) => onHoverNode(next?.kind === 'node' ? next.node : undefined),
+    hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
     drawn,
   });
   const target = gestures.hovered?.target;
 
-  const meaning = gestures.stroke === undefined ? undefined : interpretStroke(gestures.stroke, scene.links, points);
+  const meaning = gestures.stroke === undefined ? undefined : interpretStroke(gestures.stroke, links, points);
   const tooltip =
     meaning?.tooltip ??
     (target === undefined || menuNode !== undefined || (target.kind === 'link' && lesson !== undefined && !live)
@@ -111,28 +120,33 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
   return (
     <>
-      <RingDrawing
-        frame={frame}
-        scene={scene}
-        view={view}
-        target={target}
-        stroke={gestures.stroke}
-        meaning={meaning}
-        handlers={{
-          ...gestures.handlers,
-          onDoubleClick: () => {
-            if (menuNode === undefined) return;
-            setMenuNode(undefined);
-            void actions.toggleNode(menuNode);
-          },
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the cards' buttons and the node list serve the keyboard */}
+      <div
+        {...gestures.handlers}
+        className="absolute inset-0 cursor-crosshair touch-pinch-zoom"
+        onDoubleClick={() => {
+          if (menuNode === undefined) return;
+          closeMenu();
+          void actions.toggleNode(menuNode);
         }}
-      />
-      <RingAnnotations frame={frame} scene={scene} view={view} scale={theme.scale} />
+      >
+        <RingDrawing {...{ frame, scene, network, view, target, meaning }} />
+        <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
+          <ul>
+            {network.nodes.map((content) => (
+              <NodeCard key={content.node} content={content} controls={scene.controls} />
+            ))}
+          </ul>
+        </section>
+      </div>
+      <RingAnnotations {...{ frame, scene, network, view }} onEnlarge={enlarge} />
+      {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
       {hasMessages && (
         <MessageCanvas
           view={view}
           frame={frame}
           scene={scene}
+          network={network}
           theme={theme}
           lingerUs={fadeOutDurationUs(pace)}
           selected={selectedMessage}
@@ -141,7 +155,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
         />
       )}
       {tooltip !== undefined && tooltipAt !== undefined && (
-        <RingTooltip text={tooltip} at={tooltipAt} layout={layout} points={points} scale={theme.scale} />
+        <RingTooltip text={tooltip} at={tooltipAt} layout={layout} boxes={boxes} scale={theme.scale} />
       )}
       {menuNode !== undefined && live && (
         <NodeContextMenu
@@ -151,7 +165,7 @@ function RingLayers({ frame, scene, view, live, onHoverNode }: RingLayersProps) 
           paused={view.nodes.get(menuNode)?.paused === true}
           cutOff={[...view.links.cut.values()].some(({ from, to }) => from === menuNode || to === menuNode)}
           layout={layout}
-          points={points}
+          boxes={boxes}
           scale={theme.scale}
           onClose={closeMenu}
         />
@@ -189,6 +203,7 @@ function selectTarget(target: Target | undefined): void {
     case 'slice':
       if (target.slice.hottest !== undefined) selectKeyAndFillForm(target.slice.hottest);
       return;
+    case 'ring':
     case 'link':
       return;
   }
@@ -204,11 +219,7 @@ function clickableMessages(view: ClusterView, pace: number): readonly MessageSpr
     lingerUs: fadeOutDurationUs(pace),
     steps: false,
     cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
-  })
-    .filter((sprite) => sprite.phase !== 'arrived')
-    .flatMap((sprite) =>
-      sprite.flight.request === undefined ? sprite : [sprite, { ...sprite, along: labelPosition(sprite.along) }],
-    );
+  }).filter((sprite) => sprite.phase !== 'arrived');
 }
 
 function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
@@ -217,6 +228,8 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean, hides
       return nodeStatus(target.node, view, [], hidesBeliefs).description;
     case 'key':
       return shortKey(target.key, view.versions.keys(), 40).text;
+    case 'ring':
+      return 'Click to enlarge the hash ring';
     case 'badge':
       return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
     case 'range':

@@ -6,11 +6,11 @@ import type { HintView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
+import { VERSION_LOOK, versionColourIndex, versionVariables } from '../../format/version-colours';
 import { versionLabelsText } from '../../selectors/key-summary';
 import { useUiStore } from '../../state/ui-store';
 import type { KeyModel } from './key-model';
 import { type Lane, type LaneLayout, layoutLanes, readMarkerText, type Segment, type Span } from './lane-layout';
-import { CURRENT_LOOKS } from './version-status';
 
 /** Below this width, in px, the lane labels omit the node's role, such as "home". */
 const ROOMY = 480;
@@ -173,10 +173,12 @@ function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }
               key={segment.from}
               data-held={isNow ? 'now' : 'before'}
               title={`${versionLabelsText(model.key, segment.holds)}${segment.since === undefined ? '' : ` since ${clockText(segment.since)}`}: ${segment.note}`}
-              style={spanStyle(edges, segment)}
+              style={{ ...spanStyle(edges, segment), ...versionVariables(colourOf(segment, model)) }}
               className={`absolute inset-y-px content-center truncate rounded-md border px-1.5 ${segmentClasses(segment, (isNow && state === 'stale') || servedStaleRead(segment), model)} ${role === 'fallback' || segment.isStopped ? 'border-dashed' : ''}`}
             >
-              <span className={segment.holds.length === 0 ? 'text-ink-2' : 'font-semibold'}>{segment.label}</span>{' '}
+              <span className={segment.holds.length === 0 ? 'text-ink-2' : 'font-semibold text-(--version)'}>
+                {segment.label}
+              </span>{' '}
               <span className={segment.isStopped ? 'font-semibold text-bad' : 'text-ink-2'}>
                 {segment.isCount && segment.note !== '' && '· '}
                 {segment.note}
@@ -219,9 +221,15 @@ function siblingStatusText(lacks: readonly string[], { key }: KeyModel): string 
 const hintDeliveryText = (hint: HintView | undefined): string =>
   hint === undefined ? '' : hint.sentAttempts > 0 ? `sent ${hint.sentAttempts}×` : 'waiting';
 
+/** A segment with several siblings is neutral. */
+function colourOf({ holds: [id = '', ...others] }: Segment, { key }: KeyModel): number | undefined {
+  const label = others.length === 0 ? key.versions.get(id)?.label : undefined;
+  return label === undefined ? undefined : versionColourIndex(label);
+}
+
 function segmentClasses({ holds }: Segment, isStale: boolean, { summary: { siblings } }: KeyModel): string {
-  if (isStale) return 'border-dashed border-warn bg-panel';
+  if (isStale) return 'border-dashed border-(--version) bg-panel';
   if (holds.length === 0) return 'border-line';
   if (!siblings.some(({ id }) => holds.includes(id))) return 'border-line-strong bg-panel';
-  return CURRENT_LOOKS[siblings.length > 1 ? 'sibling' : 'current'];
+  return VERSION_LOOK;
 }

@@ -8,12 +8,13 @@ import { MarkedText } from '../../components/marked-text';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
+import { VERSION_LOOK, versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
 import { ClockText } from './clock-text';
 import type { KeyModel } from './key-model';
 import { describeFaultyMerge, isFaultyMerge, MarkedItems } from './marked-items';
-import { CURRENT_LOOKS, type VersionStatus } from './version-status';
+import type { VersionStatus } from './version-status';
 import { describeFate, describeVersion, type ShownClock } from './version-text';
 
 export interface VersionBoxProps {
@@ -34,10 +35,11 @@ export interface VersionBoxProps {
 }
 
 const LOOKS: Readonly<Record<VersionStatus, string>> = {
-  ...CURRENT_LOOKS,
-  'false-sibling': `border-dashed ${CURRENT_LOOKS.sibling}`,
+  current: VERSION_LOOK,
+  sibling: VERSION_LOOK,
+  'false-sibling': `border-dashed ${VERSION_LOOK}`,
   superseded: 'border-line bg-panel',
-  losing: 'border-dashed border-warn bg-panel',
+  losing: 'border-dashed border-(--version) bg-panel',
   overruled: 'border-dashed border-bad bg-panel',
   lost: 'border-bad bg-bad-soft',
   reaped: 'border-dotted border-line-strong bg-panel',
@@ -93,14 +95,14 @@ export function VersionBox({
       data-version={version.id}
       data-status={status}
       data-part={`version ${isSibling ? 'sibling' : status}${version.value === undefined ? ' tombstone' : ''}`}
-      style={place}
+      style={{ ...place, ...versionVariables(versionColourIndex(version.label)) }}
       className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => onPick(version)}
     >
       <span className="flex w-full items-baseline justify-between gap-2">
         <span
           data-part="label"
-          className={`shrink-0 rounded-sm font-semibold ${isCompared ? 'bg-accent px-1 text-accent-ink' : ''}`}
+          className={`shrink-0 rounded-sm font-semibold ${isCompared ? 'bg-(--version) px-1 text-bg' : 'text-(--version)'}`}
         >
           {version.label}
         </span>
@@ -118,7 +120,7 @@ export function VersionBox({
       {changes ? (
         <MarkedItems text={value.text} changes={changes} />
       ) : (
-        <span className={`w-full truncate font-mono ${status === 'overruled' ? 'line-through' : ''}`}>
+        <span className={`w-full truncate font-mono text-(--version) ${status === 'overruled' ? 'line-through' : ''}`}>
           {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
           {hasValue && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
         </span>

@@ -12,7 +12,7 @@ import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { MainDiagram, useHiddenParts } from '../../session/use-screen';
-import { useLessonStepScene } from '../ring/scene/use-ring-scene';
+import { useLessonStepScene } from '../ring/scene/use-ring-frame';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox, type VersionBoxProps } from './version-box';

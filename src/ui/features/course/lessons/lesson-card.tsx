@@ -104,7 +104,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
 const TextButton = (props: ComponentProps<typeof Button>) => <Button look="link" className="text-xs" {...props} />;
 
 const STEP_TEXT =
-  'text-[0.9375rem] leading-snug @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[1.0625rem]';
+  'text-[0.9375rem] leading-snug @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[max(1.0625rem,var(--least-question,0px))]';
 
 interface StepContentProps {
   readonly lesson: ActiveLesson;

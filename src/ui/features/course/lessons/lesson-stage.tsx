@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { lazyComponent } from '../../../browser/lazy-component';
-import { useSize } from '../../../browser/use-size';
 import { LabProvider, useLab, useViewSelector } from '../../../context/lab-context';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { type ActiveLesson, visibleComparisonRuns } from '../../../session/active-lesson';
@@ -11,7 +10,6 @@ import { MainDiagram } from '../../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
 import { parseStage } from '../../../state/ui-store';
-import { LabelScale } from '../../../views/common/use-theme';
 import { MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';
 import { DiskShares } from './disk-shares';
@@ -55,10 +53,6 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
   const view = parseStage(stage);
 
-  const [frame, size] = useSize<HTMLElement>();
-  const side = size === undefined ? 0 : Math.min(size.width / (beside.length + 1), size.height);
-  // Scale the ring's labels to the available space. They can be larger if the token ranges are hidden.
-  const ringScale = scene.hide?.includes('ranges') ? Math.min(1.6, side / 420) : Math.min(1.3, side / 500);
   const hasHistory =
     (scene.panels.includes('history') && (isCompared || isNarrow)) || (isCompared && scene.tab !== undefined);
 
@@ -70,7 +64,6 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
 
   return (
     <section
-      ref={frame}
       aria-label={LESSON_STAGE_NAMES[stage]}
       data-stage={stage}
       className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
@@ -113,11 +106,9 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
                 {stage === 'merkle-build' && <MerkleBuild lesson={lesson} />}
                 {stage === 'traffic' && <TrafficStage lesson={lesson} />}
                 {view !== undefined && view !== 'traffic' && (
-                  <LabelScale value={stage === 'ring' ? ringScale : 0}>
-                    <MovableTokenContext value={token}>
-                      <StageView stage={view} />
-                    </MovableTokenContext>
-                  </LabelScale>
+                  <MovableTokenContext value={token}>
+                    <StageView stage={view} />
+                  </MovableTokenContext>
                 )}
               </MainDiagram>
             </div>

@@ -1,4 +1,5 @@
 // Gives an exported diagram the light theme's colours on white, whatever the page's theme.
+import { VERSION_COLOURS } from '../../../format/version-colours';
 import { toHexColour } from './colours';
 
 export const PAPER_COLOUR = '#ffffff';
@@ -20,6 +21,7 @@ const CANVAS_COLOURS = [
   'accent-soft',
   'stale',
   'node-2-ink',
+  ...Array.from({ length: VERSION_COLOURS }, (_, i) => [`version-${i}`, `version-${i}-soft`]).flat(),
 ];
 
 /** Maps a hex colour of the page's theme to the one on paper. */

@@ -15,9 +15,6 @@ const LAYOUT: RingLayout = {
   centre: CENTRE,
   outer: 118,
   inner: 103,
-  orbit: 0,
-  nodeRadius: 0,
-  size: 'dot',
 };
 const UNMOVED_RADIUS = 94;
 const MOVED_RADIUS = 85;

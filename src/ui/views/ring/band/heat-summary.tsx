@@ -3,7 +3,8 @@ import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
 import type { HeatSlice } from '../scene/heat';
-import type { RingFrame } from '../scene/use-ring-scene';
+import type { Network } from '../scene/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
 import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';
 
 interface HeatSummaryProps {
@@ -11,14 +12,15 @@ interface HeatSummaryProps {
   readonly view: ClusterView;
   readonly heat: readonly HeatSlice[];
   readonly marked: NodeId | undefined;
-  readonly scale: number;
+  readonly network: Network;
 }
 
-export function HeatSummary({ frame, view, heat, marked, scale }: HeatSummaryProps) {
-  const { layout, nodes, points } = frame;
+export function HeatSummary({ frame, view, heat, marked, network }: HeatSummaryProps) {
+  const { layout, nodes, scale } = frame;
+  const withCards = new Set(network.nodes.map(({ node }) => node));
   const down = nodes.filter((node) => view.nodes.get(node)?.state !== 'live').length;
   const cuts = view.links.cut.size;
-  const dot = Math.min(2, (0.7 * Math.PI * layout.orbit) / nodes.length); // keep adjacent dots from touching
+  const dot = Math.min(2, (0.7 * Math.PI * layout.inner) / nodes.length); // keep adjacent dots from touching
   const state = [
     countText(view.versions.size, 'key'),
     down === 0 ? 'all live' : `${down} down`,
@@ -28,7 +30,9 @@ export function HeatSummary({ frame, view, heat, marked, scale }: HeatSummaryPro
   return (
     <g>
       {nodes.map((node) => {
-        const at = points.get(node) ?? layout.centre;
+        if (withCards.has(node)) return null;
+
+        const at = network.points.get(node) ?? layout.centre;
         const state = view.nodes.get(node)?.state ?? 'dead';
         const isLive = state === 'live';
         return (
@@ -48,7 +52,7 @@ export function HeatSummary({ frame, view, heat, marked, scale }: HeatSummaryPro
       <g
         textAnchor="middle"
         pointerEvents="none"
-        transform={`translate(${layout.centre.x} ${layout.centre.y}) scale(${scale})`}
+        transform={`translate(${layout.centre.x} ${layout.centre.y}) scale(${layout.inner > 180 ? scale : 1})`}
       >
         <text y="-30" fontSize="20" fontWeight="650" fill="var(--ink)">
           {marked ?? countText(nodes.length, 'node')}

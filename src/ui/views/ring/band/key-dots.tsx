@@ -1,6 +1,7 @@
 // Draws a dot at each stored key's token and highlights keys with siblings.
 import { nodeColour } from '../../../format/node-colours';
-import type { KeyDot, RingFrame } from '../scene/use-ring-scene';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { KeyDot } from '../scene/use-ring-scene';
 
 interface KeyDotsProps extends Pick<RingFrame, 'indexOf'> {
   readonly dots: readonly KeyDot[];
@@ -18,7 +19,7 @@ export function KeyDots({ dots, hovered, indexOf }: KeyDotsProps) {
       cx={at.x}
       cy={at.y}
       r={hovered === key ? 4 : siblings || owner ? 3 : 2}
-      fill={siblings ? 'var(--warn)' : colourOf(owner)}
+      fill={siblings ? 'var(--version-2)' : colourOf(owner)}
       style={{ cursor: 'pointer' }}
     >
       <title>{siblings ? `${key}: has siblings` : key}</title>

@@ -37,9 +37,9 @@ export const RingBand = memo(function RingBand({
       {nodes.map((node) => {
         const path = paths.get(node);
         if (path === undefined) return null;
-        const fill = isGrey ? 'var(--line-strong)' : nodeColour(indexOf(node));
+        const fill = isGrey ? 'color-mix(in srgb, var(--line-strong) 65%, var(--stage))' : nodeColour(indexOf(node));
         const pattern = isGrey ? 'solid' : nodePattern(indexOf(node));
-        const muted = fadedNodes.has(node);
+        const muted = fadedNodes.has(node) && !isGrey;
         const dimmed = highlighted !== undefined && highlighted !== node;
         return (
           <g key={node} opacity={dimmed ? 0.35 : 1} data-band={node}>

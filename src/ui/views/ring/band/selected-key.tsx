@@ -1,74 +1,82 @@
-// Draws the selected key's token and the clockwise arc to its numbered replicas. Fallback nodes are dashed.
+// Draws the selected key on the ring, its clockwise walk, and the names of its replicas and fallbacks.
 import type { NodeId } from '../../../../base/ids';
-import { nodeColour } from '../../../format/node-colours';
-import { BADGE_RADIUS, type KeyMarks } from '../geometry/key-marks';
-import type { RingLayout } from '../geometry/ring-geometry';
+import { arcPath, bandPath } from '../geometry/band-path';
+import type { KeyMarks } from '../geometry/key-marks';
+import { centreOf } from '../geometry/label-placement';
+import { distance, interpolatePoint, pointAtAngle, type RingLayout } from '../geometry/ring-geometry';
+import { CENTRED } from '../geometry/text-fit';
 
 interface SelectedKeyProps {
   readonly layout: RingLayout;
   readonly marks: KeyMarks;
   readonly name: string;
   readonly token: string;
-  /** The replication factor N. Badges with a rank above N mark fallback nodes. */
+  /** The replication factor N. Owners with a rank above N are fallbacks. */
   readonly replicaCount: number;
-  readonly indexOf: (node: NodeId) => number;
+  /** Whether the band has the nodes' colours. If not, the walk is painted on it. */
+  readonly isPlacement: boolean;
   readonly isLive: (node: NodeId) => boolean;
-  readonly scale: number;
 }
 
-export function SelectedKey({ layout, marks, name, token, replicaCount, indexOf, isLive, scale }: SelectedKeyProps) {
-  const { dot, foot } = marks;
+/** The arrow shows the direction even if the walk is shorter than this many px. */
+const MIN_ARROW_PX = 34;
+
+export function SelectedKey({ layout, marks, name, token, replicaCount, isPlacement, isLive }: SelectedKeyProps) {
+  const { centre, inner, outer } = layout;
+  const { dot, angle, badges } = marks;
+  const radius = isPlacement ? outer + 3.5 : inner - Math.min(15, inner / 5);
+  const end = Math.max(badges.at(-1)?.end ?? angle, angle + MIN_ARROW_PX / radius);
+  const tip = pointAtAngle({ x: 0, y: 0 }, radius, end);
 
   return (
     <g data-selected-key="" data-part="key">
-      <path
-        transform={`translate(${layout.centre.x} ${layout.centre.y})`}
-        d={marks.walk}
-        fill="none"
-        stroke="var(--ink-2)"
-        strokeWidth={1.6 * scale}
-      />
-      <line x1={foot.x} y1={foot.y} x2={dot.x} y2={dot.y} stroke="var(--ink)" strokeWidth="1.6" />
-      <circle cx={dot.x} cy={dot.y} r={5 * scale} fill="var(--ink)">
-        <title>{`${name} ${token}`}</title>
-      </circle>
-      {marks.badges.map((badge) => {
-        const fallback = badge.rank > replicaCount;
-        const live = isLive(badge.node);
+      <g transform={`translate(${centre.x} ${centre.y})`}>
+        {!isPlacement &&
+          badges.map((badge) => (
+            <path
+              key={badge.node}
+              d={bandPath(inner, outer, badge)}
+              fill={badge.rank > replicaCount ? 'color-mix(in srgb, var(--accent) 40%, var(--stage))' : 'var(--accent)'}
+              stroke="var(--stage)"
+            />
+          ))}
+        <g fill="none" stroke="var(--ink-2)" strokeWidth="1.6">
+          <path d={arcPath(radius, { start: angle, end })} />
+          <path d="M-6 -3.5L0 0L-6 3.5" transform={`translate(${tip.x} ${tip.y}) rotate(${(end * 180) / Math.PI})`} />
+        </g>
+      </g>
+      {badges.map(({ node, rank, text, box, foot }) => {
+        const isFallback = rank > replicaCount;
+        const role = isFallback ? `fallback ${rank - replicaCount}` : `replica ${rank} of ${replicaCount}`;
+        const at = centreOf(box);
+        const tick = interpolatePoint(foot, at, Math.max(0, 1 - (0.8 * box.height) / distance(foot, at)));
         return (
-          <g key={badge.node} data-rank={badge.rank} data-part="preference-list">
-            <title>{`${badge.node}: ${fallback ? `fallback ${badge.rank - replicaCount}` : `replica ${badge.rank} of ${replicaCount}`}${live ? '' : ', down'}`}</title>
-            <line
-              x1={badge.foot.x}
-              y1={badge.foot.y}
-              x2={badge.at.x}
-              y2={badge.at.y}
-              stroke="var(--ink-2)"
-              strokeWidth="1"
-            />
-            <circle
-              cx={badge.at.x}
-              cy={badge.at.y}
-              r={BADGE_RADIUS}
-              fill="var(--stage)"
-              stroke={live ? nodeColour(indexOf(badge.node)) : 'var(--bad)'}
-              strokeWidth="2"
-              strokeDasharray={fallback || !live ? '3 2.4' : undefined}
-            />
+          <g key={node} data-rank={rank} data-part="preference-list">
+            <title>{`${node}: ${role}${isLive(node) ? '' : ', down'}`}</title>
+            <line x1={foot.x} y1={foot.y} x2={tick.x} y2={tick.y} stroke="var(--field-line)" />
             <text
-              x={badge.at.x}
-              y={badge.at.y}
-              textAnchor="middle"
-              dominantBaseline="central"
-              fontSize={12}
-              fontWeight={fallback ? 500 : 700}
-              fill={fallback ? 'var(--ink-2)' : 'var(--ink)'}
+              {...at}
+              {...CENTRED}
+              fontSize={box.height}
+              fontWeight={isFallback ? 500 : 700}
+              fill={!isLive(node) ? 'var(--bad)' : isFallback ? 'var(--ink-2)' : 'var(--accent)'}
+              textDecoration={isLive(node) ? undefined : 'line-through'}
             >
-              {badge.rank}
+              {text}
             </text>
           </g>
         );
       })}
+      <circle
+        cx={dot.x}
+        cy={dot.y}
+        r={(outer - inner) / 2 + 2}
+        fill="var(--ink)"
+        stroke="var(--stage)"
+        strokeWidth="1.5"
+      >
+        <title>{`${name} ${token}`}</title>
+      </circle>
     </g>
   );
 }

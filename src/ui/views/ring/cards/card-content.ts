@@ -1,199 +1,284 @@
-// What a node's card says: its role, state and hints, and its values of the selected key.
+// Fits what each node has to show into its slot. The result is plain data, from which a card or a tile is drawn.
 
 import type { NodeId } from '../../../../base/ids';
-import type { DiagramPart } from '../../../../course/parts';
-import type { Settings } from '../../../../trace/events/event';
-import { type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
-import type { ClusterView, VersionNode } from '../../../../trace/views/views';
-import { countText, nodeListText } from '../../../format/numbers';
-import { replicaStatus, summarizeKey } from '../../../selectors/key-summary';
-import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
-import type { HintAnnotation } from '../scene/annotations';
-import type { KeyLoad } from '../scene/key-load';
-import { nodeStatus } from '../scene/node-status';
-import type { RingFrame, RingScene } from '../scene/use-ring-scene';
-import { utilisationOf } from '../scene/utilisation';
-import type { FormerValue } from './former-values';
+import { keyStateOf } from '../../../../trace/facts/replicas';
+import type { ClusterView } from '../../../../trace/views/views';
+import { nodeColour } from '../../../format/node-colours';
+import { nodeListText } from '../../../format/numbers';
+import { versionColourIndex } from '../../../format/version-colours';
+import { type Box, boxAround, centreOf } from '../geometry/label-placement';
+import { type CardSize, cardHeight } from '../layout/card-sizes';
+import type { NetworkLayout } from '../layout/network-layout';
+import { type KeyLoad, keyLoadOf } from '../scene/key-load';
+import { type NodeStatus, nodeStatus } from '../scene/node-status';
+import { CHIP_CHARACTERS } from '../scene/value-chips';
+import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
+import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm } from './card-text';
+import { type CardValue, cardValues, versionsHeld } from './card-values';
+import { lostValues, valuesGoneSince } from './former-values';
 
-export interface CardNote {
-  readonly text: string;
-  readonly tone: 'plain' | 'warn' | 'bad';
-  /** The name by which a lesson highlights the note. */
-  readonly part?: 'hint' | 'remainder';
-  /** Shorter texts, for a card that has no room for `text`. The longest comes first. */
-  readonly shorter?: readonly string[];
-  /** Left out if the card has no room for it. */
-  readonly isOptional?: boolean;
+export interface LabelledValue extends CardValue {
+  /** Follows the value, such as "stale" or "hint for n3". */
+  readonly word: string;
+  /** A hint's envelope has an icon unless its word needs the room. */
+  readonly hasIcon?: boolean;
 }
 
-interface CardText extends ShortText {
-  /** Whether the text says how many versions there are, instead of showing them. */
-  readonly isCount?: boolean;
+interface NodeLook extends Omit<NodeStatus, 'text' | 'label' | 'role'> {
+  readonly node: NodeId;
+  readonly box: Box;
+  /** 0 for a tile that is too small for a name. */
+  readonly fontPx: number;
+  /** False for a node that was removed while it was down. */
+  readonly isMember: boolean;
+  readonly isChanging: boolean;
+  /** The node's colour, in a picture of placement. */
+  readonly colour: string | undefined;
+  /** An active node takes part in what is happening now, and a bystander has nothing to do with the selected key. */
+  readonly emphasis: 'active' | 'bystander' | undefined;
+  /** The caption's subject, among the active nodes. */
+  readonly isActing: boolean;
 }
 
-export interface CardValue {
-  /** `stored` is neutral: it does not say whether the version is current. */
-  readonly status: 'current' | 'sibling' | 'losing' | 'stale' | 'stored' | 'hint' | 'conflict' | FormerValue['status'];
-  /** The id of the version whose clock or timestamp follows the value. */
-  readonly stamp?: string | undefined;
-  readonly short: CardText;
-  /** A hint that is alone on its line needs no mark, because the note beside it says "hint". */
-  readonly isUnmarked?: boolean;
+export interface TileContent extends NodeLook {
+  readonly kind: 'tile';
+  /** The colour indexes of the versions that it holds. */
+  readonly versions: readonly number[];
+  readonly hasHints: boolean;
 }
 
-export interface ValueOptions {
-  readonly lines: number;
-  readonly characters: number;
-  /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
-  readonly naming: 'version' | 'value' | 'value only';
-  /** Puts the key before a short value, as 'value only' always does. */
-  readonly namesKey?: boolean;
-  readonly hasStamps?: boolean;
-  /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
-  readonly marksConflicts?: boolean;
+export interface CardContent extends NodeLook {
+  readonly kind: 'card';
+  readonly heading: readonly CardNote[];
+  readonly rows: readonly (readonly LabelledValue[])[];
+  /** An outline in place of the value that the node is about to get. */
+  readonly hasEmptySlot: boolean;
+  readonly load: KeyLoad | undefined;
+  readonly below: readonly (readonly CardNote[])[];
+  readonly heartbeat: 'heading' | 'below' | undefined;
+  readonly hasStamps: boolean;
+  /** The key whose whole values a click shows. Undefined if they must stay hidden. */
+  readonly keyName: string | undefined;
 }
 
-const MAX_PAIR_CHARACTERS = 16;
-/** A key's name appears beside its value only if this much room is left for a note, such as "down". */
-const NOTE_CHARACTERS = 7;
+export type NodeContent = TileContent | CardContent;
 
-const plain = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
-const asCount = (text: string): CardText => ({ ...plain(text), isCount: true });
-
-/** Returns the versions of `key` in a node's replica and in its hints. */
-export function versionsHeld(view: ClusterView, key: string, node: NodeId) {
-  const summary = summarizeKey(view, key);
-  const { status, holds } = replicaStatus(summary, node);
-  const hinted = new Set(summary.hints.flatMap((hint) => (hint.holder === node ? hint.holds : [])));
-  const versionsOf = (ids: Iterable<string>) => [...ids].flatMap((id) => summary.key?.versions.get(id) ?? []);
-  return { status, stored: versionsOf(holds), hinted: versionsOf(hinted) };
+export interface CardContext extends NoteContext {
+  /** The view at the start of a lesson step that shows which values it replaced. */
+  readonly before: ClusterView | undefined;
 }
 
-/** Returns one entry per version. If they do not fit in `lines`, the replica's and the hints' each share an entry. */
-export function cardValues(
-  view: ClusterView,
-  key: string,
-  node: NodeId,
-  isHome: boolean,
-  { lines, characters, naming, namesKey = false, hasStamps = false, marksConflicts = false }: ValueOptions,
-  former: readonly FormerValue[] = [],
-): readonly CardValue[] {
-  const { status, stored, hinted } = versionsHeld(view, key, node);
-  if (status === 'empty') return [];
-  const others = valuesOfKey(view, key);
-  const shorten = ({ value, label }: VersionNode, room: number): ShortText => {
-    if (naming === 'version') return plain(label);
-    const short = shortValue(value, others, room);
-    if (hasStamps) return plain(short.text);
+/** In em. */
+const WIDTHS = {
+  power: 1.75,
+  heart: 1.25,
+  heartbeat: 3.6,
+  envelope: 0.6,
+  icon: 1.2,
+  gap: 0.45,
+  bystander: 8.6,
+  character: 0.5,
+};
+const MIN_CHARACTERS = 8;
+/** In a larger cluster, nodes that play no part have only a heading. */
+const MAX_NODES_WITH_EQUAL_CARDS = 6;
+const MAX_TILE_VERSIONS = 3;
 
-    const pair = `${key} = ${short.text}`;
-    const isPair =
-      (namesKey || naming === 'value only') &&
-      value !== undefined &&
-      pair.length <= Math.min(room - NOTE_CHARACTERS, MAX_PAIR_CHARACTERS);
-    return isPair ? { text: pair, parts: [...plain(`${key} = `).parts, ...short.parts] } : short;
+/** Returns the nodes, and the length to which their values were shortened. */
+export function nodeContents(context: CardContext, layout: NetworkLayout) {
+  const { view, frame, scene, hidden } = context;
+  const { values, characters } = fittingValues(context, layout);
+  const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
+
+  // The nodes keep their order in the document wherever they stand, so that they can glide.
+  const nodes = frame.hosts.flatMap((node): NodeContent | readonly [] => {
+    const slot = layout.slots.get(node);
+    if (slot === undefined) return [];
+
+    const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
+    const look = lookOf(context, node, status, slot);
+    if (layout.card !== undefined && layout.withCards.has(node))
+      return cardOf(context, look, status, layout.card, values.get(node) ?? []);
+
+    const stored = key === undefined || hidden.includes('replica') ? [] : versionsHeld(key, node).stored;
+    return {
+      ...look,
+      kind: 'tile',
+      fontPx: layout.tile?.fontPx ?? 0,
+      versions: stored.slice(-MAX_TILE_VERSIONS).map(({ label }) => versionColourIndex(label)),
+      hasHints: !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0,
+    };
+  });
+  return { nodes, characters };
+}
+
+function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box): Omit<NodeLook, 'fontPx'> {
+  const { config, frame, scene, hidden } = context;
+  const { text: _, label, role, ...marks } = status;
+  const isBystander =
+    (scene.selectedKey?.replicas.home.length ?? 0) > 0 &&
+    scene.transfers === undefined &&
+    label === undefined &&
+    !scene.parts.has(node) &&
+    roleOf(node, config, scene) === undefined;
+
+  return {
+    ...marks,
+    node,
+    box,
+    isMember: frame.nodes.includes(node),
+    isChanging: role !== 'member',
+    colour:
+      frame.isPlacement && !frame.isHeat && !hidden.includes('owners') ? nodeColour(frame.indexOf(node)) : undefined,
+    isActing: [...scene.active][0] === node,
+    emphasis: scene.active.has(node) ? 'active' : isBystander ? 'bystander' : undefined,
   };
-  const room = Math.floor(characters / (lines < 2 && stored.length > 0 && hinted.length > 0 ? 2 : 1));
-  const entries = (versions: readonly VersionNode[]): readonly CardText[] => {
-    if (stored.length + hinted.length <= lines || versions.length < 2) return versions.map((one) => shorten(one, room));
-    const [a, b] = versions.length > 2 ? [] : versions.map((one) => shorten(one, (room - 3) / 2));
-    if (!a || !b || a.text.length + b.text.length + 3 > room)
-      return [asCount(`${versions.length} ${marksConflicts ? 'values' : 'siblings'}`)];
-    return [{ text: `${a.text} | ${b.text}`, parts: [...a.parts, ...plain(' | ').parts, ...b.parts] }];
+}
+
+function cardOf(
+  context: CardContext,
+  look: Omit<NodeLook, 'fontPx'>,
+  status: NodeStatus,
+  { fontPx, lines, width: slotWidth }: CardSize,
+  values: readonly (readonly CardValue[])[],
+): CardContent {
+  const { config, frame, scene, hidden } = context;
+  const { node } = look;
+  const hasLoad = scene.highlights.includes('load') && scene.dots.length > 0 && frame.ring.nodes.includes(node);
+  const load = hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
+  const rows = values
+    .slice(0, lines - (hasLoad ? 1 : 0))
+    .map((row) => row.map((value) => labelled(context, node, value, row.length, slotWidth / fontPx, fontPx)));
+
+  const chips = rows.flat();
+  const count = (is: (value: LabelledValue) => boolean) =>
+    chips.filter(is).reduce((sum, { stacked = 0 }) => sum + 1 + stacked, 0);
+  const isExpecting = scene.request?.op !== 'get' && scene.request !== undefined && !hidden.includes('replica');
+  const hasEmptySlot = chips.length === 0 && !hasLoad && isExpecting && roleOf(node, config, scene) !== undefined;
+  const used = rows.length + (hasLoad || hasEmptySlot ? 1 : 0);
+  const notes = load
+    ? [loadNote(load)]
+    : cardNotes(context, node, status, {
+        siblings: count((value) => value.status === 'sibling'),
+        labelledHints: new Set(chips.flatMap(({ word, owners = [] }) => (word === '' ? [] : owners))).size,
+        isEmpty: used === 0,
+      });
+
+  const isSmall =
+    frame.nodes.length > MAX_NODES_WITH_EQUAL_CARDS &&
+    look.emphasis === 'bystander' &&
+    used === 0 &&
+    notes.every(({ tone }) => tone === 'plain');
+  const nameEm = NAME_EM * textEm(node, 700);
+  const width = isSmall ? Math.min(slotWidth, Math.max(WIDTHS.bystander, nameEm + 5) * fontPx) : slotWidth;
+  const inner = width / fontPx - CARD_PADDING_EM;
+  const hasBody = used === 0 && !isSmall;
+
+  const beats = status.state === 'live' && !hidden.includes('gossip');
+  const place = hasBody && notes.length === 1 && status.label === undefined ? 'below' : 'heading';
+  const heartbeat = beats && (place === 'below' || isSmall || inner > WIDTHS.bystander) ? place : undefined;
+  const buttons = (scene.controls === 'none' ? 0 : WIDTHS.power) + (heartbeat === 'heading' ? WIDTHS.heart : 0);
+
+  // A card without values has its key count below the heading, where its values will be.
+  const [heading = [], ...below] = arrangeNotes(
+    notes,
+    [
+      hasBody && notes.length === 1 && status.label === undefined ? 0 : inner - nameEm - WIDTHS.gap - buttons,
+      ...Array<number>(isSmall ? 0 : lines - used).fill(inner - (heartbeat === 'below' ? WIDTHS.heartbeat : 0)),
+    ].map((em) => em / smallTextEm(fontPx)),
+  );
+  const filled = below.filter((line) => line.length > 0);
+  const height = cardHeight(isSmall ? 0 : Math.max(1, used + filled.length), fontPx);
+
+  return {
+    ...look,
+    ...{ fontPx, heading, rows, hasEmptySlot, load, heartbeat },
+    kind: 'card',
+    box: boxAround(centreOf(look.box), Math.round(width), height),
+    below: filled,
+    hasStamps: frame.stage.shape === 'wide',
+    keyName: scene.hidesUserText ? undefined : scene.selectedKey?.name,
   };
-  const replica = isHome && stored.length === 0 ? [asCount('no value')] : entries(stored);
-  const usualStatus = naming === 'value only' ? 'stored' : status;
-  const shownStatus = marksConflicts && isInConflict(view, key, status) ? 'conflict' : usualStatus;
-  const stamped = hasStamps && replica.length === stored.length ? stored : [];
-
-  return [
-    ...replica.map((short, i): CardValue => ({ status: shownStatus, short, stamp: stamped[i]?.id })),
-    ...entries(hinted).map(
-      (short): CardValue => ({ status: 'hint', short, ...(lines < 2 && replica.length === 0 && { isUnmarked: true }) }),
-    ),
-    ...former.map(
-      ({ status, version }): CardValue => ({
-        status,
-        short: plain(shortValue(version.value, others, room).text),
-        stamp: hasStamps ? version.id : undefined,
-      }),
-    ),
-  ];
 }
 
-/** Under last-write-wins, the version that will win is in conflict for as long as a replica holds the one that loses. */
-function isInConflict(view: ClusterView, key: string, status: CardValue['status']): boolean {
-  if (status !== 'current') return status === 'sibling' || status === 'losing';
-  const summary = summarizeKey(view, key);
-  return summary.nodes.some((node) => replicaStatus(summary, node).status === 'losing');
+const STATUS_WORDS: Partial<Readonly<Record<CardValue['status'], string>>> = {
+  losing: 'losing',
+  stale: 'stale',
+  conflict: 'conflict',
+  lost: 'lost',
+  replaced: 'replaced',
+  delivered: 'delivered',
+};
+const REPAIR_WORDS: Readonly<Record<string, string>> = {
+  'read-repair': 'repaired',
+  'anti-entropy': 'repaired',
+  'hint-delivery': 'from hint',
+};
+/** A replica says how it was repaired while the caption is about a moment at most this much later. */
+const REPAIR_WORD_US = 100_000;
+
+/** The width of a chip with its count and its status, in em. */
+function valueEm({ short, status, stacked }: CardValue, fontPx: number): number {
+  const suffix = [STATUS_WORDS[status], stacked && `+${stacked}`].filter(Boolean).join(' ');
+  const text = short.parts.reduce((sum, { text, isMarked }) => sum + textEm(text, isMarked ? 700 : 600), 0);
+  const rest = suffix === '' ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(suffix);
+  return text + rest + CHIP_FRAME_EM + (status === 'hint' ? WIDTHS.envelope + WIDTHS.icon : 0);
 }
 
-export function loadNote({ keys, limit }: KeyLoad): CardNote {
-  const count = countText(keys, 'key');
-  if (keys <= limit) return { text: count, tone: 'plain' };
-  return { text: `${count} · overloaded`, shorter: [`${keys} · overloaded`, count], tone: 'bad' };
-}
-
-const LOAD_TONES = { normal: 'plain', high: 'warn', overloaded: 'bad' } as const;
-
-/** Returns the notes in order of importance. `hidden` lists the parts that a lesson step hides. */
-export function cardNotes(
-  view: ClusterView,
-  config: Settings,
-  { sides, departed, ring, cards }: RingFrame,
-  scene: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
+function labelled(
+  { view, scene }: CardContext,
   node: NodeId,
-  hint: HintAnnotation | undefined,
-  hidden: readonly DiagramPart[],
-): readonly CardNote[] {
-  const shown = view.nodes.get(node);
-  if (node === departed || shown === undefined)
-    return [{ text: node === departed ? 'removed' : 'starting', tone: 'plain' }];
-  const hidesBeliefs = hidden.includes('gossip');
-  const { label, text } = nodeStatus(node, view, sides, hidesBeliefs);
-  const isPlain = label === undefined;
-  const isBrief = hidesBeliefs || (cards?.kind === 'rows' && shown.state === 'live');
-  const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
-  const rack = config.nodes.find(({ id }) => id === node)?.rack;
-  const remainder = ring.slotOf === undefined ? -1 : ring.tokens.findIndex((slot) => slot.node === node);
-  const utilisation = utilisationOf(view, node);
-  const notes: readonly (CardNote | false | undefined)[] = [
-    !isPlain && { text: isBrief ? label : text, tone: shown.state === 'live' ? 'warn' : 'bad' },
-    utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
-    role !== undefined && !(hint && role === 'fallback') && { text: role, tone: 'plain' },
-    hint && hintNote(hint),
-    remainder >= 0 &&
-      !hidden.includes('remainder') && {
-        text: `hash mod ${ring.tokens.length} = ${remainder}`,
-        tone: 'plain',
-        part: 'remainder',
-      },
-    rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
-    isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
-    isPlain &&
-      (cards?.kind !== 'pair' || shown.keys === 0) &&
-      !(hint && shown.keys === 0) && { text: keyCountText(shown), tone: 'plain', isOptional: true },
-    ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'warn' })),
+  value: CardValue,
+  sharing: number,
+  cardEm: number,
+  fontPx: number,
+): LabelledValue {
+  const word = STATUS_WORDS[value.status];
+  if (word !== undefined) return { ...value, word };
+
+  const key = scene.selectedKey?.name ?? '';
+  const { cause = '', since = 0, holds = [] } = view.versions.get(key)?.holders.get(node) ?? {};
+  const isFresh = scene.beat?.key === key && scene.beat.at - since < REPAIR_WORD_US && holds.length === 1;
+  const owners = value.owners && nodeListText(value.owners);
+  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : isFresh ? [REPAIR_WORDS[cause] ?? ''] : [];
+
+  const spare = (cardEm - CARD_PADDING_EM) / sharing - valueEm(value, fontPx) - (owners ? 0 : WIDTHS.gap);
+  const widthOf = (text: string) => smallTextEm(fontPx) * textEm(text);
+  const fitting = words.find((each) => widthOf(each) <= spare + (each.startsWith('hint') ? WIDTHS.icon : 0)) ?? '';
+  return { ...value, word: fitting, hasIcon: fitting === '' || widthOf(fitting) <= spare };
+}
+
+/** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
+function fittingValues({ view, before, frame, scene, hidden }: CardContext, { card, withCards }: NetworkLayout) {
+  const { selectedKey, hidesUserText } = scene;
+  let values = new Map<NodeId, readonly (readonly CardValue[])[]>();
+  if (selectedKey === undefined || card === undefined) return { values, characters: CHIP_CHARACTERS };
+
+  const { name, replicas } = selectedKey;
+  const hasStamps = frame.stage.shape === 'wide';
+  const formerOf = (node: NodeId) => [
+    ...(hasStamps ? lostValues(view, name, node) : []),
+    ...(before === undefined ? [] : valuesGoneSince(before, view, name, node)),
   ];
-  return notes.flatMap((note) => note || []);
-}
+  const style = {
+    lines: card.lines,
+    naming: hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value',
+    // A lesson's client may request another key than the cards show.
+    namesKey: scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none',
+    hasStamps,
+    marksConflicts: scene.highlights.includes('divergence'),
+  } as const;
 
-function roleOf(
-  node: NodeId,
-  { replication }: Settings,
-  { selectedKey, request, parts }: Pick<RingScene, 'selectedKey' | 'request' | 'parts'>,
-): string | undefined {
-  const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
-  if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';
-  if (request?.coordinator === node) return 'coordinator';
-  if (home.includes(node)) return 'replica';
-  const standsIn = request !== undefined && parts.get(node)?.standsInFor !== undefined;
-  return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
-}
+  const room = card.width / card.fontPx - CARD_PADDING_EM;
+  const isShown = ([first]: readonly CardValue[]) => !hidden.includes(first?.status === 'hint' ? 'hint' : 'replica');
+  const fits = (row: readonly CardValue[]) => row.reduce((sum, value) => sum + valueEm(value, card.fontPx), 0) <= room;
 
-function hintNote({ owners, count, areKept }: HintAnnotation): CardNote {
-  const target = `for ${nodeListText(owners)}`;
-  const hints = `${count === 1 ? 'hint' : countText(count, 'hint')} ${target}`;
-  const text = `◆ ${hints}${areKept ? ', kept past expiry' : ''}`;
-  return { text, shorter: [hints, `◆ ${target}`], tone: 'warn', part: 'hint' };
+  for (let characters = Math.floor(room / WIDTHS.character); ; characters = Math.max(MIN_CHARACTERS, characters - 3)) {
+    const rowsOf = (node: NodeId) =>
+      cardValues(view, name, node, replicas.home.includes(node), { ...style, characters }, formerOf(node));
+    values = new Map([...withCards].map((node) => [node, rowsOf(node).filter(isShown)]));
+
+    const isDone = hasStamps || characters <= MIN_CHARACTERS || [...values.values()].flat().every(fits);
+    if (isDone) return { values, characters };
+  }
 }

@@ -1,106 +1,143 @@
-// The client's card: its request, one slot for each response that R or W needs, and the outcome.
-import { memo } from 'react';
-import { MarkedText } from '../../../components/marked-text';
-import type { CardArea } from '../geometry/card-layout';
+// A client's card: its request and value, one slot for each response that R or W needs, and the outcome.
+import { memo, type ReactNode } from 'react';
 import type { Box } from '../geometry/label-placement';
 import type { ClientAnnotation } from '../scene/annotations';
-import { CardFrame, cardTextWidth } from './card-frame';
+import { chipsText } from '../scene/value-chips';
+import { boxStyle, CARD_FRAME, CHIP_FRAME_EM, SMALL_TEXT, smallTextEm, textEm } from './card-text';
+import { ValueChip } from './value-chip';
 
-interface ClientCardProps {
+export interface PlacedClient {
   readonly client: ClientAnnotation;
-  readonly area: CardArea;
   readonly slot: Box;
-  /** Leaves out the receiving node, for lessons that have not introduced quorums. */
-  readonly isPlain: boolean;
+  readonly fontPx: number;
 }
 
 export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
-  running: 'text-warn',
+  running: 'text-ink-2',
   ok: 'text-ok',
-  warn: 'text-warn',
+  warn: 'text-ink',
   bad: 'text-bad',
   outdated: 'text-ink-2',
 };
-const LINE = 'flex h-[1.9em] shrink-0 items-center gap-[0.4em] pr-[0.3em]';
+export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
+const CLIENT_PADDING_EM = 1.6;
 
-export const ClientCard = memo(function ClientCard({ client, area, slot, isPlain }: ClientCardProps) {
-  const { name, node, request, written, response, tone, quorum, isCurrent } = client;
-  const isRow = area.kind === 'rows';
-  const width = slot.width / area.scale - 22;
-  const headingWidth = 1.08 * cardTextWidth(name, 700) + cardTextWidth(request) + 8;
-  const room = isRow ? width - Math.min(headingWidth, width / 2) : width;
-
-  const slots = quorum && slotTexts(quorum, tone, room);
-  const slotsWidth = slots?.reduce((sum, text) => sum + slotWidth(text), 36) ?? 0;
-  const outcome = cardTextWidth(response, 600) > room ? (client.briefResponse ?? response) : response;
-  const isSharing = slotsWidth + cardTextWidth(outcome, 600) <= room;
-
-  // With one line for both, the slots matter while the request runs and the outcome afterwards.
-  const hasBoth = isSharing || area.lines > 1;
-  const slotsPart = quorum && slots && (hasBoth || tone === 'running') && (
-    <QuorumSlots quorum={quorum} texts={slots} tone={tone} />
-  );
-  const outcomePart = (!slotsPart || tone !== 'running') && (
-    <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>{outcome}</span>
-  );
-  const usedLines = slotsPart && outcomePart && !isSharing ? 2 : 1;
-
-  const value = written && <MarkedText short={written} />;
-  const hasValueLine = value && area.lines > usedLines;
-  const spare = width - headingWidth - (isRow ? slotsWidth + cardTextWidth(outcome, 600) + 8 : 0);
-  const hasValueInHeading = !hasValueLine && written && cardTextWidth(` = ${written.text}`, 600) <= spare;
-  const via = !isPlain && !hasValueInHeading && cardTextWidth(` via ${node}`) <= spare ? ` via ${node}` : '';
+/** The card with its heading. `suffix` follows the request. */
+export function ClientFrame({
+  client: { name, node, request, response, isCurrent },
+  slot,
+  fontPx,
+  suffix,
+  children,
+}: PlacedClient & { readonly suffix?: ReactNode; readonly children: ReactNode }) {
+  const { height, ...box } = boxStyle(slot, fontPx);
 
   return (
-    <CardFrame
-      area={area}
-      slot={slot}
+    <li
       data-ring-client={name}
       data-via={node}
       data-part="request"
       title={`${name}: ${request} via ${node}: ${response}`}
-      className={isCurrent ? 'border-accent' : 'border-line'}
+      className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] pb-[0.15em] ${isCurrent ? 'border-accent bg-accent-soft' : 'border-line-strong bg-stage'}`}
+      style={{ ...box, minHeight: height }}
     >
-      <div className={`flex min-w-0 items-center gap-[0.5em] ${isRow ? 'flex-1' : 'h-[2.3em] shrink-0'}`}>
-        <span className="max-w-[50%] shrink-0 truncate text-[1.08em] font-bold">{name}</span>{' '}
-        <span className="truncate text-ink-2">
-          {request}
-          {hasValueInHeading && <span className="text-ink"> = {value}</span>}
-          {via}
-        </span>
+      <div className={`${CLIENT_LINE} mt-[0.1em]`}>
+        <span className="max-w-[50%] shrink-0 truncate text-[1.1em] font-bold">{name}</span>{' '}
+        <span className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>{request}</span>
+        {suffix}
       </div>
-      {hasValueLine && <p className="h-[1.7em] shrink-0 truncate">= {value}</p>}
-      <div className={`${LINE} ${isRow ? 'h-auto! max-w-[65%]' : ''}`}>
-        {slotsPart}
-        {usedLines === 1 && outcomePart}
+      {children}
+    </li>
+  );
+}
+
+export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
+  const { client, slot, fontPx } = placed;
+  const { written, returned, response, tone, quorum } = client;
+  const room = slot.width / fontPx - CLIENT_PADDING_EM;
+  const small = smallTextEm(fontPx);
+
+  const outcome = <span className={`truncate font-semibold ${SMALL_TEXT} ${TONE_COLOURS[tone]}`}>{response}</span>;
+  if (written === undefined)
+    return (
+      <ClientFrame {...placed}>
+        {quorum && (
+          <div className={CLIENT_LINE}>
+            <QuorumSlots {...{ quorum, tone }} room={room / small} />
+          </div>
+        )}
+        <div className={CLIENT_LINE}>
+          {returned === undefined ? outcome : <Returned {...{ returned, tone, room, small }} />}
+        </div>
+      </ClientFrame>
+    );
+
+  // With one line for both, the slots matter while the put runs and the outcome afterwards.
+  const hasOutcome = quorum === undefined || tone !== 'running';
+  const slotsRoom = room / small - (hasOutcome ? textEm(response) + 0.5 : 0);
+  const hasSlots = quorum !== undefined && (!hasOutcome || slotsEm(slotTexts(quorum, tone, slotsRoom)) <= slotsRoom);
+  return (
+    <ClientFrame {...placed}>
+      <div className={CLIENT_LINE}>
+        <ValueChip chip={written} className="flex-1" />
+      </div>{' '}
+      <div className={CLIENT_LINE}>
+        {hasSlots && <QuorumSlots {...{ quorum, tone }} room={slotsRoom} />} {hasOutcome && outcome}
       </div>
-      {usedLines === 2 && <div className={LINE}>{outcomePart}</div>}
-    </CardFrame>
+    </ClientFrame>
   );
 });
 
+interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
+  readonly returned: NonNullable<ClientAnnotation['returned']>;
+  /** In em. */
+  readonly room: number;
+  readonly small: number;
+}
+
+/** The values that a get returned, after the longest introduction that fits. */
+function Returned({ returned: { chips, leadIns }, tone, room, small }: ReturnedProps) {
+  const spare = room - textEm(chipsText(chips)) - chips.length * CHIP_FRAME_EM;
+  const leadIn = leadIns.find((text) => small * textEm(text) <= spare) ?? leadIns.at(-1);
+
+  return (
+    <>
+      <span className={`shrink-0 font-semibold empty:hidden ${SMALL_TEXT} ${TONE_COLOURS[tone]}`}>{leadIn}</span>
+      {chips.map((chip) => (
+        <span key={`${chip.colour} ${chip.short.text}`} className="contents">
+          {' '}
+          <ValueChip chip={chip} className="flex-auto" />
+        </span>
+      ))}
+    </>
+  );
+}
+
 type Quorum = NonNullable<ClientAnnotation['quorum']>;
 
-const slotWidth = (text: string): number => Math.max(14, cardTextWidth(text, 600)) + 16;
+/** The width of the slots and their name, in units of their font size. */
+const slotsEm = (texts: readonly string[]): number =>
+  texts.reduce((sum, text) => sum + Math.max(1.1, textEm(text)) + 1.35, 2.6);
 
 /** Returns the fullest texts that fit. If there are too many slots, one text counts the responses. */
 function slotTexts({ needed, nodes }: Quorum, tone: ClientAnnotation['tone'], room: number): readonly string[] {
   const open = tone === 'running' ? '…' : '✕';
   const forms = [(node: string) => `${node} ✓`, (node: string) => node, () => '✓'];
   const candidates = forms.map((form) => Array.from({ length: needed }, (_, i) => (nodes[i] ? form(nodes[i]) : open)));
-  const fits = (texts: readonly string[]) => texts.reduce((sum, text) => sum + slotWidth(text), 36) <= room;
-  return candidates.find(fits) ?? [`${nodes.length} of ${needed}`];
+  return candidates.find((texts) => slotsEm(texts) <= room) ?? [`${nodes.length} of ${needed}`];
 }
 
-interface QuorumSlotsProps {
+interface QuorumSlotsProps extends Pick<ClientAnnotation, 'tone'> {
   readonly quorum: Quorum;
-  readonly texts: readonly string[];
-  readonly tone: ClientAnnotation['tone'];
+  readonly room: number;
 }
 
-function QuorumSlots({ quorum: { name, needed, nodes }, texts, tone }: QuorumSlotsProps) {
+function QuorumSlots({ quorum, tone, room }: QuorumSlotsProps) {
+  const { name, needed, nodes } = quorum;
+  const texts = slotTexts(quorum, tone, room);
+
   return (
-    <span data-part="quorum-slots" className="flex shrink-0 items-center gap-[0.25em] text-[0.925em] font-semibold">
+    <span data-part="quorum-slots" className={`flex shrink-0 items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
       {`${name}=${needed}`}
       {texts.map((text, i) => {
         const node = nodes[texts.length < needed ? needed - 1 : i];
@@ -109,7 +146,7 @@ function QuorumSlots({ quorum: { name, needed, nodes }, texts, tone }: QuorumSlo
             // biome-ignore lint/suspicious/noArrayIndexKey: a slot has no identity other than its position
             key={i}
             data-slot={node ?? ''}
-            className={`min-w-[2.1em] rounded-full border px-[0.45em] py-px text-center ${node === undefined ? `border-dashed ${TONE_COLOURS[tone]}` : 'bg-ok-soft text-ok'}`}
+            className={`min-w-[2.1em] rounded-full border px-[0.45em] py-[0.1em] text-center ${node === undefined ? `border-dashed bg-panel ${TONE_COLOURS[tone]}` : 'bg-ok-soft text-ok'}`}
           >
             {text}
           </span>

@@ -3,24 +3,13 @@ import { itemsMissingFrom } from '../../../../trace/facts/item-changes';
 import { lostWrites } from '../../../../trace/facts/write-fate';
 import type { ClusterView } from '../../../../trace/views/views';
 import { ClockCounters } from '../../versions/clock-counters';
-import type { CardArea } from '../geometry/card-layout';
-import type { Box } from '../geometry/label-placement';
-import type { ClientAnnotation } from '../scene/annotations';
-import { CardFrame, cardTextWidth } from './card-frame';
-import { TONE_COLOURS } from './client-card';
+import { SMALL_TEXT } from './card-text';
+import { CLIENT_LINE, ClientFrame, type PlacedClient, TONE_COLOURS } from './client-card';
+import { ValueChip } from './value-chip';
 
-interface ContextCardProps {
-  readonly client: ClientAnnotation;
-  readonly view: ClusterView;
-  readonly area: CardArea;
-  readonly slot: Box;
-}
-
-const LINE = 'flex h-[1.9em] shrink-0 items-center gap-[0.5em] pr-[0.75em]';
-const PADDING = 26;
-
-export function ContextCard({ client, view, area, slot }: ContextCardProps) {
-  const { name, node, written, isCurrent } = client;
+export function ContextCard({ view, ...placed }: PlacedClient & { readonly view: ClusterView }) {
+  const { client } = placed;
+  const { written, returned } = client;
   const request = view.requests.recent.get(client.id);
   if (request === undefined) return null;
 
@@ -32,40 +21,32 @@ export function ContextCard({ client, view, area, slot }: ContextCardProps) {
   const missed = losses.map(({ version }) => version).filter(({ mintedAt }) => mintedAt < request.startedAt);
   const lostItems = itemsMissingFrom(request.siblings ?? [], missed);
 
-  const values = hasRead && request.merged === undefined ? (request.siblings ?? []) : [];
-  const returned = values.length > 1 ? `${values.length} siblings` : (values[0]?.value?.preview ?? '');
-  const response = returned === '' ? client.response : `returns ${returned}`;
-  const fits = cardTextWidth(response, 600) <= slot.width / area.scale - PADDING;
-  const outcome = (
-    <span className={`truncate font-semibold ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`}>
-      {fits ? response : returned || response}
-    </span>
-  );
+  const chips = written === undefined ? (returned?.chips ?? []) : [written];
+  const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
+  const outcome = <span className={tone}> {returned === undefined ? client.response : 'returns'}</span>;
 
   return (
-    <CardFrame
-      {...{ area, slot }}
-      data-ring-client={name}
-      data-via={node}
-      data-part="request"
-      className={isCurrent ? 'border-accent' : 'border-line'}
-    >
-      <div className={`${LINE} mt-[0.3em]`}>
-        <span className="text-[1.08em] font-bold">{name}</span>{' '}
-        <span className="flex-1 text-ink-2">{client.request}</span> {!isGet && outcome}
+    <ClientFrame {...placed} suffix={outcome}>
+      <div className={CLIENT_LINE}>
+        {chips.map((chip) => (
+          <span key={`${chip.colour} ${chip.short.text}`} className="contents">
+            {' '}
+            <ValueChip chip={chip} className="flex-auto" />
+          </span>
+        ))}
+        {lostItems.length > 0 && (
+          <span className="flex shrink-0 gap-[0.3em] font-semibold text-bad">
+            {' '}
+            <s className="rounded-md border bg-bad-soft px-[0.3em]">{lostItems.join(', ')}</s> lost
+          </span>
+        )}
       </div>
-      <div className={LINE}>{isGet ? outcome : written && <span className="truncate"> = {written.text}</span>}</div>
-      {lostItems.length > 0 && (
-        <div className={`${LINE} font-semibold text-bad`}>
-          <s className="truncate rounded-md border bg-bad-soft px-[0.45em]">{lostItems.join(', ')}</s> lost
-        </div>
-      )}
       {hasContext && (
-        <div data-part="clock" className={`${LINE} justify-between text-ink-2`}>
+        <div data-part="clock" className={`${CLIENT_LINE} justify-between text-ink-2 ${SMALL_TEXT}`}>
           {isGet ? ' gets context ' : ' sends context '}
           <ClockCounters nodes={[...view.nodes.keys()]} clock={isGet ? request.context : (request.given ?? [])} />
         </div>
       )}
-    </CardFrame>
+    </ClientFrame>
   );
 }

@@ -1,166 +1,148 @@
-// A node's card: its role, state and hints, its values of the selected key, a power button and its menu.
+// Draws a node once: as a card with its role, state and values, or as a tile with only its name.
 
-import { Ellipsis, Play, Power } from 'lucide-react';
-import { type MouseEvent, memo } from 'react';
+import { Ellipsis, Heart, Mail, Pause, Play, Power } from 'lucide-react';
+import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
-import { MarkedText } from '../../../components/marked-text';
 import { Menu } from '../../../components/menu';
-import { Popover } from '../../../components/popover';
-import { WholeValue } from '../../../components/whole-value';
-import { useActions, useView } from '../../../context/lab-context';
+import { useActions, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
+import { versionColours } from '../../../format/version-colours';
 import { useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
-import { VersionStamp } from '../../versions/version-stamp';
-import type { CardArea } from '../geometry/card-layout';
-import type { Box } from '../geometry/label-placement';
-import type { KeyLoad } from '../scene/key-load';
-import { type CardNote, type CardValue, versionsHeld } from './card-content';
-import { CardFrame, cardTextWidth } from './card-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+import { LOAD_COLOURS } from '../scene/utilisation';
+import type { CardContent, NodeContent, TileContent } from './card-content';
+import { type CardNote, notesText } from './card-notes';
+import { boxStyle, CARD_FRAME, SMALL_TEXT } from './card-text';
 import { LoadBar } from './load-bar';
-import { NodeMenuItems } from './node-menu-items';
 
-export interface NodeCardContent {
-  readonly node: NodeId;
-  readonly slot: Box;
-  readonly colour: string;
-  readonly isLive: boolean;
-  readonly notes: readonly CardNote[];
-  readonly values: readonly CardValue[];
-  readonly load: KeyLoad | undefined;
-  /** The key whose whole values a click shows. Undefined if they must stay hidden. */
-  readonly keyName: string | undefined;
-}
+const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
+const NodeMenuItems = prefetchedComponent(async () => (await import('./node-menu-items')).NodeMenuItems);
 
 interface NodeCardProps {
-  readonly content: NodeCardContent;
-  readonly area: CardArea;
-  readonly controls: 'none' | 'power' | 'all';
+  readonly content: NodeContent;
+  readonly controls: RingScene['controls'];
 }
 
-const BUTTON = 'grid size-[1.85em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
-const QUIET = 'text-ink-2 not-disabled:hover:bg-raised not-disabled:hover:text-ink';
-const BUTTONS_WIDTH = { none: 0, power: 24, all: 48 };
+export const NodeCard = memo(
+  function NodeCard({ content, controls }: NodeCardProps) {
+    const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
+    const isSelected = useUiStore((ui) => ui.selectedNode === node);
+    const shape =
+      kind === 'card' ? 'flex-col rounded-[0.75em] px-[0.45em]' : 'items-center justify-center rounded-[0.5em]';
 
-export const NodeCard = memo(function NodeCard({ content, area, controls }: NodeCardProps) {
-  const { node, slot, colour, isLive, values } = content;
-  const { toggleNode } = useActions();
-  const canAct = useCanAct();
-  const mayKill = useAllows('kill');
-  const isSelected = useUiStore((ui) => ui.selectedNode === node);
-  const isRow = area.kind === 'rows';
-  const { heading, below } = arrangeNotes(content, area, BUTTONS_WIDTH[controls]);
+    return (
+      <li
+        data-node={content.isMember ? node : undefined}
+        data-card={kind === 'card' ? node : undefined}
+        data-part={`node:${node}`}
+        data-state={state}
+        data-emphasis={emphasis}
+        aria-current={isSelected || undefined}
+        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
+        style={{ ...boxStyle(box, fontPx || 10), borderColor: state === 'live' ? content.colour : undefined }}
+      >
+        {utilisation > 0 && (
+          <span
+            data-load={loadLevel}
+            className="absolute inset-x-0 bottom-0 -z-1 rounded-[0.5em] opacity-25"
+            style={{ height: `${100 * utilisation}%`, background: LOAD_COLOURS[loadLevel] }}
+          />
+        )}
+        {content.kind === 'card' ? <Card content={content} controls={controls} /> : <Tile content={content} />}
+        {content.suspicion === 'suspected' && kind === 'card' && <ConfirmationDots {...content} />}
+        <span className="sr-only">{content.description.slice(node.length)}</span>
+      </li>
+    );
+  },
+  // The contents are rebuilt with each view, and most of them stay the same.
+  (a, b) => a.controls === b.controls && JSON.stringify(a.content) === JSON.stringify(b.content),
+);
 
-  // Like a click on the node itself. Clicks in the card's menu and popover bubble here too.
-  const select = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
-    if (controls === 'all' && target instanceof Element && currentTarget.contains(target) && !target.closest('button'))
-      useUiStore.getState().select({ selectedNode: isSelected ? undefined : node });
-  };
+function frameClasses({ state, emphasis, suspicion, paused, isChanging, isActing, colour }: NodeContent): string {
+  if (state !== 'live') return 'border-dashed border-bad bg-bad-soft text-bad';
 
-  const PowerIcon = isLive ? Power : Play;
-  const power = `${isLive ? 'Kill' : 'Start'} ${node}`;
-  const border = isSelected ? 'border-accent forced-colors:outline-2' : isLive ? 'border-line' : 'border-bad';
+  const line = `${suspicion !== 'none' || paused || isChanging ? 'border-dashed' : ''} bg-panel hover:bg-raised`;
+  if (colour !== undefined) return `${line} border-[0.17em] ${isActing ? 'ring-4 ring-accent/20' : ''}`;
+  if (isActing) return `${line} border-accent ring-[0.1em] ring-accent`;
+  return `${line} ${emphasis === 'bystander' ? 'border-line-strong text-ink-2' : 'border-ink-2'}`;
+}
+
+function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: { readonly content: TileContent }) {
+  const Mark = paused && state === 'live' ? Pause : hasHints && Mail;
 
   return (
-    <CardFrame
-      area={area}
-      slot={slot}
-      data-card={node}
-      aria-current={isSelected || undefined}
-      onClick={select}
-      className={border}
-    >
-      <span
-        className="absolute -inset-y-px -left-px w-[0.35em] rounded-l-lg forced-color-adjust-none"
-        style={{ background: isLive ? colour : 'var(--bad)' }}
-      />
-      <div className={isRow ? 'contents' : 'flex h-[2.3em] shrink-0 items-center'}>
-        <span
-          title={[node, ...content.notes.map(({ text }) => text)].join(' · ')}
-          className="flex h-[1.85em] min-w-0 flex-1 items-center gap-[0.5em]"
-        >
-          <span
-            className={`shrink-0 truncate text-[1.08em] font-bold ${heading.length > 0 ? 'max-w-[60%]' : 'max-w-full'}`}
-          >
-            {node}
-          </span>
-          <Notes notes={heading} />
-        </span>
-        {isRow && values.length > 0 && <Values content={content} isRow />}
-        {controls !== 'none' && (
-          <span data-controls="" className="flex! shrink-0">
-            {mayKill && (
-              <button
-                type="button"
-                aria-label={power}
-                title={power}
-                disabled={!canAct}
-                className={`${BUTTON} ${isLive ? QUIET : 'bg-accent text-accent-ink'}`}
-                onClick={ignoreDoubleClick(() => void toggleNode(node))}
-              >
-                <PowerIcon aria-hidden size="1.1em" />
-              </button>
-            )}
-            {controls === 'all' && (
-              <Menu
-                trigger={
-                  <button type="button" aria-label={`More actions for ${node}`} className={`${BUTTON} ${QUIET}`}>
-                    <Ellipsis aria-hidden size="1.1em" />
-                  </button>
-                }
-              >
-                <NodeMenuItems node={node} />
-              </Menu>
-            )}
-          </span>
-        )}
-      </div>
-      {!isRow && values.length > 0 && <Values content={content} isRow={false} />}
-      {content.load && <LoadBar {...content.load} {...{ colour, isRow }} />}
-      {below.map((line) => (
-        <div key={line[0]?.text} title={notesText(line)} className="flex h-[1.7em] items-center">
-          <Notes notes={line} />
-        </div>
-      ))}
-    </CardFrame>
+    <>
+      <span className="absolute inset-x-[0.25em] bottom-0 flex h-[0.3em] gap-px empty:hidden">
+        {versions.map((colour) => (
+          <span key={colour} className="flex-1 rounded-t-sm" style={{ background: versionColours(colour).ink }} />
+        ))}
+      </span>
+      <span title={node} className={fontPx === 0 ? 'sr-only' : 'truncate font-semibold'}>
+        {node}
+      </span>
+      {Mark && fontPx > 0 && (
+        <Mark
+          aria-hidden
+          size="1em"
+          className={`absolute -top-[0.55em] -right-[0.3em] ${Mark === Mail ? 'fill-warn-soft text-warn' : 'fill-panel'}`}
+        />
+      )}
+    </>
   );
-});
-
-const notesText = (notes: readonly CardNote[]): string => notes.map(({ text }) => text).join(' · ');
-
-/** Fills the heading and then the lines that the values leave free. The card's tooltip has the notes that do not fit. */
-function arrangeNotes({ node, notes, values }: NodeCardContent, area: CardArea, buttonsWidth: number) {
-  const width = area.first.width / area.scale - 18;
-  const valuesWidth = area.kind === 'rows' ? values.reduce((sum, one) => sum + valueWidth(one), 0) : 0;
-  const headingWidth = width - buttonsWidth - valuesWidth - 1.08 * cardTextWidth(node, 700) - 8;
-  const rooms = [headingWidth, ...Array<number>(Math.max(0, area.lines - values.length)).fill(width)];
-  const lines = rooms.map((): CardNote[] => []);
-  let current = 0;
-  for (const note of notes) {
-    const fits = (i: number, text = note.text) =>
-      cardTextWidth(notesText([...(lines[i] ?? []), { ...note, text }]), 400) <= (rooms[i] ?? 0);
-    // The key count fills an otherwise empty card, and does not make a card with values taller.
-    if (note.isOptional && values.length > 0 && (!fits(current) || area.kind === 'rows')) continue;
-    const startsBody = current === 0 && values.length === 0 && note.isOptional === true;
-    if ((!fits(current) || startsBody) && current + 1 < rooms.length && (current === 0 || lines[current]?.length))
-      current++;
-    if (fits(current) || note.tone !== 'plain' || (lines[current]?.length === 0 && area.kind !== 'rows'))
-      lines[current]?.push({
-        ...note,
-        text: [note.text, ...(note.shorter ?? [])].find((text) => fits(current, text)) ?? note.text,
-      });
-  }
-  return { heading: lines[0] ?? [], below: lines.slice(1).filter((line) => line.length > 0) };
 }
 
-const NOTE_COLOURS = { plain: 'text-ink-2', warn: 'text-warn', bad: 'text-bad' };
+const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
+
+function Card({ content, controls }: { readonly content: CardContent; readonly controls: NodeCardProps['controls'] }) {
+  const { node, heading, rows, load, below, heartbeat } = content;
+
+  return (
+    <>
+      <div className={`${LINE} h-[2.1em]`}>
+        <span
+          title={node}
+          className={`truncate text-[1.15em] font-bold ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`}
+        >
+          {node}
+        </span>
+        <Notes notes={heading} />
+        <span className="-mr-[0.25em] -ml-[0.45em] flex shrink-0 items-center">
+          {heartbeat === 'heading' && <Heartbeat node={node} hasCount={false} />}
+          {controls !== 'none' && (
+            <Buttons node={node} isLive={content.state === 'live'} hasMenu={controls === 'all'} />
+          )}
+        </span>
+      </div>
+      {rows.length > 0 && <CardChips content={content} />}
+      {content.hasEmptySlot && (
+        <div className="h-[1.75em] shrink-0 rounded-[0.42em] border border-dashed border-line-strong" />
+      )}
+      {load && <LoadBar {...load} colour={content.colour ?? 'var(--field-line)'} />}
+      {below.map((line) => (
+        <div key={line[0]?.text} className={`${LINE} h-[1.95em] pr-[0.2em]`}>
+          <Notes notes={line} />
+          {heartbeat === 'below' && <Heartbeat node={node} hasCount />}
+        </div>
+      ))}
+    </>
+  );
+}
+
+const NOTE_STYLES = {
+  plain: 'text-ink-2',
+  strong: 'font-semibold text-ink',
+  hint: 'font-semibold text-warn',
+  bad: 'font-semibold text-bad',
+};
 
 function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   return (
-    <span className="truncate text-ink-2">
+    <span title={notesText(notes)} className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
       {notes.map(({ text, tone, part }, i) => (
-        <span key={text} data-part={part} className={NOTE_COLOURS[tone]}>
+        <span key={text} data-part={part} className={NOTE_STYLES[tone]}>
           {i === 0 ? text : ` · ${text}`}
         </span>
       ))}
@@ -168,87 +150,85 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   );
 }
 
-const STATUSES = {
-  current: { word: '✓', style: 'border-ok/50 bg-ok-soft text-ok' },
-  sibling: { word: 'sibling', style: 'border-warn/70 bg-warn-soft text-warn' },
-  losing: { word: 'losing', style: 'border-warn/70 text-warn' },
-  stale: { word: 'stale', style: 'border-warn/70 text-warn' },
-  stored: { word: '', style: 'border-line-strong bg-raised' },
-  hint: { word: '◆', style: 'border-dashed border-warn bg-warn-soft text-warn' },
-  conflict: { word: 'conflict', style: 'border-bad bg-bad-soft text-bad' },
-  lost: { word: 'lost', style: 'border-dashed border-bad bg-bad-soft text-bad' },
-  replaced: { word: 'replaced', style: 'border-dashed border-line-strong text-ink-2' },
-  delivered: { word: 'delivered', style: 'border-dashed border-warn text-warn' },
-};
+/** The node's own heartbeat counter. The heart changes with each beat, which costs no animation frames. */
+function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCount: boolean }) {
+  const count = useViewSelector(({ view }) => view.membership.get(node)?.get(node)?.heartbeat ?? 0);
 
-const isFormer = ({ status }: CardValue): boolean => ['lost', 'replaced', 'delivered'].includes(status);
-
-function holderAttribute(value: CardValue): string {
-  if (isFormer(value)) return 'data-former';
-  return value.status === 'hint' ? 'data-hints' : 'data-replica';
-}
-
-const statusWord = ({ status, short, isUnmarked }: CardValue): string =>
-  isUnmarked || (short.isCount && status === 'sibling') ? '' : STATUSES[status].word;
-
-/** The width of a value with its frame and status, in px at the default size. */
-export const valueWidth = (value: CardValue): number =>
-  value.short.parts.reduce((sum, { text, isMarked }) => sum + cardTextWidth(text, isMarked ? 700 : 400), 20) +
-  textWidthOfStatus(statusWord(value));
-
-const textWidthOfStatus = (word: string): number => (cardTextWidth(word) * 12) / 13;
-
-function Values({ content: { node, values, keyName, isLive }, isRow }: { content: NodeCardContent; isRow: boolean }) {
-  const layout = `flex min-w-0! gap-[0.15em] text-left ${isRow ? 'min-h-[1.85em]! max-w-[78%] items-center' : 'mr-[0.3em] min-h-0! flex-col'}`;
-  // A tick on a node that is down would suggest that it can answer.
-  const isServed = ({ status }: CardValue) => isLive || status !== 'current';
-  const chips = values.map((value) => (
-    <div
-      key={`${value.status} ${value.short.text} ${values.indexOf(value)}`}
-      {...{ [holderAttribute(value)]: node }}
-      data-status={value.status}
-      data-part={value.status === 'hint' ? 'hint' : `replica ${value.status}`}
-      title={value.short.text}
-      className={`flex min-w-0 items-center justify-between gap-[0.4em] rounded-md border px-[0.45em] ${isRow ? 'h-[1.55em]' : 'h-[1.77em] w-full'} ${value.stamp ? 'max-sm:gap-0.5 max-sm:pr-0.5 max-sm:text-xs' : ''} ${STATUSES[isServed(value) ? value.status : 'stored'].style}`}
-    >
-      <span className={`truncate ${isFormer(value) ? 'line-through' : 'text-ink'}`}>
-        <MarkedText short={value.short} />
-      </span>{' '}
-      <span
-        className={`text-[0.925em] font-medium empty:hidden ${value.stamp ? 'mr-auto' : ''} ${value.stamp && value.status !== 'lost' ? 'max-sm:sr-only' : ''}`}
-      >
-        {isServed(value) && statusWord(value)}
-      </span>
-      {value.stamp !== undefined && keyName !== undefined && <VersionStamp {...{ keyName }} id={value.stamp} />}
-    </div>
-  ));
-  if (keyName === undefined) return <div className={layout}>{chips}</div>;
   return (
-    <Popover
-      label={`Values on ${node}`}
-      className="max-h-80 w-80 max-w-[90vw] space-y-2 overflow-auto p-3"
-      trigger={
-        <button type="button" className={layout}>
-          {chips}
-        </button>
-      }
+    <span
+      aria-hidden
+      data-heartbeat={count}
+      title={`Heartbeat ${count}. ${node} raises it and gossips it to a random peer.`}
+      className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] text-ink-2 tabular-nums ${SMALL_TEXT}`}
     >
-      {() => <WholeValues node={node} keyName={keyName} />}
-    </Popover>
+      <Heart size="1em" className={count % 2 === 0 ? 'text-field-line' : 'fill-accent/60 text-accent'} />
+      {hasCount && count}
+    </span>
   );
 }
 
-function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyName: string }) {
-  const { stored, hinted } = versionsHeld(useView().view, keyName, node);
-  if (stored.length + hinted.length === 0) return <p>{node} holds no version of this key.</p>;
-  const titled = [
-    ...stored.map((version) => ({ version, title: version.label })),
-    ...hinted.map((version) => ({ version, title: `${version.label}, in a hint` })),
-  ];
-  return titled.map(({ version, title }) => (
-    <div key={title}>
-      <p className="text-xs text-ink-2">{title}</p>
-      <WholeValue name={keyName} value={version.value} />
-    </div>
-  ));
+const BUTTON = 'grid size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
+const QUIET = 'text-ink-2 not-disabled:hover:bg-line not-disabled:hover:text-ink';
+/** The menu's button appears over the end of the heading when the card is in use. */
+const ON_DEMAND =
+  'absolute right-full bg-raised opacity-0 group-hover:opacity-100 group-aria-[current]:opacity-100 focus-visible:opacity-100 aria-expanded:opacity-100';
+
+function Buttons({
+  node,
+  isLive,
+  hasMenu,
+}: {
+  readonly node: NodeId;
+  readonly isLive: boolean;
+  readonly hasMenu: boolean;
+}) {
+  const { toggleNode } = useActions();
+  const canAct = useCanAct();
+  const mayKill = useAllows('kill');
+  const PowerIcon = isLive ? Power : Play;
+  const power = `${isLive ? 'Kill' : 'Start'} ${node}`;
+
+  return (
+    <span data-controls="" className="relative flex! h-[1.75em]">
+      {mayKill && (
+        <button
+          type="button"
+          aria-label={power}
+          title={power}
+          disabled={!canAct}
+          className={`${BUTTON} ${isLive ? QUIET : 'scale-90 bg-accent text-accent-ink'}`}
+          onClick={ignoreDoubleClick(() => void toggleNode(node))}
+        >
+          <PowerIcon aria-hidden size="1em" />
+        </button>
+      )}
+      {hasMenu && (
+        <Menu
+          trigger={
+            <button type="button" aria-label={`More actions for ${node}`} className={`${BUTTON} ${QUIET} ${ON_DEMAND}`}>
+              <Ellipsis aria-hidden size="1em" />
+            </button>
+          }
+        >
+          <NodeMenuItems node={node} />
+        </Menu>
+      )}
+    </span>
+  );
+}
+
+const MAX_DOTS = 6;
+
+/** Draws one dot for each confirmation needed to mark the node down. A filled dot is a received confirmation. */
+function ConfirmationDots({ confirmed, needed }: Pick<NodeContent, 'confirmed' | 'needed'>) {
+  return (
+    <span className="absolute -top-[0.35em] left-[1em] flex gap-[0.2em]">
+      {Array.from({ length: needed > MAX_DOTS ? 0 : needed }, (_, i) => i + 1).map((dot) => (
+        <span
+          key={dot}
+          className={`size-[0.6em] rounded-full border border-ink ${dot <= confirmed ? 'bg-ink' : 'bg-panel'}`}
+        />
+      ))}
+    </span>
+  );
 }

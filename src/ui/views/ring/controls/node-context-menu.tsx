@@ -2,8 +2,15 @@
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { useActions } from '../../../context/lab-context';
-import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
-import type { Point, RingLayout } from '../geometry/ring-geometry';
+import {
+  type Box,
+  candidateBoxesAround,
+  centreOf,
+  choosePosition,
+  diagramBounds,
+  insetBox,
+} from '../geometry/label-placement';
+import type { RingLayout } from '../geometry/ring-geometry';
 import type { NodeStatus } from '../scene/node-status';
 
 interface NodeContextMenuProps {
@@ -13,7 +20,7 @@ interface NodeContextMenuProps {
   /** True if any of the node's links is cut. */
   readonly cutOff: boolean;
   readonly layout: RingLayout;
-  readonly points: ReadonlyMap<NodeId, Point>;
+  readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly scale: number;
   readonly onClose: () => void;
 }
@@ -24,7 +31,7 @@ const ROW = isTouch ? 44 : 28;
 /** Column counts to try, in order. Touch screens always use two. */
 const COLUMNS = isTouch ? [2] : [1, 2];
 
-export function NodeContextMenu({ node, state, paused, cutOff, layout, points, scale, onClose }: NodeContextMenuProps) {
+export function NodeContextMenu({ node, state, paused, cutOff, layout, boxes, scale, onClose }: NodeContextMenuProps) {
   const actions = useActions();
   const primary = useRef<HTMLButtonElement>(null);
   const menuRef = useRef<HTMLDivElement>(null);
@@ -49,9 +56,9 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, points, s
     cutOff ? ['Heal its links', () => actions.rejoinNode(node)] : ['Cut its links', () => actions.isolateNode(node)],
     ['Wipe its disk', () => actions.wipeNode(node)],
   ];
-  const at = points.get(node);
+  const at = boxes.get(node);
   if (at === undefined) return null;
-  const { box, columns } = placeMenu(at, layout, points, (count) => ({
+  const { box, columns } = placeMenu(at, layout, boxes, (count) => ({
     width: count * WIDTH * scale,
     height: (Math.ceil(choices.length / count) * ROW + 10) * scale,
   }));
@@ -85,17 +92,15 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, points, s
 }
 
 function placeMenu(
-  at: Point,
+  at: Box,
   layout: RingLayout,
-  points: NodeContextMenuProps['points'],
+  boxes: NodeContextMenuProps['boxes'],
   sizeOf: (columns: number) => { readonly width: number; readonly height: number },
 ): { readonly box: Box; readonly columns: number } {
-  const radius = layout.nodeRadius * 1.24 + 2; // a busy node has a halo
-  const discs = [...points.values()].map((centre) => ({ centre, radius }));
-  const obstacles = { boxes: [], discs, band: undefined };
+  const obstacles = { boxes: [...boxes.values()], band: undefined };
   const candidates = COLUMNS.flatMap((columns) => {
     const { width, height } = sizeOf(columns);
-    return candidateBoxesAround(at, radius + 4, width, height).map(({ box }) => ({ box, columns }));
+    return candidateBoxesAround(centreOf(at), insetBox(at, -8, -8), width, height).map(({ box }) => ({ box, columns }));
   });
   const found = choosePosition(candidates, obstacles, diagramBounds(layout));
   if (found !== undefined) return found;

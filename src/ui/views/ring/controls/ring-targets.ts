@@ -1,7 +1,7 @@
 // Finds the ring element under the pointer. Priority: node, message, key, badge, range, link, heat map slice.
 import type { NodeId } from '../../../../base/ids';
 import type { MessageView } from '../../../../trace/views/views';
-import { BADGE_RADIUS } from '../geometry/key-marks';
+import { distanceToBox } from '../geometry/label-placement';
 import { nearestItem, nearestLink } from '../geometry/link-hits';
 import { pointOnPath } from '../geometry/message-paths';
 import { distance, type Point, rangeAt, type Token, TURN } from '../geometry/ring-geometry';
@@ -9,21 +9,26 @@ import { type LinkIntent, linkClickAction } from '../links/link-intent';
 import type { MessageSprite } from '../messages/message-sprites';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
-import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+import type { Network } from '../scene/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
 
 export type Target =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly flight: MessageView }
   | { readonly kind: 'key'; readonly key: string }
-  /** A numbered badge of the selected key's preference list. */
+  /** The small hash ring beside the network. */
+  | { readonly kind: 'ring' }
+  /** A node's name in the selected key's preference list. */
   | { readonly kind: 'badge'; readonly node: NodeId; readonly rank: number }
   | { readonly kind: 'range'; readonly node: NodeId; readonly range: number }
   | { readonly kind: 'link'; readonly link: ShownLink; readonly intent: LinkIntent }
   | { readonly kind: 'slice'; readonly slice: HeatSlice };
 
 export interface Scene
-  extends Pick<RingFrame, 'layout' | 'points' | 'paths'>,
-    Pick<RingScene, 'links' | 'dots' | 'heat' | 'selectedKey'> {
+  extends Pick<RingFrame, 'layout' | 'isPlacement'>,
+    Pick<Network, 'boxes' | 'paths' | 'links'>,
+    Pick<RingScene, 'dots' | 'heat' | 'selectedKey'> {
   readonly tokens: readonly Token[];
   readonly sprites: () => readonly MessageSprite[];
 }
@@ -32,21 +37,21 @@ export interface Scene
 const HIT_RADIUS = 12;
 
 export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | undefined {
-  const node = nearestToPoint(
-    [...scene.points],
-    ([, at]) => at,
-    point,
-    Math.max(HIT_RADIUS, scene.layout.nodeRadius + 2),
-  );
+  // A dot of the heat map is smaller than a finger.
+  const node = nearestItem([...scene.boxes], ([, box]) => distanceToBox(box, point), scene.heat ? HIT_RADIUS / 2 : 1);
   if (node !== undefined) return { kind: 'node', node: node[0] };
-  const sprite = nearestToPoint(
-    scene.sprites(),
-    ({ flight, along }) => pointOnPath(scene.paths, flight.from, flight.to, along),
-    point,
-    HIT_RADIUS,
-  );
+
+  const distanceToSprite = ({ flight, along }: MessageSprite) => {
+    const label = scene.paths.labels.get(flight.id);
+    if (label !== undefined) return distanceToBox(label, point);
+
+    const at = pointOnPath(scene.paths, flight.from, flight.to, along);
+    return at === undefined ? Number.POSITIVE_INFINITY : distance(at, point);
+  };
+  const sprite = nearestItem(scene.sprites(), distanceToSprite, HIT_RADIUS);
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
-  const dot = nearestToPoint(scene.dots, ({ at }) => at, point, HIT_RADIUS);
+
+  const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), scene.isPlacement ? HIT_RADIUS : HIT_RADIUS / 2);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
   const onBand = keyMarkAt(scene, point) ?? bandRangeAt(scene, point);
   if (onBand !== undefined) return onBand;
@@ -61,30 +66,24 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
 function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
-  const badge = nearestToPoint(badges, ({ at }) => at, point, BADGE_RADIUS + 2);
+  const badge = nearestItem(badges, ({ box }) => distanceToBox(box, point), 4);
   if (badge !== undefined) return { kind: 'badge', node: badge.node, rank: badge.rank };
   return distance(dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }
 
-function bandRangeAt({ layout: { centre, inner, outer }, tokens, heat }: Scene, point: Point): Target | undefined {
+function bandRangeAt(
+  { layout: { centre, inner, outer }, tokens, heat, isPlacement }: Scene,
+  point: Point,
+): Target | undefined {
   if (heat !== undefined || inner === outer) return undefined; // no token ranges are drawn
   const dx = point.x - centre.x;
   const dy = point.y - centre.y;
   const radius = Math.hypot(dx, dy);
+  if (!isPlacement) return radius <= outer + 2 ? { kind: 'ring' } : undefined;
   if (radius < inner || radius > outer + 2) return undefined;
   const range = rangeAt(tokens, (Math.atan2(dx, -dy) + TURN) % TURN);
   const node = tokens[range]?.node;
   return node === undefined ? undefined : { kind: 'range', node, range };
-}
-
-function nearestToPoint<Item>(
-  items: readonly Item[],
-  where: (item: Item) => Point | undefined,
-  point: Point,
-  reach: number,
-) {
-  const distanceTo = (at?: Point) => (at ? distance(at, point) : Number.POSITIVE_INFINITY);
-  return nearestItem(items, (item) => distanceTo(where(item)), reach);
 }
 
 export function isSameTarget(a: Target | undefined, b: Target | undefined): boolean {
@@ -96,6 +95,8 @@ export function isSameTarget(a: Target | undefined, b: Target | undefined): bool
       return b.kind === 'message' && a.flight.id === b.flight.id;
     case 'key':
       return b.kind === 'key' && a.key === b.key;
+    case 'ring':
+      return b.kind === 'ring';
     case 'badge':
       return b.kind === 'badge' && a.node === b.node;
     case 'range':

@@ -1,4 +1,4 @@
-// The actions on the whole cluster, in the ring's top left corner. The small ring has only Heal, except in Traffic.
+// The actions on the whole cluster, in the picture's top left corner. The small ring has only Heal, except in Traffic.
 
 import { Undo2 } from 'lucide-react';
 import { Fragment } from 'react';
@@ -16,18 +16,23 @@ import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
+import { useTheme } from '../../common/use-theme';
+import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
-import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+import type { Network } from '../scene/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
 
 interface RingToolbarProps {
   readonly frame: RingFrame;
   readonly scene: RingScene;
+  readonly network: Network;
   readonly view: ClusterView;
 }
 
 const MAX_LISTED_NODES = 100;
 
-export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolbarProps) {
+export function RingToolbar({ frame: { isCompact, hosts, layout }, scene, network, view }: RingToolbarProps) {
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
   const disabled = !useCanAct();
@@ -37,69 +42,64 @@ export function RingToolbar({ frame: { cards, hosts }, scene, view }: RingToolba
   const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
-  const hasTrafficButton = useShows('traffic-button') && cards !== undefined;
-  const isFull = (cards !== undefined || isOnSmallRing) && scene.controls === 'all';
-  const isColumn = cards?.kind !== 'columns';
-  const look = isColumn ? ({ size: 'small', className: 'min-h-0! px-1! text-xs' } as const) : {};
+  const hasTrafficButton = useShows('traffic-button') && !isCompact;
+  const isFull = (!isCompact || isOnSmallRing) && scene.controls === 'all';
+  const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
+  const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
   const datacenters = datacenterNames(lab.config);
-  const withoutCard = isOnSmallRing ? [] : hosts.filter((node) => !scene.slots.has(node));
+  const hasAllCards = isCompact || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
   const lastChange = view.ring.changes.at(-1);
 
   return (
-    <>
-      <div
-        data-controls=""
-        className={`absolute flex! ${isColumn ? `top-1 left-1 flex-col gap-1 ${isFull ? 'w-19' : ''}` : 'top-2.5 left-3 gap-1.5'}`}
-      >
-        {hasTrafficButton && <TrafficButton {...look} />}
-        {mayCut && (isFull || cuts > 0) && (
-          <Button
-            {...look}
-            aria-label={cuts === 0 ? 'Heal: no link is cut' : `heal ${countText(cuts, 'link')}`}
-            disabled={disabled || cuts === 0}
-            onClick={() => void healAll()}
-          >
-            Heal
-          </Button>
-        )}
-        {isFull && mayCut && (
-          <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
-            Partition
-          </Button>
-        )}
-        {isFull && mayChangeRing && (
-          <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
-            Add node
-          </Button>
-        )}
-        {isFull && (datacenters.length > 1 || withoutCard.length > 0) && (
-          <Menu
-            align="start"
-            trigger={<Button {...look}>{datacenters.length > 1 ? 'Datacenters' : 'All nodes'}</Button>}
-          >
-            <DatacenterItems names={datacenters.length > 1 ? datacenters : []} view={view} />
-            <NodeItems nodes={withoutCard.length > 0 ? hosts : []} view={view} />
-          </Menu>
-        )}
-        {lastFault !== undefined && (
-          <Button
-            {...look}
-            look="quiet"
-            aria-label="undo"
-            title={`Undo: ${lastFault}`}
-            disabled={disabled}
-            onClick={() => void undoLastFault()}
-          >
-            <Undo2 aria-hidden size="1rem" />
-          </Button>
-        )}
-      </div>
-      {isFull && !isColumn && lastChange !== undefined && (
-        <p className="pointer-events-none absolute bottom-0.5 left-3 text-xs text-ink-2">
+    <div
+      data-controls=""
+      className={`absolute flex! ${isSmall ? 'top-1 left-1 gap-1' : 'top-2.5 left-3 gap-1.5'} ${isCompact ? `flex-col ${isFull ? 'w-19' : ''}` : ''}`}
+    >
+      {hasTrafficButton && <TrafficButton {...look} />}
+      {mayCut && (isFull || cuts > 0) && (
+        <Button
+          {...look}
+          aria-label={cuts === 0 ? 'Heal: no link is cut' : `heal ${countText(cuts, 'link')}`}
+          disabled={disabled || cuts === 0}
+          onClick={() => void healAll()}
+        >
+          Heal
+        </Button>
+      )}
+      {isFull && mayCut && (
+        <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
+          Partition
+        </Button>
+      )}
+      {isFull && mayChangeRing && (
+        <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
+          Add node
+        </Button>
+      )}
+      {isFull && (datacenters.length > 1 || !hasAllCards) && (
+        <Menu align="start" trigger={<Button {...look}>{datacenters.length > 1 ? 'Datacenters' : 'All nodes'}</Button>}>
+          <DatacenterItems names={datacenters.length > 1 ? datacenters : []} view={view} />
+          <NodeItems nodes={hasAllCards ? [] : hosts} view={view} />
+        </Menu>
+      )}
+      {lastFault !== undefined && (
+        <Button
+          {...look}
+          look="quiet"
+          aria-label="undo"
+          title={`Undo: ${lastFault}`}
+          disabled={disabled}
+          onClick={() => void undoLastFault()}
+        >
+          <Undo2 aria-hidden size="1rem" />
+        </Button>
+      )}
+      {isFull && !isSmall && lastChange !== undefined && (
+        <p className="pointer-events-none self-center text-xs text-ink-2 @max-5xl:sr-only">
           Last change: {describeRingChange(lastChange, true)}.
         </p>
       )}
-    </>
+    </div>
   );
 }
 

@@ -1,23 +1,22 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../../base/ids';
-import { candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
+import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
 
 interface RingTooltipProps {
   readonly text: string;
   readonly at: Point;
   readonly layout: RingLayout;
-  readonly points: ReadonlyMap<NodeId, Point>;
+  readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly scale: number;
 }
 
-export function RingTooltip({ text, at, layout, points, scale }: RingTooltipProps) {
+export function RingTooltip({ text, at, layout, boxes, scale }: RingTooltipProps) {
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
-  const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius }));
-  const candidates = candidateBoxesAround(at, 16, width, height);
-  const box = choosePosition(candidates, { boxes: [], discs, band: undefined }, diagramBounds(layout))?.box;
+  const candidates = candidateBoxesAround(at, { width: 32, height: 32 }, width, height);
+  const box = choosePosition(candidates, { boxes: [...boxes.values()], band: undefined }, diagramBounds(layout))?.box;
   if (box === undefined) return null;
   return (
     <div

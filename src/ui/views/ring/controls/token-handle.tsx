@@ -6,7 +6,7 @@ import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
 import { pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { MovableTokenContext } from '../scene/movable-token';
-import type { RingFrame } from '../scene/use-ring-scene';
+import type { RingFrame } from '../scene/use-ring-frame';
 
 export const HANDLE_PX = 32;
 

@@ -15,8 +15,6 @@ interface Press {
   again: boolean;
 }
 
-export type RingGestures = ReturnType<typeof useRingGestures>;
-
 type Hovered = { readonly target: Target; readonly at: Point } | undefined;
 
 export interface RingGestureActions {
@@ -30,6 +28,10 @@ export interface RingGestureActions {
 
 const DRAG_THRESHOLD_PX = 6;
 const STEP = 4;
+
+/** Buttons act by themselves. React also passes up the events of their menus, which are elsewhere in the document. */
+const isOnControl = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolean =>
+  !(target instanceof Element) || !currentTarget.contains(target) || target.closest('button') !== null;
 
 export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions) {
   const [hovered, setHovered] = useState<Hovered>();
@@ -59,12 +61,12 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     return () => window.removeEventListener('keydown', onKey);
   }, [drawing]);
 
-  const hoverAt = (at: Point, event: PointerEvent<SVGSVGElement>) => {
-    const target = targetAt(scene, at, event.altKey || event.shiftKey);
+  const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
+    const target = isOnControl(event) ? undefined : targetAt(scene, at, event.altKey || event.shiftKey);
     updateHover(target && { target, at });
   };
 
-  const extendStroke = (start: Press, at: Point, event: PointerEvent<SVGSVGElement>) => {
+  const extendStroke = (start: Press, at: Point, event: PointerEvent<HTMLElement>) => {
     const last = stroke?.path.at(-1) ?? start.from;
     const moved = Math.hypot(at.x - last.x, at.y - last.y);
     if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canDraw)) return;
@@ -78,21 +80,21 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
     hovered,
     stroke,
     handlers: {
-      onPointerDown: (event: PointerEvent<SVGSVGElement>) => {
-        if (event.button !== 0 || press.current !== undefined) return;
+      onPointerDown: (event: PointerEvent<HTMLElement>) => {
+        if (event.button !== 0 || press.current !== undefined || isOnControl(event)) return;
         const from = pointerPosition(event);
         const target = targetAt(scene, from, event.altKey || event.shiftKey);
         press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
       },
-      onMouseDown: ({ detail }: MouseEvent<SVGSVGElement>) => {
+      onMouseDown: ({ detail }: MouseEvent<HTMLElement>) => {
         if (press.current !== undefined) press.current.again = detail > 1;
       },
-      onPointerMove: (event: PointerEvent<SVGSVGElement>) => {
+      onPointerMove: (event: PointerEvent<HTMLElement>) => {
         const at = pointerPosition(event);
         if (press.current === undefined) hoverAt(at, event);
         else if (press.current.pointer === event.pointerId) extendStroke(press.current, at, event);
       },
-      onPointerUp: (event: PointerEvent<SVGSVGElement>) => {
+      onPointerUp: (event: PointerEvent<HTMLElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
         if (stroke !== undefined) drawn(stroke);

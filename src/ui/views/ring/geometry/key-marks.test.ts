@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../format/truncate';
-import { BADGE_RADIUS, layoutKeyMarks } from './key-marks';
+import { layoutKeyMarks } from './key-marks';
 import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
-import { boxAround, boxesNearBand, distanceToBox, firstFreeBox } from './label-placement';
+import { boxesNearBand, boxesOverlap, firstFreeBox } from './label-placement';
 import { layoutRing, TURN } from './ring-geometry';
 
 const a = nodeId('a');
@@ -68,7 +68,7 @@ describe("the selected key's label", () => {
       [360, 360],
       [1000, 520],
     ] as const) {
-      const layout = layoutRing(width, height, 5);
+      const layout = layoutRing({ width, height }, { x: 0, y: 0, width, height }, 26);
       for (let i = 0; i < 48; i++) {
         const start = (i / 48) * TURN;
         const stops = [0.01, 0.05, 0.4].map((ahead, rank) => ({
@@ -76,15 +76,16 @@ describe("the selected key's label", () => {
           rank: rank + 1,
           angle: start + ahead,
         }));
-        const { badges, angle } = layoutKeyMarks(layout, { start, stops });
-        const boxes = badges.map(({ at }) => boxAround(at, 2 * BADGE_RADIUS, 2 * BADGE_RADIUS));
+        const { badges, angle } = layoutKeyMarks(layout, { start, stops }, 12, ({ node }) => node);
+        const boxes = badges.map(({ box }) => box);
         const candidates = [false, true].flatMap((isFar) =>
           boxesNearBand(layout, angle, { width: 120, height: 15 }, isFar),
         );
-        const box = firstFreeBox(candidates, { boxes, discs: [], band: layout }, layout);
+        const box = firstFreeBox(candidates, { boxes, band: layout }, layout);
         if (box === undefined) throw new Error(`no place at ${width}×${height}, ${i}/48`);
         expect(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
-        for (const badge of badges) expect(distanceToBox(box, badge.at)).toBeGreaterThanOrEqual(BADGE_RADIUS);
+        const all = [box, ...boxes];
+        expect(all.filter((one) => all.some((other) => other !== one && boxesOverlap(one, other)))).toEqual([]);
       }
     }
   });

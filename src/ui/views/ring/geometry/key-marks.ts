@@ -1,51 +1,63 @@
-// Positions the selected key's dot, and the arc and numbered badges that show its preference list.
+// Positions the selected key's dot, the ranges of its clockwise walk, and the names of their owners.
 import type { NodeId } from '../../../../base/ids';
-import { arcPath } from './band-path';
 import { type KeyWalk, spreadAnglesAfter } from './key-walk';
+import { type Box, boxAround } from './label-placement';
 import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
-
-export const BADGE_RADIUS = 10;
-/** Distances from the ring's outer edge, in px. */
-const GAPS = { walk: 6, badge: 13, dot: 10 } as const;
 
 export interface KeyBadge {
   readonly node: NodeId;
   readonly rank: number;
-  readonly at: Point;
+  readonly text: string;
+  readonly box: Box;
   /** The token's exact position on the ring's outer edge. */
   readonly foot: Point;
+  /** The part of the walk that leads from the previous owner's token to this one. */
+  readonly start: number;
+  readonly end: number;
 }
 
 export interface KeyMarks {
   readonly angle: number;
   readonly dot: Point;
-  readonly foot: Point;
-  /** SVG path of the clockwise arc from the key to its replicas, relative to the ring's centre. */
-  readonly walk: string;
   readonly badges: readonly KeyBadge[];
 }
 
-export function layoutKeyMarks(layout: RingLayout, walk: KeyWalk): KeyMarks {
-  const { centre, outer } = layout;
-  const badgeGap = (2 * BADGE_RADIUS + 2) / (outer + GAPS.badge);
+/** The distance between the band and a name, in px. */
+const NAME_GAP_PX = 7;
+const CHARACTER_EM = 0.64;
+
+/** Names that would run around the ring and reach the key again are left out. */
+export function layoutKeyMarks(
+  { centre, inner, outer }: RingLayout,
+  walk: KeyWalk,
+  fontPx: number,
+  textOf: (stop: KeyWalk['stops'][number]) => string,
+): KeyMarks {
+  const widthOf = (text: string) => (text.length * CHARACTER_EM + 0.2) * fontPx;
+  const widest = Math.max(fontPx, ...walk.stops.map((stop) => widthOf(textOf(stop))));
+  const spacing = (widest + 0.3 * fontPx) / (outer + NAME_GAP_PX + fontPx / 2);
   const angles = spreadAnglesAfter(
-    walk.start,
+    walk.start - spacing / 2,
     walk.stops.map((stop) => stop.angle),
-    badgeGap,
+    spacing,
   );
-  const dot = pointAtAngle(centre, outer + GAPS.dot, walk.start);
-  const badges = walk.stops.map((stop, i) => ({
-    node: stop.node,
-    rank: stop.rank,
-    at: pointAtAngle(centre, outer + GAPS.badge, angles[i] ?? stop.angle),
-    foot: pointAtAngle(centre, outer, stop.angle),
-  }));
-  const end = Math.min(walk.start + TURN, walk.stops.at(-1)?.angle ?? walk.start);
-  return {
-    angle: walk.start,
-    dot,
-    foot: pointAtAngle(centre, outer, walk.start),
-    walk: arcPath(outer + GAPS.walk, { start: walk.start, end }),
-    badges,
-  };
+
+  const badges = walk.stops.flatMap((stop, i) => {
+    const angle = angles[i] ?? stop.angle;
+    if (angle > (angles[0] ?? 0) + TURN - spacing) return [];
+
+    const text = textOf(stop);
+    const width = widthOf(text);
+    const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * fontPx) / 2;
+    return {
+      node: stop.node,
+      rank: stop.rank,
+      text,
+      box: boxAround(pointAtAngle(centre, outer + NAME_GAP_PX + half, angle), width, fontPx),
+      foot: pointAtAngle(centre, outer, stop.angle),
+      start: walk.stops[i - 1]?.angle ?? walk.start,
+      end: stop.angle,
+    };
+  });
+  return { angle: walk.start, dot: pointAtAngle(centre, (inner + outer) / 2, walk.start), badges };
 }

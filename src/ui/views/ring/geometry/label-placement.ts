@@ -11,7 +11,6 @@ export interface Box {
 
 export interface Obstacles {
   readonly boxes: readonly Box[];
-  readonly discs: readonly { readonly centre: Point; readonly radius: number }[];
   readonly band: Pick<RingLayout, 'centre' | 'inner' | 'outer'> | undefined;
 }
 
@@ -27,6 +26,13 @@ export const diagramBounds = ({ width, height }: RingLayout, margin = 2): Box =>
   y: margin,
   width: width - 2 * margin,
   height: height - 2 * margin,
+});
+
+export const insetBox = ({ x, y, width, height }: Box, dx: number, dy: number): Box => ({
+  x: x + dx,
+  y: y + dy,
+  width: width - 2 * dx,
+  height: height - 2 * dy,
 });
 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
@@ -58,11 +64,7 @@ export function countCollisions(box: Box, obstacles: Obstacles): number {
     band !== undefined &&
     distanceToBox(box, band.centre) < band.outer &&
     distanceToFarthestCorner(box, band.centre) > band.inner;
-  return (
-    obstacles.boxes.filter((other) => boxesOverlap(box, other)).length +
-    obstacles.discs.filter((disc) => distanceToBox(box, disc.centre) < disc.radius).length +
-    (overBand ? 1 : 0)
-  );
+  return obstacles.boxes.filter((other) => boxesOverlap(box, other)).length + (overBand ? 1 : 0);
 }
 
 /** Returns the first in-bounds candidate with the fewest collisions, or undefined if none is in bounds. */
@@ -85,16 +87,16 @@ export function choosePosition<Candidate extends { readonly box: Box }>(
   return best;
 }
 
-/** Returns candidate boxes around a point, nearest first, in the order below, above, right, left, diagonal. */
+/** Returns candidate boxes around an area of size `clear` at a point, nearest first, in the order below, above, right, left, diagonal. */
 export function candidateBoxesAround(
   point: Point,
-  clear: number,
+  clear: Size,
   width: number,
   height: number,
 ): readonly { readonly box: Box }[] {
   return [0, 16, 36, 64, 100].flatMap((further) => {
-    const dx = clear + further + width / 2;
-    const dy = clear + further + height / 2;
+    const dx = clear.width / 2 + further + width / 2;
+    const dy = clear.height / 2 + further + height / 2;
     const around: readonly (readonly [number, number])[] = [
       [0, dy],
       [0, -dy],

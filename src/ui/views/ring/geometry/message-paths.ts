@@ -1,37 +1,91 @@
-// The paths that messages follow between nodes. The two directions are offset to opposite sides of the link.
+// The lines between nodes. A line that crosses the gap of a partition has its middle there, where messages are lost.
 import type { NodeId } from '../../../../base/ids';
-import { interpolatePoint, linkSegment, type Point } from './ring-geometry';
+import { type Box, centreOf } from './label-placement';
+import { distance, interpolatePoint, type Point } from './ring-geometry';
+
+export interface Segment {
+  readonly a: Point;
+  readonly b: Point;
+}
+
+/** The middle of the gap between two sides of a partition. */
+export interface Gap extends Segment {
+  readonly axis: 'x' | 'y';
+}
+
+export interface Path extends Segment {
+  /** The fraction of the line at which a cut is marked. */
+  readonly middle: number;
+}
 
 export interface MessagePaths {
-  readonly points: ReadonlyMap<NodeId, Point>;
-  readonly radius: number;
+  readonly boxes: ReadonlyMap<NodeId, Box>;
+  readonly gaps: readonly Gap[];
   /** Paths by `from>to`, computed on demand. */
-  readonly cache: Map<string, { readonly a: Point; readonly b: Point } | undefined>;
+  readonly cache: Map<string, Path | undefined>;
+  /** Where the canvas last drew each message's label, so that it can be clicked. */
+  readonly labels: Map<string, Box>;
 }
 
-const SIDE = 2.5;
+const EDGE_PX = 2;
+/** The two directions of a link are this far from its line, in px. */
+const SIDE_PX = 2.5;
 
-export const createMessagePaths = (points: ReadonlyMap<NodeId, Point>, radius: number): MessagePaths => ({
-  points,
-  radius,
+/** Returns the part of the line between two boxes' centres that is `margin` outside both, or undefined if none is. */
+export function linkSegment(from: Box, to: Box, marginX = EDGE_PX, marginY = marginX): Segment | undefined {
+  const a = centreOf(from);
+  const b = centreOf(to);
+  const exit = ({ width, height }: Box) =>
+    Math.min((width / 2 + marginX) / Math.abs(b.x - a.x), (height / 2 + marginY) / Math.abs(b.y - a.y));
+
+  const start = exit(from);
+  const end = 1 - exit(to);
+  return start < end ? { a: interpolatePoint(a, b, start), b: interpolatePoint(a, b, end) } : undefined;
+}
+
+/** Returns the fraction of a segment at which it first crosses a gap, or undefined if it crosses none. */
+export function gapCrossing({ a, b }: Segment, gaps: readonly Gap[]): number | undefined {
+  const crossings = gaps.map(({ axis, a: on }) => (on[axis] - a[axis]) / (b[axis] - a[axis]));
+  return crossings.filter((fraction) => fraction > 0 && fraction < 1).sort()[0];
+}
+
+export const createMessagePaths = (boxes: ReadonlyMap<NodeId, Box>, gaps: readonly Gap[]): MessagePaths => ({
+  boxes,
+  gaps,
   cache: new Map(),
+  labels: new Map(),
 });
 
-/** `along` runs from 0 at the sender to 1 at the receiver. Returns undefined if either node is not on the ring. */
-export function pointOnPath(paths: MessagePaths, from: NodeId, to: NodeId, along: number): Point | undefined {
+/** Returns undefined if either node is not drawn. */
+function pathBetween(paths: MessagePaths, from: NodeId, to: NodeId): Path | undefined {
   const id = `${from}>${to}`;
   if (!paths.cache.has(id)) paths.cache.set(id, computePath(paths, from, to));
-  const path = paths.cache.get(id);
-  return path === undefined ? undefined : interpolatePoint(path.a, path.b, along);
+  return paths.cache.get(id);
 }
 
-function computePath({ points, radius }: MessagePaths, from: NodeId, to: NodeId) {
-  const a = points.get(from);
-  const b = points.get(to);
-  if (a === undefined || b === undefined) return undefined;
-  const segment = linkSegment(a, b, radius) ?? { a, b };
-  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-  const dx = (-(b.y - a.y) / length) * SIDE;
-  const dy = ((b.x - a.x) / length) * SIDE;
-  return { a: { x: segment.a.x + dx, y: segment.a.y + dy }, b: { x: segment.b.x + dx, y: segment.b.y + dy } };
+/** `along` is 0 at the sender, 0.5 at the path's `middle` and 1 at the receiver. */
+export function pointOnPath(paths: MessagePaths, from: NodeId, to: NodeId, along: number): Point | undefined {
+  const path = pathBetween(paths, from, to);
+  if (path === undefined) return undefined;
+
+  const { a, b, middle } = path;
+  return interpolatePoint(a, b, along < 0.5 ? 2 * along * middle : middle + (2 * along - 1) * (1 - middle));
+}
+
+function computePath({ boxes, gaps }: MessagePaths, from: NodeId, to: NodeId): Path | undefined {
+  const sender = boxes.get(from);
+  const receiver = boxes.get(to);
+  if (sender === undefined || receiver === undefined) return undefined;
+
+  const { a, b } = linkSegment(sender, receiver) ?? { a: centreOf(sender), b: centreOf(receiver) };
+  const shifted = shiftSideways({ a, b }, SIDE_PX);
+  return { ...shifted, middle: gapCrossing(shifted, gaps) ?? 0.5 };
+}
+
+/** Moves a segment to the right of its direction. */
+export function shiftSideways({ a, b }: Segment, px: number): Segment {
+  const length = distance(a, b) || 1;
+  const dx = (-(b.y - a.y) / length) * px;
+  const dy = ((b.x - a.x) / length) * px;
+  return { a: { x: a.x + dx, y: a.y + dy }, b: { x: b.x + dx, y: b.y + dy } };
 }

@@ -1,56 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../../../base/ids';
-import { angleOf, layoutRing, linkSegment, nodePoints, rangeArcs, TURN } from './ring-geometry';
+import { nodeId } from '../../../../base/ids';
+import { createMessagePaths, linkSegment, pointOnPath } from './message-paths';
+import { angleOf, rangeArcs, TURN } from './ring-geometry';
 
-const nodes = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
 const MIN = -(1n << 63n);
-
-describe('the ring layout', () => {
-  const sizes = [
-    [735, 640],
-    [390, 640],
-    [360, 300],
-    [1600, 1000],
-  ] as const;
-
-  it('keeps nodes inside the token band and apart, for any container size and node count', () => {
-    for (const [width, height] of sizes) {
-      for (const count of [1, 2, 3, 5, 12, 32, 64]) {
-        const layout = layoutRing(width, height, count);
-        const points = [...nodePoints(layout, nodes(count)).values()];
-        expect(layout.outer + 30).toBeLessThanOrEqual(Math.min(width, height) / 2);
-        expect(layout.orbit + layout.nodeRadius).toBeLessThan(layout.inner);
-        points.forEach((point, i) => {
-          for (const other of points.slice(i + 1)) {
-            expect(Math.hypot(point.x - other.x, point.y - other.y)).toBeGreaterThan(2 * layout.nodeRadius);
-          }
-        });
-      }
-    }
-  });
-
-  it('shows names inside five nodes on a phone, and draws up to 64 nodes individually', () => {
-    expect(layoutRing(390, 640, 5).size).toBe('name');
-    expect(layoutRing(735, 640, 32).size).toBe('name');
-    expect(layoutRing(735, 640, 64).size).not.toBe('heat');
-    expect(layoutRing(735, 640, 65).size).toBe('heat');
-  });
-
-  it('keeps all lengths positive in a zero-size container', () => {
-    const layout = layoutRing(0, 0, 5);
-    expect(Math.min(layout.outer, layout.inner, layout.orbit, layout.nodeRadius)).toBeGreaterThan(0);
-  });
-
-  it('puts the first node at the top and goes clockwise', () => {
-    const layout = layoutRing(600, 600, 4);
-    const points = nodePoints(layout, nodes(4));
-    const first = points.get(nodeId('n1'));
-    const second = points.get(nodeId('n2'));
-    expect(first?.x).toBeCloseTo(300);
-    expect(first?.y).toBeLessThan(300);
-    expect(second?.x).toBeGreaterThan(300);
-  });
-});
 
 describe('the ring’s token band', () => {
   it('starts at the smallest token and ends at the largest', () => {
@@ -92,10 +45,24 @@ describe('the ring’s token band', () => {
   });
 });
 
-describe('a link on the ring', () => {
-  it('runs between the edges of two nodes, and is not drawn if they touch', () => {
-    const segment = linkSegment({ x: 0, y: 0 }, { x: 100, y: 0 }, 20);
-    expect(segment).toEqual({ a: { x: 23, y: 0 }, b: { x: 77, y: 0 } });
-    expect(linkSegment({ x: 0, y: 0 }, { x: 40, y: 0 }, 20)).toBeUndefined();
+describe('a link', () => {
+  const card = (x: number, y = 0) => ({ x, y, width: 40, height: 20 });
+
+  it('runs between the edges of two cards, and is not drawn if they touch', () => {
+    expect(linkSegment(card(0), card(100))).toEqual({ a: { x: 42, y: 10 }, b: { x: 98, y: 10 } });
+    expect(linkSegment(card(0), card(40))).toBeUndefined();
+  });
+
+  it('loses a message at the gap of a partition, wherever that crosses it', () => {
+    const [a, b] = [nodeId('a'), nodeId('b')];
+    const boxes = new Map([
+      [a, card(0)],
+      [b, card(90, 300)],
+    ]);
+    const paths = createMessagePaths(boxes, [{ axis: 'y', a: { x: 0, y: 70 }, b: { x: 200, y: 70 } }]);
+    expect([pointOnPath(paths, a, b, 0.5)?.y, pointOnPath(paths, b, a, 0.5)?.y]).toEqual([
+      expect.closeTo(70),
+      expect.closeTo(70),
+    ]);
   });
 });

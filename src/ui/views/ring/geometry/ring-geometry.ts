@@ -8,21 +8,14 @@ export interface Point {
 }
 
 export interface RingLayout {
+  /** The size of the whole picture. */
   readonly width: number;
   readonly height: number;
   readonly centre: Point;
-  /** Radii in px: `outer` and `inner` bound the token band, and node centres lie on `orbit`. */
+  /** The radii of the token band in px. Both are 0 if it is not drawn. */
   readonly outer: number;
   readonly inner: number;
-  readonly orbit: number;
-  readonly nodeRadius: number;
-  readonly size: NodeSize;
 }
-
-/**
- * Level of detail. `name`: name inside the node. `dot`: name outside. `heat`: a heat map replaces individual nodes.
- */
-export type NodeSize = 'name' | 'dot' | 'heat';
 
 export interface RangeArc {
   readonly node: NodeId;
@@ -41,8 +34,10 @@ export const TURN = 2 * Math.PI;
 export const MAX_NODES_WITH_LINKS = 12;
 export const MAX_SINGLE_NODES = 64;
 
-/** The ring's minimum width and height, in px. A smaller container clips it. */
-const MIN_SIDE = 140;
+/** A ring with a smaller radius, in px, is not drawn. */
+const MIN_RADIUS = 24;
+/** A ring with a smaller radius, in px, has no text inside it, and its labels do not grow. */
+export const SMALL_RING_PX = 78;
 const HALF_TOKENS = 1n << 63n;
 const ALL_TOKENS = 2 ** 64;
 
@@ -50,42 +45,18 @@ export const clamp = (value: number, low: number, high: number): number => Math.
 
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-export interface RingStyle {
-  /** Whether to draw the token band. If false, the nodes move outwards into its space. */
-  readonly hasBand?: boolean;
-  /** A factor for the nodes' maximum radius, so that they can grow with their labels. */
-  readonly nodeScale?: number;
-  /** A compact ring has no marks outside the band, and so needs no margin. */
-  readonly isCompact?: boolean;
-}
+/** Fits the ring into `area`, with `margin` px around it for labels. Without an area, there is no ring. */
+export function layoutRing(
+  { width, height }: Pick<RingLayout, 'width' | 'height'>,
+  area: (Point & Pick<RingLayout, 'width' | 'height'>) | undefined,
+  margin: number,
+): RingLayout {
+  const outer = area === undefined ? 0 : Math.min(area.width - margin, area.height) / 2 - margin;
+  if (area === undefined || outer < MIN_RADIUS)
+    return { width, height, centre: { x: width / 2, y: height / 2 }, outer: 0, inner: 0 };
 
-export function layoutRing(width: number, height: number, nodeCount: number, style: RingStyle = {}): RingLayout {
-  const { hasBand = true, nodeScale = 1, isCompact = false } = style;
-  const side = Math.max(MIN_SIDE, Math.min(width, height));
-  const outer = side / 2 - (hasBand && !isCompact ? clamp(side * 0.06, side < 300 ? 25 : 30, 44) : 4);
-  const inner = outer - (hasBand ? clamp(outer * 0.05, 7, 14) : 0);
-  const gap = hasBand ? clamp(inner * 0.08, 7, 24) : clamp(inner * 0.13, 9, 34);
-  const orbitFor = (radius: number): number => inner - gap - radius;
-  // Leave almost one node radius between neighbours.
-  const share = nodeCount > 1 ? Math.sin(Math.PI / nodeCount) / 1.45 : 1;
-  const fitting = Math.max(3, (share * (inner - gap)) / (1 + share));
-  const nodeRadius = Math.min(clamp(inner * (hasBand ? 0.15 : 0.2), 14, 42 * nodeScale), fitting);
-  const size = levelOfDetail(nodeRadius, nodeCount);
-  return {
-    width,
-    height,
-    centre: { x: width / 2, y: height / 2 },
-    outer,
-    inner,
-    orbit: size === 'dot' ? orbitFor(nodeRadius) - 12 : orbitFor(nodeRadius),
-    nodeRadius: size === 'dot' ? nodeRadius * 0.8 : nodeRadius,
-    size,
-  };
-}
-
-function levelOfDetail(nodeRadius: number, nodeCount: number): NodeSize {
-  if (nodeCount > MAX_SINGLE_NODES) return 'heat';
-  return nodeRadius >= 11 ? 'name' : 'dot';
+  const centre = { x: area.x + area.width / 2, y: area.y + area.height / 2 };
+  return { width, height, centre, outer, inner: outer - clamp(outer * 0.1, 6, 14) };
 }
 
 export const angleOf = (token: bigint): number => (Number(BigInt.asUintN(64, token + HALF_TOKENS)) / ALL_TOKENS) * TURN;
@@ -109,21 +80,9 @@ export const pointAtAngle = (centre: Point, radius: number, angle: number): Poin
   y: centre.y - radius * Math.cos(angle),
 });
 
-/** Spaces the nodes evenly, clockwise from the top. Two nodes stand side by side. */
+/** Spaces the nodes evenly and clockwise. The first two stand side by side at the top, as in the network. */
 export const evenAngles = (order: readonly NodeId[]): ReadonlyMap<NodeId, number> =>
-  new Map(order.map((node, i) => [node, (i / order.length - (order.length === 2 ? 0.25 : 0)) * TURN]));
-
-export const nodePoints = (
-  { centre, orbit, inner, outer }: RingLayout,
-  nodes: readonly NodeId[],
-  angles = evenAngles(nodes),
-): ReadonlyMap<NodeId, Point> =>
-  new Map(
-    nodes.map((node) => [
-      node,
-      pointAtAngle(centre, nodes.length === 1 && inner === outer ? 0 : orbit, angles.get(node) ?? 0),
-    ]),
-  );
+  new Map(order.map((node, i) => [node, ((i - 0.5) / order.length) * TURN]));
 
 /** Returns the owned arcs, merging adjacent ranges of one owner. The wrap-around arc starts at a negative angle. */
 export function rangeArcs(tokens: readonly Token[]): readonly RangeArc[] {
@@ -145,20 +104,6 @@ export function rangeArcs(tokens: readonly Token[]): readonly RangeArc[] {
     arcs.pop();
   }
   return arcs;
-}
-
-/** Returns the segment between the edges of two nodes, or undefined if they touch. */
-export function linkSegment(
-  from: Point,
-  to: Point,
-  radius: number,
-): { readonly a: Point; readonly b: Point } | undefined {
-  const length = distance(from, to);
-  const inset = radius + 3;
-  if (length <= 2 * inset) return undefined;
-  const ux = (to.x - from.x) / length;
-  const uy = (to.y - from.y) / length;
-  return { a: { x: from.x + ux * inset, y: from.y + uy * inset }, b: { x: to.x - ux * inset, y: to.y - uy * inset } };
 }
 
 export const interpolatePoint = (a: Point, b: Point, fraction: number): Point => ({

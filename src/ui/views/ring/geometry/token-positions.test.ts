@@ -1,17 +1,13 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
-import { nodesInside } from './link-hits';
-import { regionsOf } from './region-geometry';
-import { angleOf, layoutRing, nodePoints, TURN } from './ring-geometry';
-import { nodeAnglesAtTokens } from './token-positions';
+import { angleOf, TURN } from './ring-geometry';
+import { nodeAnglesAtTokens, spreadAroundRing } from './token-positions';
 
 /** Places one node at each given fraction of the way around the ring. */
 function placed(fractions: readonly number[]) {
   const tokens = fractions.map((at, i) => ({ node: nodeId(`n${i + 1}`), token: BigInt((at - 0.5) * 2 ** 64) }));
   const nodes = tokens.map(({ node }) => node);
-  const layout = layoutRing(600, 600, 1.5 * nodes.length);
-  const angles = nodeAnglesAtTokens(layout, nodes, { tokens, nodes });
-  return { tokens, nodes, layout, angles, points: nodePoints(layout, nodes, angles) };
+  return { tokens, angles: nodeAnglesAtTokens(nodes, { tokens, nodes }) };
 }
 
 it('each node is drawn at its token’s position on the ring', () => {
@@ -20,25 +16,9 @@ it('each node is drawn at its token’s position on the ring', () => {
 });
 
 it('nodes with close tokens are spread apart, even across the top of the ring, and others stay in place', () => {
-  const { layout, angles, points } = placed([0.001, 0.002, 0.5, 0.998, 0.999]);
-  expect(angles.get(nodeId('n3'))).toBeCloseTo(TURN / 2);
-  for (const a of points.values())
-    for (const b of points.values())
-      if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2.4 * layout.nodeRadius);
-});
+  const spread = spreadAroundRing([...placed([0.001, 0.002, 0.5, 0.998, 0.999]).angles.values()], 0.5);
+  expect(spread[2]).toBeCloseTo(TURN / 2);
 
-it('a partition side is drawn as several regions if its nodes are not adjacent', () => {
-  const { nodes, layout, angles, points } = placed([0.01, 0.02, 0.4, 0.7, 0.99]);
-  const side = (name: string, members: readonly number[]) => ({
-    name,
-    shortName: name,
-    nodes: nodes.filter((_, i) => members.includes(i + 1)),
-  });
-  const regions = regionsOf(layout, angles, [side('A', [1, 3, 5]), side('B', [2, 4])], true);
-  expect(regions.map(({ group, outline }) => `${group.name} ${nodesInside(outline, points)}`)).toEqual([
-    'A n3',
-    'A n1,n5',
-    'B n2',
-    'B n4',
-  ]);
+  const gaps = spread.map((angle, i) => (angle - (spread.at(i - 1) ?? 0) + TURN) % TURN);
+  expect(Math.min(...gaps)).toBeCloseTo(0.5);
 });

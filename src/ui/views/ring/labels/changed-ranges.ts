@@ -1,7 +1,7 @@
 // During a ring change, names the new owners of the largest ranges that move.
 import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../format/truncate';
-import type { RingFrame } from '../scene/use-ring-scene';
+import type { RingFrame } from '../scene/use-ring-frame';
 
 export interface ChangedRange {
   /** The middle of the range. */

@@ -1,4 +1,4 @@
-// The few labels on the ring: the selected key, tokens, changed ranges, quorums, partition sides and datacenters. Each
+// The few labels in the picture: the selected key, tokens, changed ranges and quorums. Each
 // takes the first free position near its subject, and is left out if there is none.
 
 import { mean } from 'd3';
@@ -9,23 +9,22 @@ import type { Size } from '../../../browser/use-size';
 import { useLab } from '../../../context/lab-context';
 import { nodeTextColour } from '../../../format/node-colours';
 import { tokensToLabel } from '../band/token-marks';
-import { pointOnCurve, requestArrows } from '../cards/card-routes';
+import { pointOnArrow, type RequestArrow } from '../cards/client-routes';
 import { HANDLE_PX } from '../controls/token-handle';
-import { BADGE_RADIUS } from '../geometry/key-marks';
 import { tokenLabel } from '../geometry/key-walk';
 import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox } from '../geometry/label-placement';
-import { isInsidePolygon } from '../geometry/link-hits';
-import { regionsOf } from '../geometry/region-geometry';
-import { angleOf, type Point, pointAtAngle, type Token } from '../geometry/ring-geometry';
+import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, type Token } from '../geometry/ring-geometry';
 import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
-import { QUORUM_COLOURS } from '../nodes/node-regions';
+import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
 import { linkLabelBox } from '../scene/link-lines';
 import { MovableTokenContext } from '../scene/movable-token';
-import { availabilityLabel, type SideSummary } from '../scene/side-summary';
-import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+import type { Network } from '../scene/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
 import { useStableValue } from '../scene/use-stable-value';
 import { changedRanges } from './changed-ranges';
+import { type PanelHeading, PanelHeadings, panelHeadings } from './panel-headings';
 
 interface Line {
   readonly text: string;
@@ -39,10 +38,7 @@ interface Label {
   readonly forms: readonly (readonly Line[])[];
   /** The label stands near this point, or failing that beside the band at `angle`. */
   readonly near?: Point | undefined;
-  readonly within?: readonly Point[] | undefined;
   readonly angle?: number | undefined;
-  /** The name of the partition side whose availability it gives. */
-  readonly side?: string | undefined;
 }
 
 interface RingLabelsProps {
@@ -53,7 +49,8 @@ interface RingLabelsProps {
   readonly isLesson: boolean;
   /** False if the ring is one of several that a lesson compares. */
   readonly isAlone: boolean;
-  readonly scale: number;
+  readonly network: Network;
+  readonly arrows: readonly RequestArrow[];
 }
 
 const LINE_PX = 15;
@@ -61,16 +58,15 @@ const LINE_PX = 15;
 const ZONES = ['point', 'band', 'far'] as const;
 
 export function RingLabels(props: RingLabelsProps) {
-  const { frame, scene, annotations, hidden, isLesson, scale } = props;
+  const { frame, scene, annotations, hidden, isLesson, network } = props;
   const keys = useLab().trace.latest().versions.keys();
   const tokens = tokensToLabel(frame);
-  const ranges = isLesson || !frame.hasBand ? [] : changedRanges(frame, scene.joined);
+  const ranges = isLesson || !frame.isPlacement ? [] : changedRanges(frame, scene.joined);
   const all = [
     ...keyLabel(props, keys),
-    ...groupLabels(frame, annotations.summaries, hidden),
-    ...tokenLabels(frame, scale),
+    ...tokenLabels(frame),
     ...ranges.map(({ angle, text }) => ({ part: 'range', forms: [[{ text }]], angle })),
-    ...quorumLabels(frame, scene, hidden.includes('quorum')),
+    ...quorumLabels(network, scene, hidden.includes('quorum')),
   ];
   const description = [
     scene.selectedKey?.isNamed ? `Key ${scene.selectedKey.name}.` : '',
@@ -88,61 +84,60 @@ export function RingLabels(props: RingLabelsProps) {
     .map(({ token }) =>
       boxAround(pointAtAngle(frame.layout.centre, frame.layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
     );
-  const arrows = scene.quorums.length > 0 ? arrowBoxes(frame, annotations) : [];
-  const occupied = useStableValue([...occupiedBoxes(frame, scene), ...handles, ...arrows]);
-  return <LabelLayer {...{ frame, labels, occupied, description, scale }} />;
+  const arrows = scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
+  const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...arrows]);
+  const headings = useStableValue(panelHeadings(frame, network.panels, annotations.summaries, hidden));
+  return <LabelLayer {...{ frame, labels, headings, occupied, description }} />;
 }
 
 const ARROW_BOXES = { count: 24, sizePx: 10 };
 
 /** Covers the requests' arrows. A quorum's name on an arrow would seem to label that request. */
-function arrowBoxes(frame: RingFrame, { clients }: Annotations): readonly Box[] {
+function arrowBoxes(arrows: readonly RequestArrow[]): readonly Box[] {
   const { count, sizePx } = ARROW_BOXES;
-  return requestArrows(frame, clients).flatMap(({ from, via, end }) =>
-    Array.from({ length: count }, (_, i) => boxAround(pointOnCurve(from, via, end, i / count), sizePx, sizePx)),
+  return arrows.flatMap((arrow) =>
+    Array.from({ length: count }, (_, i) => boxAround(pointOnArrow(arrow, i / count), sizePx, sizePx)),
   );
 }
 
+const CUT_MARK_PX = 22;
+
 /** Returns the areas that labels must not cover: cards, the selected key's marks, cut markers and link labels. */
-function occupiedBoxes({ cards }: RingFrame, { selectedKey, links, slots }: RingScene): readonly Box[] {
-  const marks = selectedKey?.marks;
-  const spots = [
-    ...(marks?.badges.map(({ at }) => at) ?? []),
-    ...links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition).map(({ mark }) => mark),
-  ];
+function occupiedBoxes({ stage, scale }: RingFrame, { selectedKey }: RingScene, { nodes, links }: Network) {
+  const cuts = links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
+
   return [
-    ...[cards?.corners ?? [], cards?.clientSlots ?? [], [...slots.values()]].flat().filter(({ width }) => width > 0),
-    ...(marks === undefined ? [] : [boxAround(marks.dot, 12, 12)]),
-    ...spots.map((at) => boxAround(at, 2 * BADGE_RADIUS + 2, 2 * BADGE_RADIUS + 2)),
-    ...links.flatMap(({ label, labelAt }) => (label === undefined ? [] : [linkLabelBox(labelAt, label)])),
+    ...stage.corners,
+    ...stage.clientSlots,
+    ...nodes.map(({ box }) => box),
+    ...(selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
+    ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
+    ...links.flatMap(({ label, labelAt }) => (label === undefined ? [] : [linkLabelBox(labelAt, label, scale)])),
   ];
 }
 
-interface LabelLayerProps extends Pick<RingLabelsProps, 'frame' | 'scale'> {
+interface LabelLayerProps {
+  readonly frame: RingFrame;
   readonly labels: readonly Label[];
+  readonly headings: readonly PanelHeading[];
   readonly occupied: readonly Box[];
   readonly description: string;
 }
 
-const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, description, scale }: LabelLayerProps) {
-  const { layout, points } = frame;
-  const boxes = [...occupied];
-  // At the 'dot' size, the nodes' names stand outside their circles.
-  const radius = layout.nodeRadius + (layout.size === 'dot' ? 26 : 4);
-  const discs = [...points.values()].map((centre) => ({ centre, radius }));
-  const obstacles = { boxes, discs, band: frame.hasBand ? layout : undefined };
+/** A label stays within this many px of its point. */
+const REACH_PX = 200;
 
-  const place = ({ near, within, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
-    if (zone !== 'point')
-      return angle === undefined
-        ? undefined
-        : firstFreeBox(boxesNearBand(layout, angle, size, zone === 'far'), obstacles, layout);
-    const isAllowed = ({ x, y, width, height }: Box) =>
-      within === undefined ||
-      [x - 6, x + width + 6].every((left) =>
-        [y - 6, y + height + 6].every((top) => isInsidePolygon({ x: left, y: top }, within)),
-      );
-    return near && firstFreeBox(boxesNear(near, size, layout.inner).filter(isAllowed), obstacles, layout);
+const LabelLayer = memo(function LabelLayer({ frame, labels, headings, occupied, description }: LabelLayerProps) {
+  const { layout } = frame;
+  const scale = frame.hasBand && layout.outer < SMALL_RING_PX ? 1 : frame.scale;
+  const boxes = [...occupied, ...headings.map(({ box }) => box)];
+  const obstacles = { boxes, band: frame.hasBand ? layout : undefined };
+
+  const place = ({ near, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
+    if (zone === 'point') return near && firstFreeBox(boxesNear(near, size, REACH_PX), obstacles, layout);
+    return angle === undefined
+      ? undefined
+      : firstFreeBox(boxesNearBand(layout, angle, size, zone === 'far'), obstacles, layout);
   };
 
   const draw = (label: Label) => {
@@ -153,7 +148,7 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
         if (box === undefined) continue;
         boxes.push(box);
         return (
-          <g key={`${box.x} ${box.y}`} data-part={label.part} data-side={label.side}>
+          <g key={`${box.x} ${box.y}`} data-part={label.part}>
             {lines.map(({ text, fill = 'var(--ink)', weight = 600 }, i) => (
               <text
                 key={text}
@@ -185,24 +180,22 @@ const LabelLayer = memo(function LabelLayer({ frame, labels, occupied, descripti
       // The message canvas keeps its own labels off these boxes.
       data-keep-clear={JSON.stringify(boxes)}
     >
+      <PanelHeadings headings={headings} />
       {drawn}
     </svg>
   );
 });
 
 /** Names the selected key beside its dot or, if a lesson hides the band, in the top left corner. */
-function keyLabel(
-  { frame, scene, hidden, isLesson, isAlone, scale }: RingLabelsProps,
-  keys: Iterable<string>,
-): Label[] {
+function keyLabel({ frame, scene, hidden, isLesson, isAlone }: RingLabelsProps, keys: Iterable<string>): Label[] {
   const { selectedKey } = scene;
-  if (selectedKey === undefined || !selectedKey.isNamed || frame.cards?.kind === 'pair') return [];
+  if (selectedKey === undefined || !selectedKey.isNamed || frame.stage.shape === 'wide') return [];
   const others = selectedKey.name.length > 10 ? [...keys] : [];
   const names = [...new Set([24, 16, 10].map((length) => shortKey(selectedKey.name, others, length).text))];
   if (selectedKey.marks === undefined) {
     const title = hidden.includes('quorum') ? 'Key' : 'Replicas of';
     const texts = [`${title} “${names[0]}”`, `“${names.at(-1)}”`];
-    const near = { x: 14 + (textWidth(texts[0] ?? '', 600) * scale) / 2, y: 18 * scale };
+    const near = { x: 14 + (textWidth(texts[0] ?? '', 600) * frame.scale) / 2, y: 16 * frame.scale };
     return isAlone && !frame.hasBand ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }] : [];
   }
   const hash =
@@ -213,48 +206,11 @@ function keyLabel(
   return [{ part: 'key', forms, angle: selectedKey.marks.angle }];
 }
 
-const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
-const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--warn)' };
-
-function availabilityLines(summary: SideSummary | undefined, isShort: boolean): readonly Line[] {
-  if (summary === undefined) return [];
-  return (['read', 'write'] as const).map((op) => ({
-    text: isShort ? `${op} ${AVAILABILITY_MARKS[summary[op]]}` : availabilityLabel(op, summary),
-    fill: AVAILABILITY_COLOURS[summary[op]],
-    weight: 500,
-  }));
-}
-
-/** Names each datacenter, or each side of a partition with whether it can read and write. */
-function groupLabels(frame: RingFrame, summaries: readonly SideSummary[], hidden: readonly DiagramPart[]): Label[] {
-  const { layout, angles, groups, sides, isAtTokens } = frame;
-  const regions = regionsOf(layout, angles, groups, isAtTokens);
-  return regions.flatMap(({ group, labelAt, outline }, i) => {
-    const isFirst = regions[i - 1]?.group !== group;
-    const summary = isFirst ? summaries[groups.indexOf(group)] : undefined;
-    const availability = availabilityLines(summary, false);
-    const marks = availabilityLines(summary, true);
-    const names = sides.length === 0 ? [`Datacenter ${group.name}`, group.name, group.shortName] : [group.name];
-    const titles = hidden.includes('side-name') ? [[]] : names.map((text) => [{ text, weight: 700 }]);
-    const forms = [...titles.map((title) => [...title, ...availability]), availability, marks].filter(
-      (lines) => lines.length > 0,
-    );
-    return {
-      part: 'side',
-      forms,
-      near: labelAt,
-      within: outline,
-      angle: Math.atan2(labelAt.x - layout.centre.x, layout.centre.y - labelAt.y),
-      side: sides.length > 0 && isFirst && !hidden.includes('sides') ? group.name : undefined,
-    };
-  });
-}
-
 const tokenName = ({ ring }: RingFrame, { node, token }: Token): string =>
   ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
 
-function tokenLabels(frame: RingFrame, scale: number): Label[] {
-  const { isAtTokens, indexOf, layout, ring } = frame;
+function tokenLabels(frame: RingFrame): Label[] {
+  const { isAtTokens, indexOf, layout, ring, scale } = frame;
   const labels = tokensToLabel(frame).map(({ token, node }): Label => {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
@@ -271,7 +227,7 @@ function tokenLabels(frame: RingFrame, scale: number): Label[] {
   return isAtTokens && labels.length > 0 ? [...labels, wrap] : labels;
 }
 
-const quorumLabels = ({ points }: RingFrame, { quorums }: RingScene, isPlain: boolean): Label[] =>
+const quorumLabels = ({ points }: Network, { quorums }: RingScene, isPlain: boolean): Label[] =>
   quorums.map(({ op, nodes }) => {
     const spots = nodes.flatMap((node) => points.get(node) ?? []);
     const text = isPlain ? { read: 'read', write: 'written' }[op] : `${op} quorum`;

@@ -10,25 +10,28 @@ interface RingLinksProps {
   readonly intent: LinkIntent | undefined;
   /** Links that the current drag gesture would cut. */
   readonly threatened: ReadonlySet<string>;
-  /** Whether the links are drawn over a partition's tinted regions, where they need more contrast. */
-  readonly tinted: boolean;
   readonly scale: number;
 }
 
 /** With more cut links than this, the cut markers are hidden and the lines are faded. */
 const MAX_MARKERS = 18;
 const MAX_DASHED = 60;
-const ACROSS_PARTITION_OPACITY = 0.14;
+/** More links than this are drawn fainter. */
+const MAX_BOLD_LINKS = 15;
+const ACROSS_PARTITION_OPACITY = 0.16;
 /** On a link shorter than this, a marker would hide the line itself. */
 const MIN_MARKED_LENGTH = 24;
 const MIN_ARROW_LENGTH = 56;
 
-export function RingLinks({ links, hovered, intent, threatened, tinted, scale }: RingLinksProps) {
+export function RingLinks({ links, hovered, intent, threatened, scale }: RingLinksProps) {
   const cuts = links.filter((link) => link.cut !== 'no' && !link.crossesPartition).length;
   const marks = cuts <= MAX_MARKERS;
   const opacity = marks ? 1 : cuts <= MAX_DASHED ? 0.4 : 0.14;
   return (
-    <g fill="none" stroke={tinted ? 'color-mix(in srgb, var(--line-strong) 60%, transparent)' : 'var(--line)'}>
+    <g
+      fill="none"
+      stroke={`color-mix(in srgb, var(--line-strong) ${links.length > MAX_BOLD_LINKS ? 30 : 75}%, transparent)`}
+    >
       {links.map((link) => (
         <g key={link.id} data-link={link.id} data-cut={link.cut} style={{ cursor: 'pointer' }}>
           <LinkStroke
@@ -69,13 +72,13 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
   const bad = cut === 'both' || threatened;
   return (
     <>
-      <path d={whole} stroke="transparent" strokeWidth="16" />
+      <path d={whole} stroke="transparent" strokeWidth="24" />
       <path
         d={whole}
         className="ease-in-out motion-safe:transition-[d] motion-safe:duration-700"
-        stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : isChanged ? 'var(--warn)' : 'inherit'}
-        strokeWidth={hovered || threatened || isChanged ? 2 : 1.2}
-        strokeDasharray={bad && (strength > 0.2 || hovered || threatened) ? '4 4' : undefined}
+        stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : isChanged ? 'var(--field-line)' : 'inherit'}
+        strokeWidth={hovered || threatened || isChanged ? 2.6 : 1.6}
+        strokeDasharray={bad && (strength > 0.15 || hovered || threatened) ? '4 4' : undefined}
         strokeOpacity={bad && !hovered && !threatened ? strength : 1}
       />
       {(cut === 'forth' || cut === 'back') && !threatened && (
@@ -159,7 +162,11 @@ function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly
   return (
     <>
       {labelFrom !== undefined && (
-        <path d={`M${labelFrom.x} ${labelFrom.y}L${labelAt.x} ${labelAt.y}`} stroke="var(--warn)" strokeOpacity="0.6" />
+        <path
+          d={`M${labelFrom.x} ${labelFrom.y}L${labelAt.x} ${labelAt.y}`}
+          stroke="var(--ink-2)"
+          strokeOpacity="0.6"
+        />
       )}
       <text
         x={link.labelAt.x}
@@ -167,7 +174,7 @@ function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly
         textAnchor="middle"
         dominantBaseline="central"
         fontSize={12 * scale}
-        fill="var(--warn)"
+        fill="var(--ink-2)"
         stroke="var(--stage)"
         strokeWidth={6 * scale}
         strokeLinejoin="round"

@@ -7,6 +7,7 @@ import type { MessageKind } from '../../../../trace/events/event';
 import { annotationsOf } from '../scene/annotations';
 import { nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
+import { chipsText } from '../scene/value-chips';
 import { copyFlows, type Flow, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
@@ -16,7 +17,8 @@ import { replicaWaits } from './replica-waits';
 const KEY = 'cart:alice';
 const FOLLOWED = { key: KEY, beat: undefined, selected: undefined, hidesValues: false };
 
-const texts = (flows: readonly Flow[]) => flows.map(({ from, to, lines }) => `${from}>${to} ${lines.join(': ')}`);
+const texts = (flows: readonly Flow[]) =>
+  flows.map(({ from, to, name, chips }) => `${from}>${to} ${name}${chips.length === 0 ? '' : `: ${chipsText(chips)}`}`);
 
 /** The time just after the first message of this type was sent, to `to` if given. */
 const timeOf = (lab: ObservableLab, type: MessageKind, from = 0, to?: string): number =>
@@ -58,6 +60,26 @@ describe('the ring during a request', () => {
     await lab.close();
   });
 
+  it('gives a value one colour at the client, on its way and in a hint, and the next version another', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.kill('n3');
+    await lab.put(KEY, 'pen', { via: 'n1' });
+    const from = lab.now() + 1;
+    await lab.runFor(500);
+    await lab.client('phone').put(KEY, 'ink', { via: 'n5' });
+    await lab.runFor(500);
+
+    const coloursAt = (at: number) => {
+      const { view, sprites, client } = shownAt(lab, at);
+      const chips = messageFlows(sprites, view, FOLLOWED).flatMap((flow) => flow.chips);
+      return [client?.written, ...chips].map((chip) => `${chip?.short.text} ${chip?.colour}`);
+    };
+    expect(coloursAt(timeOf(lab, 'ReplicatePut'))).toEqual(['pen 0', 'pen 0', 'pen 0']);
+    expect(coloursAt(timeOf(lab, 'CoordinateWrite'))).toEqual(['ink 1', 'ink 1']);
+    expect(coloursAt(timeOf(lab, 'ReplicatePut', from + 500_000, 'n2'))).toEqual(['ink 1', 'ink 1']);
+    await lab.close();
+  });
+
   it('shows no slots for a request that is rejected without asking any replica', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 1 });
     await lab.partition([['n1']]);
@@ -85,12 +107,12 @@ describe('the ring during a request', () => {
     expect(shownAt(lab, timeOf(lab, 'AcknowledgePut')).messages).toContain('n4>n1 ack');
 
     const waiting = shownAt(lab, sentAt + 60_000);
-    expect(texts(waiting.timers)).toEqual(['n1>n3 waiting: 40 ms left']);
+    expect(texts(waiting.timers)).toEqual(['n1>n3 n3: 40 ms left']);
     expect(waiting.timers[0]?.remaining).toBeCloseTo(0.4);
     expect(waiting.client?.quorum).toEqual({ name: 'W', needed: 3, nodes: ['n1', 'n4'] });
 
     const hinted = shownAt(lab, timeOf(lab, 'ReplicatePut', 0, 'n2'));
-    expect(hinted.timers).toMatchObject([{ to: 'n3', lines: [], remaining: 0 }]);
+    expect(hinted.timers).toMatchObject([{ to: 'n3', name: '', remaining: 0 }]);
     expect(hinted.messages).toEqual(['n1>n2 hint for n3: pen, cup']);
 
     const delivery = shownAt(lab, timeOf(lab, 'DeliverHint'));
@@ -134,18 +156,17 @@ describe('the ring during a request', () => {
     await lab.close();
   });
 
-  it('ends the arrow of a message on a cut link at a cross, behind its label', async () => {
+  it('ends the arrow of a message on a cut link at a cross', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.cut('n1', 'n3');
     await lab.put(KEY, 'pen', { via: 'n1' });
     const view = lab.trace.latest();
     const writes = view.messages.ended.flatMap(({ id, type }) => (type === 'ReplicatePut' ? id : []));
     const flows = messageFlows(stillSprites(view.messages, writes), view, FOLLOWED);
-    expect(Object.fromEntries(flows.map(({ to, lostAt }) => [to, lostAt]))).toEqual({ n3: 0.45, n4: undefined });
-    expect(flows.find(({ to }) => to === 'n3')?.along).toBeLessThan(0.35);
+    expect(Object.fromEntries(flows.map(({ to, lostAt }) => [to, lostAt]))).toEqual({ n3: 0.5, n4: undefined });
     const sent = flows.flatMap(({ message }) => (message?.to === 'n3' ? { ...message, end: undefined } : []));
     const flying = sent.map((flight) => ({ flight, along: 0, phase: 'flying', strength: 1 }) as const);
-    expect(messageFlows(flying, view, FOLLOWED)).toMatchObject([{ to: 'n3', lostAt: 0.45 }]);
+    expect(messageFlows(flying, view, FOLLOWED)).toMatchObject([{ to: 'n3', lostAt: 0.5 }]);
     await lab.close();
   });
 
@@ -154,7 +175,7 @@ describe('the ring during a request', () => {
     await lab.kill('n3');
     await lab.put(KEY, 'pen', { via: 'n1' });
     await lab.runFor(1000);
-    expect(shownAt(lab, lab.now()).timers).toMatchObject([{ to: 'n3', lines: ['timed out'], lostAt: 0.94 }]);
+    expect(shownAt(lab, lab.now()).timers).toMatchObject([{ to: 'n3', name: 'n3: timed out', lostAt: 0.94 }]);
     await lab.put(KEY, 'cup', { via: 'n1', w: 2 });
     await lab.runFor(1000);
     expect(shownAt(lab, lab.now()).timers).toEqual([]);
@@ -180,7 +201,7 @@ describe('the ring during a request', () => {
     await lab.put(KEY, 'pen', { via: 'n5', pw: 3 });
     await lab.runFor(2000);
     const forwardedAt = timeOf(lab, 'CoordinateWrite');
-    expect(texts(shownAt(lab, forwardedAt + 50_000).timers)).toEqual(['n5>n1 waiting: 50 ms left']);
+    expect(texts(shownAt(lab, forwardedAt + 50_000).timers)).toEqual(['n5>n1 n1: 50 ms left']);
     const { quorum } = shownAt(lab, lab.now()).client ?? {};
     expect(quorum?.name).toBe('PW');
     expect(quorum?.nodes.toSorted()).toEqual(['n3', 'n4']);

@@ -6,10 +6,12 @@ import type { Beat } from '../../../../trace/story/beat';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { durationText } from '../../../format/numbers';
+import { truncateMiddle } from '../../../format/truncate';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
+import { CHIP_CHARACTERS, type Chip } from '../scene/value-chips';
 import { messageLabel } from './message-labels';
-import { labelPosition, type MessageSprite } from './message-sprites';
+import type { MessageSprite } from './message-sprites';
 import type { MovingKey } from './moving-keys';
 import type { ReplicaWait } from './replica-waits';
 
@@ -19,7 +21,12 @@ export interface Flow {
   /** The label's position, from 0 at `from` to 1 at `to`. */
   readonly along: number;
   /** Empty if the flow has no label. */
-  readonly lines: readonly string[];
+  readonly name: string;
+  /** The values that it carries. */
+  readonly chips: readonly Chip[];
+  /** Whether the values are drawn without the name. */
+  readonly isBare?: boolean;
+  /** `warn` is for hints alone. */
   readonly tone: 'accent' | 'ok' | 'warn' | 'bad' | 'ink2';
   readonly message?: MessageView;
   readonly hasArrived?: boolean;
@@ -36,12 +43,16 @@ export interface Followed {
   readonly hidesValues: boolean;
   /** For lessons that have not introduced read repair. */
   readonly hidesRepairName?: boolean;
+  /** The length to which values are shortened. */
+  readonly characters?: number;
 }
 
-/** More labels than this would hide the ring. */
+/** More labels than this would hide the links. */
 const MAX_LABELS = 8;
 /** A cross any further along a link would lie under the receiver. */
 const LAST_LOSS_POSITION = 0.94;
+/** The position of a cut's marker, or of a partition's gap. */
+const MIDDLE = 0.5;
 
 /** The messages of a ring change. `keyFlows` stands for them. */
 export const isTransfer = (type: MessageKind): boolean => /Range|Ring|HandOff/.test(type);
@@ -67,14 +78,22 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   }
   const all = [...byLink.values()];
   const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
-  return shown.map(({ flight, along }) => {
-    const { name: term, value } = messageLabel(flight, view);
+  return shown.map(({ flight, along, phase }) => {
+    const { name: term, value = [], look } = messageLabel(flight, view, followed.characters ?? CHIP_CHARACTERS);
     const name = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
-    const lines = value === undefined || followed.hidesValues ? [name] : [name, value];
-    const { from, to, type } = flight;
-    const lostAt = lossOf(flight, view);
-    const position = Math.min(labelPosition(along), Math.max(0.2, (lostAt ?? 1) - 0.13));
-    return { from, to, along: position, lines, tone: messageTone(type), message: flight, lostAt };
+
+    return {
+      from: flight.from,
+      to: flight.to,
+      along,
+      name,
+      chips: followed.hidesValues ? [] : value,
+      isBare: look === 'bare',
+      tone: look === 'hint' ? 'warn' : messageTone(flight.type),
+      message: flight,
+      hasArrived: phase === 'arrived',
+      lostAt: lossOf(flight, view),
+    };
   });
 }
 
@@ -95,8 +114,11 @@ export function copyFlows(view: ClusterView, followed: Followed, since: number):
 /** Where a message is lost. The playhead can lie between its sending on a cut link and its loss. */
 function lossOf(message: MessageView, { links }: ClusterView): number | undefined {
   const { from, to, sentAt, end } = message;
-  if (end === undefined) return (links.cut.get(`${from}>${to}`)?.since ?? Number.NaN) <= sentAt ? CUT_MARK : undefined;
-  return end.how === 'delivered' ? undefined : Math.min(LAST_LOSS_POSITION, lossPosition(message, end.how, end.at));
+  if (end === undefined) return (links.cut.get(`${from}>${to}`)?.since ?? Number.NaN) <= sentAt ? MIDDLE : undefined;
+  if (end.how === 'delivered') return undefined;
+
+  const position = lossPosition(message, end.how, end.at);
+  return position === CUT_MARK ? MIDDLE : Math.min(LAST_LOSS_POSITION, position);
 }
 
 /** A healthy replica responds well within this fraction of the timeout, and needs no timer. */
@@ -125,12 +147,12 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
     return {
       from,
       to,
-      // The timer keeps clear of the cross, and of the other messages that leave the same sender.
-      along: isLost && reach < 0.9 ? 0.75 : 0.5,
-      lines: !isLabelled ? [] : isOver ? ['timed out'] : ['waiting', left],
-      tone: 'warn',
+      along: 0.35,
+      name: isLabelled ? `${truncateMiddle(to, 10)}: ${isOver ? 'timed out' : left}` : '',
+      chips: [],
+      tone: isOver ? 'bad' : 'ink2',
       remaining: isOver ? 0 : isStill ? 1 : Math.max(0, 1 - elapsed),
-      lostAt: isLost ? (reach < 0.9 ? 0.5 : LAST_LOSS_POSITION) : undefined,
+      lostAt: isLost ? (reach < 0.9 ? MIDDLE : LAST_LOSS_POSITION) : undefined,
     };
   });
 }
@@ -144,13 +166,13 @@ export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSp
     );
     const isStored = view.versions.get(key)?.holders.has(to) === true;
     if (request !== undefined && !isStored)
-      return { from: to, to: from, along: labelPosition(request.along), lines: ['request'], tone: 'ink2' };
+      return { from: to, to: from, along: request.along, name: 'request', chips: [], tone: 'ink2' };
     const batch = sprites.find(
       ({ flight, phase }) =>
         flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
     );
     const name = shortKey(key, view.versions.keys(), 14).text;
-    const along = 0.25 + 0.35 * (isStored ? 1 : (batch?.along ?? 0));
-    return { from, to, along, lines: [isStored ? `✓ ${name}` : name], tone: isStored ? 'ok' : 'accent' };
+    const along = isStored ? 1 : (batch?.along ?? 0);
+    return { from, to, along, name: isStored ? `✓ ${name}` : name, chips: [], tone: isStored ? 'ok' : 'accent' };
   });
 }

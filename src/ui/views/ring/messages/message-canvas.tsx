@@ -9,9 +9,11 @@ import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
-import type { Box } from '../geometry/label-placement';
-import { pointOnPath } from '../geometry/message-paths';
-import type { RingFrame, RingScene } from '../scene/use-ring-scene';
+import { type Box, centreOf } from '../geometry/label-placement';
+import { type MessagePaths, pointOnPath } from '../geometry/message-paths';
+import type { Network } from '../scene/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
 import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
@@ -22,6 +24,7 @@ interface MessageCanvasProps {
   readonly view: ClusterView;
   readonly frame: RingFrame;
   readonly scene: RingScene;
+  readonly network: Network;
   readonly theme: ResolvedTheme;
   readonly lingerUs: number;
   readonly selected: string | undefined;
@@ -37,8 +40,8 @@ const TRAIL = 0.3;
 const MIN_ANIMATED_FLIGHT_US = 33_000;
 
 export function MessageCanvas(props: MessageCanvasProps) {
-  const { view, frame, scene, theme, lingerUs, selected, stepStart } = props;
-  const { layout } = frame;
+  const { view, frame, scene, network, theme, lingerUs, selected, stepStart } = props;
+  const { paths, fontPx, characters } = network;
   const { beat, hidesUserText } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
@@ -48,12 +51,19 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
 
-  const hasLabels = layout.size !== 'heat' && !frame.isCompact && !hidden.includes('message');
+  const hasLabels = !frame.isHeat && !frame.isCompact && !hidden.includes('message');
   // Only a cluster with requests or keys has anything to label.
   const needsRoom = hasLabels && view.requests.recent.size + view.versions.size > 0;
-  const area = useMemo(() => messageArea(frame, theme.scale, needsRoom), [frame, theme, needsRoom]);
+  const area = useMemo(() => messageArea(frame, paths, needsRoom), [frame, paths, needsRoom]);
   const hidesRepairName = hidden.includes('repair-name');
-  const followed = { key: scene.selectedKey?.name, beat, selected, hidesValues: hidesUserText, hidesRepairName };
+  const followed = {
+    key: scene.selectedKey?.name,
+    beat,
+    selected,
+    hidesValues: hidesUserText,
+    hidesRepairName,
+    characters,
+  };
   const hasTimers = hasLabels && scene.timed && !hidden.includes('timer');
   // An expired timer explains what is sent instead, and so leaves once the caption reports the success.
   const waits = (hasTimers ? replicaWaits(view, scene.timed) : []).filter(
@@ -106,20 +116,31 @@ export function MessageCanvas(props: MessageCanvasProps) {
     blank.current = isBlank;
     if (context === undefined) return;
 
+    paths.labels.clear();
     const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
-      for (const muted of layout.size === 'heat' ? [false] : [true, false]) {
+      for (const muted of frame.isHeat ? [false] : [true, false]) {
         for (const sprite of sprites) {
           const { id, type } = sprite.flight;
           if (stepStart !== undefined && sprite.phase === 'arrived') continue; // a trail would never fade
           const isMuted = MESSAGE_STYLES[type].muted || (hasLabels && isTransfer(type));
-          if (isMuted === muted && !isLabelled(id)) drawSprite(on, sprite, muted, props);
+          if (isMuted !== muted || isLabelled(id)) continue;
+
+          // A pulse would compete with the messages that the story is about.
+          const isPulse = type === 'Gossip' && sprite.phase !== 'lost' && id !== selected && flows.length === 0;
+          if (isPulse) drawPulse(on, sprite, props);
+          else drawSprite(on, sprite, muted, props);
         }
       }
-      if (beneath !== undefined)
-        drawFlows(on, flows, frame, theme, props.hovered ?? selected, beneath, { ...area, x: area.left, y: area.top });
+      if (beneath === undefined) return;
+
+      const bounds = { ...area, x: area.left, y: area.top };
+      drawFlows(
+        { context: on, theme, fontPx, paths, bounds, fixed: beneath, marked: props.hovered ?? selected },
+        flows,
+      );
     });
   };
 
@@ -141,10 +162,11 @@ function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
 }
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
-function messageArea({ points, layout: { width, height } }: RingFrame, scale: number, hasLabels: boolean) {
-  const [marginX, marginY] = hasLabels ? [72 * scale, 54 * scale] : [48 * scale, 24 * scale];
-  const xs = [...points.values()].map(({ x }) => x);
-  const ys = [...points.values()].map(({ y }) => y);
+function messageArea({ stage, layout: { width, height } }: RingFrame, { boxes }: MessagePaths, hasLabels: boolean) {
+  const [marginX, marginY] = hasLabels ? [7 * stage.fontPx, 4 * stage.fontPx] : [16, 16];
+  const points = [...boxes.values()].map(centreOf);
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
   const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));
   const top = Math.max(0, Math.floor(Math.min(height, ...ys) - marginY));
   return {
@@ -155,6 +177,29 @@ function messageArea({ points, layout: { width, height } }: RingFrame, scale: nu
   };
 }
 
+/** Gossip is over in a few milliseconds, so its whole link lights up, and fades towards the receiver. */
+function drawPulse(
+  context: CanvasRenderingContext2D,
+  { flight: { from, to }, along, strength }: MessageSprite,
+  { network: { paths }, frame, theme }: MessageCanvasProps,
+): void {
+  const [tail, head] = [0.6 * (1 - strength), along].map((at) => pointOnPath(paths, from, to, at));
+  if (tail === undefined || head === undefined) return;
+
+  const size = frame.isCompact ? 0.7 : frame.scale;
+  context.globalAlpha = 0.1 + 0.25 * strength;
+  context.strokeStyle = theme.accent;
+  context.lineWidth = 2.5 * size;
+  context.lineCap = 'round';
+  context.beginPath();
+  context.moveTo(tail.x, tail.y);
+  context.lineTo(head.x, head.y);
+  context.stroke();
+
+  context.globalAlpha = 0.2 + 0.4 * strength;
+  drawShape(context, 'dot', head.x, head.y, 7 * size, theme.accent, theme.stage);
+}
+
 function drawSprite(
   context: CanvasRenderingContext2D,
   sprite: MessageSprite,
@@ -163,13 +208,13 @@ function drawSprite(
 ): void {
   const { flight, phase, strength } = sprite;
   const { theme } = props;
-  const { paths, layout } = props.frame;
+  const { paths } = props.network;
   const head = pointOnPath(paths, flight.from, flight.to, sprite.along);
   if (head === undefined) return;
   const type = isMuted ? 'Gossip' : flight.type;
   const messageStyle = MESSAGE_STYLES[type];
   const colour = messageColour(type, theme);
-  const radius = (layout.nodeRadius >= 24 ? 5.5 : 4) * theme.scale * (flight.copy ? 0.8 : 1);
+  const radius = (props.frame.isCompact || props.frame.isHeat ? 4 : 5 * props.frame.scale) * (flight.copy ? 0.8 : 1);
   const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
   const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
   context.globalAlpha = (messageStyle.muted ? 0.4 : 0.55) * strength;

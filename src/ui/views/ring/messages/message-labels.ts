@@ -1,24 +1,25 @@
 // The label of a followed message: what it is, and the value that it carries.
 import type { NodeId } from '../../../../base/ids';
 import { MESSAGE_NAMES } from '../../../../trace/text/message-names';
-import { shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, MessageView, VersionNode } from '../../../../trace/views/views';
 import { truncateMiddle } from '../../../format/truncate';
 import { summarizeKey } from '../../../selectors/key-summary';
-import { siblingValuesText } from '../scene/replica-labels';
+import { type Chip, neutralChip, putChip, siblingChips } from '../scene/value-chips';
 
 export interface MessageLabel {
   readonly name: string;
   /** Undefined if the message has no value, or if the view no longer shows what it was. */
-  readonly value?: string | undefined;
+  readonly value?: readonly Chip[] | undefined;
+  /** A plain write is drawn as its value alone, and a hint as its value in an envelope. */
+  readonly look?: 'bare' | 'hint';
 }
 
 const shortName = (node: NodeId): string => truncateMiddle(node, 10);
 
-export function messageLabel(message: MessageView, view: ClusterView): MessageLabel {
+export function messageLabel(message: MessageView, view: ClusterView, characters: number): MessageLabel {
   const { type, from, to } = message;
   const request = message.request === undefined ? undefined : view.requests.recent.get(message.request);
-  const written = request?.op === 'put' ? shortValueText(request.value, 16, valuesOfKey(view, request.key)) : undefined;
+  const written = request?.op === 'put' ? [putChip(view, request, characters)] : undefined;
   const write = request?.op === 'delete' ? 'delete' : 'write';
   switch (type) {
     case 'CoordinateWrite':
@@ -29,32 +30,40 @@ export function messageLabel(message: MessageView, view: ClusterView): MessageLa
       return { name: 'result' };
     case 'ReplicatePut': {
       const owner = request?.replicas.find(({ node }) => node === to)?.standsInFor;
-      if (owner !== undefined) return { name: `hint for ${shortName(owner)}`, value: written };
-      return { name: request?.op === 'get' ? 'write back' : write, value: written };
+      if (owner !== undefined) return { name: `hint for ${shortName(owner)}`, value: written, look: 'hint' };
+      return { name: request?.op === 'get' ? 'write back' : write, value: written, look: 'bare' };
     }
     case 'AcknowledgePut':
     case 'AcknowledgeHint':
       return { name: 'ack' };
     case 'ReturnReplica':
-      return { name: 'reply', value: valueHeldAtSend(message, view, [from]) };
+      return { name: 'reply', value: valueHeldAtSend(message, view, [from], characters) };
     case 'RepairReplica': {
       const read = [...view.requests.recent.values()].findLast(
         ({ op, key, coordinator, startedAt }) =>
           op === 'get' && key === message.key && coordinator === from && startedAt <= message.sentAt,
       );
       const sources = read?.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : [])) ?? [];
-      return { name: 'read repair', value: sources.length > 0 ? valueHeldAtSend(message, view, sources) : undefined };
+      return {
+        name: 'read repair',
+        value: sources.length > 0 ? valueHeldAtSend(message, view, sources, characters) : undefined,
+      };
     }
     case 'DeliverHint':
       // "to", not "for": an expired hint goes to all home replicas, not only to its owner.
-      return { name: `hint to ${shortName(to)}`, value: hintValue(message, view) };
+      return { name: `hint to ${shortName(to)}`, value: hintValue(message, view, characters), look: 'hint' };
     default:
       return { name: MESSAGE_NAMES[type] };
   }
 }
 
 /** The trace does not record a message's payload, so read it from the nodes, provided that they have not changed. */
-function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, nodes: readonly NodeId[]) {
+function valueHeldAtSend(
+  { type, key, sentAt }: MessageView,
+  view: ClusterView,
+  nodes: readonly NodeId[],
+  characters: number,
+) {
   if (key === undefined) return undefined;
   const held = summarizeKey(view, key, (node) => nodes.includes(node));
   const isUnchanged = (node: NodeId) => {
@@ -63,16 +72,16 @@ function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, 
     return since <= sentAt || (type === 'RepairReplica' && cause === 'read-repair');
   };
   if (!nodes.every(isUnchanged) || held.hints.some(({ storedAt }) => storedAt > sentAt)) return undefined;
-  if (held.siblings.length > 0) return siblingValuesText(held.siblings, valuesOfKey(view, key));
-  return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : 'no value';
+  if (held.siblings.length > 0) return siblingChips(view, key, held.siblings, characters);
+  return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : [neutralChip('no value')];
 }
 
-function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterView) {
+function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterView, characters: number) {
   const { hints, versions } = view;
   const held = (hints.held.get(`${from} ${to} ${key}`)?.holds ?? []).flatMap(
     (id): VersionNode | readonly [] => versions.get(key)?.versions.get(id) ?? [],
   );
   return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt)
-    ? siblingValuesText(held, valuesOfKey(view, key))
+    ? siblingChips(view, key, held, characters)
     : undefined;
 }

@@ -160,8 +160,5 @@ function maxProgress(flight: MessageView, { cutSince }: SpriteOptions): number {
 const snapToThirds = (along: number): number =>
   along < 1 / 3 ? 0.1 : along < 2 / 3 ? Math.min(along, 0.5) : Math.min(along, 0.9);
 
-/** Maps a message's progress to its label's position, which stays clear of the nodes at both ends. */
-export const labelPosition = (along: number): number => 0.25 + along / 2;
-
 /** Fade-out time in µs of lab time: about half a second of wall time, and 8 ms when paused. */
 export const fadeOutDurationUs = (pace: number): number => Math.max(8000, 450_000 * Math.min(pace, 2));

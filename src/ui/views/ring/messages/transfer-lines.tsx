@@ -1,29 +1,30 @@
 // Draws each finished range transfer as an arrow in the new owner's colour. Its width and label give the number of keys.
+import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { countText } from '../../../format/numbers';
 import { type Box, boxAround, countCollisions } from '../geometry/label-placement';
-import { interpolatePoint, linkSegment, type Point } from '../geometry/ring-geometry';
-import type { RingFrame } from '../scene/use-ring-scene';
+import { linkSegment } from '../geometry/message-paths';
+import { interpolatePoint, type Point } from '../geometry/ring-geometry';
+import type { RingFrame } from '../scene/use-ring-frame';
 
 interface TransferLinesProps {
   readonly view: Pick<ClusterView, 'transfers'>;
   readonly frame: RingFrame;
-  readonly scale: number;
+  readonly boxes: ReadonlyMap<NodeId, Box>;
 }
 
 const TEXT_SIZE = 12;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
 
-export function TransferLines({ view: { transfers }, frame, scale }: TransferLinesProps) {
-  const { points, layout } = frame;
-  const discs = [...points.values()].map((centre) => ({ centre, radius: layout.nodeRadius + 4 }));
-  const labels: Box[] = [];
+export function TransferLines({ view: { transfers }, frame, boxes }: TransferLinesProps) {
+  const { scale } = frame;
+  const labels = [...boxes.values()];
   /** Returns a position clear of nodes and earlier labels, or undefined if there is none. */
   const placeLabel = (text: string, a: Point, b: Point): Point | undefined =>
     SPOTS.map((fraction) => interpolatePoint(a, b, fraction)).find((at) => {
       const box = boxAround(at, (text.length * 0.6 + 0.6) * TEXT_SIZE * scale, 1.5 * TEXT_SIZE * scale);
-      if (countCollisions(box, { boxes: labels, discs, band: undefined }) > 0) return false;
+      if (countCollisions(box, { boxes: labels, band: undefined }) > 0) return false;
       labels.push(box);
       return true;
     });
@@ -31,9 +32,9 @@ export function TransferLines({ view: { transfers }, frame, scale }: TransferLin
   const shown = [...transfers.values()].filter(({ keys }) => keys > 0);
   const total = shown.reduce((sum, { keys }) => sum + keys, 0);
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
-    const from = points.get(source);
-    const to = points.get(gainer);
-    const segment = from && to && linkSegment(from, to, layout.nodeRadius);
+    const from = boxes.get(source);
+    const to = boxes.get(gainer);
+    const segment = from && to && linkSegment(from, to);
     if (segment === undefined) return [];
     const { a, b } = segment;
     const text = countText(keys, 'key');

@@ -4,20 +4,14 @@ import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
-import {
-  type OtherValues,
-  type ShortText,
-  shortKey,
-  shortValue,
-  valuesOfKey,
-} from '../../../../trace/text/short-value';
+import { shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
 import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
-import { siblingValuesText } from './replica-labels';
 import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
-import type { RingFrame } from './use-ring-scene';
+import type { RingFrame } from './use-ring-frame';
+import { CHIP_CHARACTERS, type Chip, chipsText, putChip, siblingChips } from './value-chips';
 
 export interface ClientAnnotation {
   readonly id: RequestId;
@@ -27,23 +21,23 @@ export interface ClientAnnotation {
   readonly node: NodeId;
   readonly request: string;
   /** The value of a put. */
-  readonly written: ShortText | undefined;
+  readonly written: Chip | undefined;
+  /** Whether a put's value has yet to be stored. */
+  readonly isSending: boolean;
+  /** The values that a get returned, and the words that can introduce them, longest first. */
+  readonly returned?: { readonly chips: readonly Chip[]; readonly leadIns: readonly string[] };
   /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
   readonly isCurrent: boolean;
   readonly response: string;
-  /** The response without the words that introduce its values, for a narrow card. */
-  readonly briefResponse?: string;
   readonly tone: Tone | 'outdated';
   /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
   readonly quorum: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
 }
 
-export interface HintAnnotation {
+interface HintAnnotation {
   readonly node: NodeId;
   readonly owners: readonly NodeId[];
   readonly count: number;
-  /** Whether all of these hints have outlived the hint window but are still stored. */
-  readonly areKept: boolean;
 }
 
 export interface Annotations {
@@ -69,6 +63,8 @@ interface AnnotationOptions {
   readonly clientCount?: number;
   /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
   readonly isStill?: boolean;
+  /** The length to which values are shortened. */
+  readonly characters?: number;
 }
 
 const MAX_CLIENTS = 4;
@@ -92,6 +88,7 @@ export function annotationsOf(
     isAlone = false,
     clientCount = MAX_CLIENTS,
     isStill,
+    characters = CHIP_CHARACTERS,
   }: AnnotationOptions = {},
 ): Annotations {
   const latest = isAlone ? [] : lastRequestPerClient(view);
@@ -118,10 +115,17 @@ export function annotationsOf(
       .flatMap((request) => {
         const isCurrent =
           (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
-        const client = clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden);
+        const client = clientAnnotationOf(
+          request,
+          view,
+          isCurrent,
+          keepsEarlier ? 0 : partitionedAt,
+          hidden,
+          characters,
+        );
         return (isStill && client ? withShortfall(client, request) : client) ?? [];
       })
-      .slice(-clientCount)
+      .filter((_, i, all) => i >= all.length - clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     hints: hidden.includes('hint') ? [] : hintsByHolder(view),
   };
@@ -163,11 +167,11 @@ function clientAnnotationOf(
   isCurrent: boolean,
   partitionedAt: number,
   hidden: readonly DiagramPart[],
+  characters: number,
 ): ClientAnnotation | undefined {
   const { op, key, outcome, startedAt, answeredAt, needed, counted } = request;
   const node = entryNodeOf(request, view);
   if (node === undefined) return undefined;
-  const others = valuesOfKey(view, key);
   const isPlain = hidden.includes('quorum');
   // A request that is rejected at once asks no replica, so it has no slots to fill.
   const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
@@ -177,23 +181,31 @@ function clientAnnotationOf(
     name: clientName(request),
     node,
     request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,
-    written: op === 'put' ? shortValue(request.value, others, 22) : undefined,
+    written: op === 'put' ? putChip(view, request, characters) : undefined,
+    isSending: op === 'put' && outcome === 'running' && request.counted.length === 0,
     isCurrent,
     quorum: hasSlots ? { name: quorumName(request), needed, nodes: counted.slice(0, needed) } : undefined,
   };
   // Flag a success from before the partition, so that it does not suggest that this side is still available.
   if (outcome === 'ok' && startedAt < partitionedAt && (answeredAt ?? startedAt) <= partitionedAt)
     return { ...client, response: 'ok before partition', tone: 'outdated' };
-  const briefResponse = responseText(request, others, isPlain);
-  const response = responseLeadIn(request, isPlain) + briefResponse;
+
   const isStale = outcome === 'ok' && request.missed !== undefined && !hidden.includes('status');
-  if (isStale)
-    return { ...client, response: `stale: ${response}`, briefResponse: `stale: ${briefResponse}`, tone: 'warn' };
+  const tone = isStale ? 'warn' : isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone;
+  const prefix = isStale ? 'stale: ' : '';
+  if (op !== 'get' || outcome !== 'ok' || countReturnedValues(request) === 0)
+    return { ...client, tone, response: prefix + responseText(request, isPlain) };
+
+  const { siblings = [], merged } = request;
+  const chips = merged
+    ? [{ short: shortValue(merged.value, valuesOfKey(view, key), characters), colour: undefined }]
+    : siblingChips(view, key, siblings, characters);
+  const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'returns'}`;
   return {
     ...client,
-    response,
-    briefResponse,
-    tone: isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone,
+    tone,
+    response: `${leadIn} ${chipsText(chips)}`,
+    returned: { chips, leadIns: [leadIn, prefix.trim()] },
   };
 }
 
@@ -203,32 +215,23 @@ function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: R
   return { ...client, response: `${client.response}: only ${refusal.reached.length} of ${needed}` };
 }
 
-function responseText(request: RequestView, others: OtherValues, isPlain: boolean): string {
-  const { op, outcome, siblings = [], merged, needed, answered } = request;
+function responseText(request: RequestView, isPlain: boolean): string {
+  const { op, outcome, needed, answered } = request;
   if (outcome === 'running') return 'waiting…';
   if (outcome !== 'ok' && isPlain) return 'failed';
   if (outcome === 'unknown') return needed === 0 ? outcome : `unknown · ${Math.min(answered, needed)} of ${needed}`;
   if (outcome === 'failed') return verdictOf(request).text;
-  if (op !== 'get') return 'ok';
-  if (countReturnedValues(request) === 0) return 'not found';
-  return siblingValuesText(merged === undefined ? siblings : [merged], others);
-}
-
-function responseLeadIn(request: RequestView, isPlain: boolean): string {
-  const { op, outcome, siblings = [], merged } = request;
-  if (op !== 'get' || outcome !== 'ok' || countReturnedValues(request) === 0) return '';
-  return merged === undefined && siblings.length === 2 && !isPlain ? '2 siblings: ' : 'returns ';
+  return op === 'get' ? 'not found' : 'ok';
 }
 
 function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
   const holders = new Map<NodeId, HintAnnotation>();
-  for (const { holder, owner, kept } of hints.held.values()) {
-    const { owners = [], count = 0, areKept = true } = holders.get(holder) ?? {};
+  for (const { holder, owner } of hints.held.values()) {
+    const { owners = [], count = 0 } = holders.get(holder) ?? {};
     holders.set(holder, {
       node: holder,
       owners: owners.includes(owner) ? owners : [...owners, owner],
       count: count + 1,
-      areKept: areKept && kept !== undefined,
     });
   }
   return [...holders.values()];

@@ -28,7 +28,7 @@ describe('the ring heat map', () => {
   });
 
   it('finds the slice under the pointer, and none when the pointer is off the ring', () => {
-    const layout = layoutRing(800, 600, 300);
+    const layout = layoutRing({ width: 800, height: 600 }, { x: 0, y: 0, width: 800, height: 600 }, 30);
     const middle = (layout.inner + layout.outer) / 2;
     for (const index of [0, 31, SLICES - 1]) {
       expect(sliceAt(layout, pointAtAngle(layout.centre, middle, ((index + 0.5) * TURN) / SLICES))).toBe(index);

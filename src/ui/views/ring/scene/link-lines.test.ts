@@ -2,8 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { foldOf } from '../../../../trace/testing/plain-view';
 import { TraceBuilder } from '../../../../trace/testing/trace-builder';
-import { layoutRing, nodePoints } from '../geometry/ring-geometry';
+import { distanceToBox } from '../geometry/label-placement';
+import { layoutNetwork } from '../layout/network-layout';
 import { linksToShow } from './link-lines';
+
+const AREA = { x: 0, y: 0, width: 900, height: 600 };
 
 /**
  * Pairs of [node count, minimum distance from a cut marker to any node]. On crowded rings only the marker's centre can
@@ -19,8 +22,16 @@ describe('the markers on cut links', () => {
   it('avoid all nodes, including those that the link passes under', () => {
     for (const [count, room] of CLEARANCES) {
       const nodes = Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
-      const layout = layoutRing(600, 520, count);
-      const points = nodePoints(layout, nodes);
+      const boxes = layoutNetwork({
+        area: AREA,
+        nodes,
+        groups: [],
+        featured: [],
+        fontPx: 15,
+        isLargeType: false,
+        shape: 'plain',
+        isCompact: false,
+      }).slots;
       const trace = new TraceBuilder();
       for (const [from, to] of [
         ['n1', 'n3'],
@@ -28,13 +39,13 @@ describe('the markers on cut links', () => {
         ['n2', 'n5'],
       ] as const)
         trace.by('lab', { kind: 'LinkCut', from: nodeId(from), to: nodeId(to) });
-      const cuts = linksToShow(layout, points, foldOf(trace.events), undefined).filter(({ cut }) => cut !== 'no');
+      const cuts = linksToShow({ boxes, gaps: [] }, foldOf(trace.events), { bounds: AREA, scale: 1 }).filter(
+        ({ cut }) => cut !== 'no',
+      );
       expect(cuts.map(({ id }) => id)).toEqual(['n1-n3', 'n2-n5']);
       for (const { id, mark } of cuts)
-        for (const [node, { x, y }] of points)
-          expect(Math.hypot(mark.x - x, mark.y - y), `${id} at ${node} of ${count}`).toBeGreaterThanOrEqual(
-            layout.nodeRadius + room,
-          );
+        for (const [node, box] of boxes)
+          expect(distanceToBox(box, mark), `${id} at ${node} of ${count}`).toBeGreaterThan(room);
     }
   });
 });

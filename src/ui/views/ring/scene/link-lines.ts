@@ -1,30 +1,23 @@
-// Selects the links to draw on the ring and computes their geometry and state.
+// Selects the links to draw and computes their geometry and state.
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView, LinksView } from '../../../../trace/views/views';
-import {
-  type Box,
-  boxAround,
-  centreOf,
-  choosePosition,
-  diagramBounds,
-  type Obstacles,
-} from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, choosePosition, distanceToBox } from '../geometry/label-placement';
 import type { LinkLine } from '../geometry/link-hits';
+import { gapCrossing, linkSegment, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
 import {
   distance,
   interpolatePoint,
-  linkSegment,
   MAX_NODES_WITH_LINKS,
+  MAX_SINGLE_NODES,
   type Point,
-  type RingLayout,
 } from '../geometry/ring-geometry';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;
   readonly cut: 'no' | 'both' | 'forth' | 'back';
   /**
-   * Whether the link joins two sides of a partition. Such a link has no cut marker, because the border shows the cut.
+   * Whether the link joins two sides of a partition. Such a link has no cut marker, because the gap shows the cut.
    */
   readonly crossesPartition: boolean;
   /** Latency, loss and duplication, if the link's defaults were overridden. */
@@ -32,38 +25,48 @@ export interface ShownLink extends LinkLine {
   /** Position of the cut marker: the midpoint unless it is obstructed. */
   readonly mark: Point;
   readonly labelAt: Point;
-  /** If the label is beside the link, the point on the link where the line to the label starts. */
+  /** If the label is far from the link, the point on the link where the line to the label starts. */
   readonly labelFrom: Point | undefined;
 }
 
+interface LinkOptions {
+  readonly focus?: NodeId | undefined;
+  /** The sides of a partition, if a gap separates them. */
+  readonly sides?: readonly NodeGroup[];
+  readonly datacenters?: readonly NodeGroup[];
+  /** The area that the links' labels stay in. */
+  readonly bounds: Box;
+  readonly scale: number;
+}
+
 /**
- * Small clusters show all links. Larger ones show the `focus` node's links and, except on a heat map, any cut or
- * modified links.
+ * Small clusters show all links, except those between datacenters. Any cluster shows the `focus` node's links and,
+ * except on a heat map, the cut or modified ones.
  */
 export function linksToShow(
-  layout: RingLayout,
-  points: ReadonlyMap<NodeId, Point>,
+  { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  focus: NodeId | undefined,
-  sides: readonly NodeGroup[] = [],
+  { focus, sides = [], datacenters = [], bounds, scale }: LinkOptions,
 ): readonly ShownLink[] {
-  const nodes = [...points.keys()];
-  const all = nodes.length <= MAX_NODES_WITH_LINKS;
-  const pairs = all
-    ? nodes.flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
-    : nodePairsToDraw(
-        nodes,
-        layout.size === 'heat' ? NO_LINKS : view.links,
-        nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
-      );
+  const nodes = [...boxes.keys()];
+  const usual = (nodes.length <= MAX_NODES_WITH_LINKS ? nodes : [])
+    .flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
+    .filter(([from, to]) => !inDifferentGroups(datacenters, from, to));
+  const pairs = nodePairsToDraw(
+    nodes,
+    usual,
+    nodes.length > MAX_SINGLE_NODES ? NO_LINKS : view.links,
+    nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
+  );
+
   const shown = pairs.flatMap(([from, to]) => {
     const cut = cutDirection(view.links, from, to);
     const bothLive = view.nodes.get(from)?.state === 'live' && view.nodes.get(to)?.state === 'live';
     const label = linkOverrideLabel(view.links, from, to);
-    const a = points.get(from);
-    const b = points.get(to);
+    const a = boxes.get(from);
+    const b = boxes.get(to);
     if (a === undefined || b === undefined || (!bothLive && cut === 'no' && label === undefined)) return [];
-    const segment = linkSegment(a, b, layout.nodeRadius);
+    const segment = linkSegment(a, b);
     const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
     return segment === undefined ? [] : [{ id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, label }];
   });
@@ -71,7 +74,7 @@ export function linksToShow(
   const kept = shown.filter(
     (link) => !(isCrowded && link.crossesPartition) || link.from === focus || link.to === focus,
   );
-  return placeMarkersAndLabels(kept, layout, [...points.values()]);
+  return placeMarkersAndLabels(kept, [...boxes.values()], gaps, bounds, scale);
 }
 
 /** If more links than this cross the partition, only the focused node's are drawn. */
@@ -85,48 +88,53 @@ type BareLink = Omit<ShownLink, 'mark' | 'labelAt' | 'labelFrom'>;
 /** Positions the cut markers and then the labels, so that they do not cover nodes or each other. */
 function placeMarkersAndLabels(
   links: readonly BareLink[],
-  layout: RingLayout,
-  nodes: readonly Point[],
+  nodes: readonly Box[],
+  gaps: MessagePaths['gaps'],
+  bounds: Box,
+  scale: number,
 ): readonly ShownLink[] {
   const taken: Point[] = [];
-  const discs = nodes.map((centre) => ({ centre, radius: layout.nodeRadius + HALO }));
   const marked = links.map((link) => {
-    const middle = interpolatePoint(link.a, link.b, 0.5);
+    const middle = interpolatePoint(link.a, link.b, gapCrossing(link, gaps) ?? 0.5);
     if (link.cut === 'no' || link.crossesPartition) return { ...link, mark: middle };
-    const mark = findMarkerPosition(link.a, link.b, taken, discs);
+    const mark = findMarkerPosition(link.a, link.b, taken, nodes);
     taken.push(mark);
     return { ...link, mark };
   });
   const labels: Box[] = [];
-  const bounds = diagramBounds(layout);
   return marked.map((link) => {
     if (link.label === undefined) return { ...link, labelAt: link.mark, labelFrom: undefined };
-    const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels];
-    const spot = choosePosition(labelCandidates(link, link.label), { boxes, discs, band: undefined }, bounds);
+    const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels, ...nodes];
+    const spot = choosePosition(labelCandidates(link, link.label, scale), { boxes, band: undefined }, bounds);
     const labelAt = spot === undefined ? link.mark : centreOf(spot.box);
     if (spot !== undefined) labels.push(spot.box);
     return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
   });
 }
 
-export const linkLabelBox = (at: Point, label: string): Box =>
-  boxAround(at, label.length * LABEL_CHARACTER + 6, LABEL_HEIGHT);
+export const linkLabelBox = (at: Point, label: string, scale: number): Box =>
+  boxAround(at, (label.length * LABEL_CHARACTER + 6) * scale, LABEL_HEIGHT * scale);
 
-/** Candidate label positions: on the line first, then at increasing offsets. */
-function labelCandidates({ a, b }: BareLink, label: string) {
+/** Candidate label positions, ever further from the line. The line itself is left to the messages. */
+function labelCandidates({ a, b }: BareLink, label: string, scale: number) {
   const length = distance(a, b) || 1;
   const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
+  const { width, height } = linkLabelBox(a, label, scale);
+  const clear = (Math.abs(across.x) * width + Math.abs(across.y) * height) / 2;
+
   return LABEL_OFFSETS.flatMap((offset) =>
     SPOTS.map((fraction) => {
       const on = interpolatePoint(a, b, fraction);
-      const at = { x: on.x + across.x * offset, y: on.y + across.y * offset };
-      return { box: linkLabelBox(at, label), on, beside: offset !== 0 };
+      const away = offset + Math.sign(offset) * clear;
+      const at = { x: on.x + across.x * away, y: on.y + across.y * away };
+      return { box: linkLabelBox(at, label, scale), on, beside: Math.abs(offset) > BESIDE_PX };
     }),
   );
 }
 
 function nodePairsToDraw(
   nodes: readonly NodeId[],
+  usual: readonly (readonly [NodeId, NodeId])[],
   links: LinksView,
   focus: NodeId | undefined,
 ): readonly (readonly [NodeId, NodeId])[] {
@@ -136,6 +144,7 @@ function nodePairsToDraw(
     const pair = (order.get(one) ?? 0) < (order.get(other) ?? 0) ? ([one, other] as const) : ([other, one] as const);
     pairs.set(pair.join('-'), pair);
   };
+  for (const [from, to] of usual) addPair(from, to);
   for (const { from, to } of links.cut.values()) addPair(from, to);
   for (const { from, to } of links.changed.values()) addPair(from, to);
   if (focus !== undefined) for (const node of nodes) if (node !== focus) addPair(focus, node);
@@ -170,16 +179,14 @@ const SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
 const MARK_SPOTS = [...SPOTS, 0.2, 0.8, 0.15, 0.85];
 const MARK_GAP = 22;
 const MARK_RADIUS = 8.5;
-const LABEL_OFFSETS = [0, 16, -16, 32, -32, 52, -52, 76, -76];
+const BESIDE_PX = 5;
+const LABEL_OFFSETS = [BESIDE_PX, 20, 40, 64].flatMap((offset) => [-offset, offset]);
 const LABEL_CHARACTER = 7.3;
 const LABEL_HEIGHT = 15;
-/** Width of the suspicion or selection outline around a node, in px. */
-const HALO = 8;
 
 /** Returns a point on the link that is clear of nodes and other markers, or else the best available point. */
-function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], discs: Obstacles['discs']): Point {
-  const clearance = (spot: Point) =>
-    Math.min(...discs.map(({ centre, radius }) => distance(centre, spot) - radius + HALO));
+function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], nodes: readonly Box[]): Point {
+  const clearance = (spot: Point) => Math.min(...nodes.map((box) => distanceToBox(box, spot)));
   const spots = MARK_SPOTS.map((fraction) => interpolatePoint(a, b, fraction));
   const clear = spots.filter((spot) => clearance(spot) >= MARK_RADIUS);
   const free = clear.find((spot) => taken.every((other) => distance(other, spot) >= MARK_GAP)) ?? clear[0];

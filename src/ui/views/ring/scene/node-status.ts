@@ -72,7 +72,7 @@ export function nodeStatus(
   const texts = [
     ...conditions.map(([label, text = label]) => text),
     isLive && conditions.length === 0 && keyCountText(shown),
-    pending > 0 && `${pending} ◆ pending`,
+    pending > 0 && `${countText(pending, 'hint')} pending`,
     ...(isLive ? settings : []),
   ];
   const descriptions = [

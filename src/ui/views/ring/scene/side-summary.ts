@@ -8,7 +8,7 @@ import { shortValueText, valuesOfKey } from '../../../../trace/text/short-value'
 import type { ClusterView } from '../../../../trace/views/views';
 import { summarizeKey } from '../../../selectors/key-summary';
 import { isResponsive } from '../../../selectors/node-conditions';
-import type { RingFrame } from './use-ring-scene';
+import type { RingFrame } from './use-ring-frame';
 
 /** Whether a request on this side succeeds. 'maybe' means that it depends on the receiving node, timing or chance. */
 export type Availability = 'yes' | 'no' | 'maybe' | 'hidden';

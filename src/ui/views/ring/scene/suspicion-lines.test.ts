@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { labTime, type NodeId, nodeId } from '../../../../base/ids';
 import type { ClusterView, MemberStatusView } from '../../../../trace/views/views';
-import { layoutRing, nodePoints } from '../geometry/ring-geometry';
+import { layoutNetwork } from '../layout/network-layout';
 import { suspicionLines } from './suspicion-lines';
 
+const AREA = { x: 0, y: 0, width: 1200, height: 800 };
 const names = (count: number): readonly NodeId[] => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
 const belief = (status: MemberStatusView['status']): MemberStatusView => ({
   incarnation: 1,
@@ -18,7 +19,16 @@ type Suspicions = readonly (readonly [believer: string, subject: string, status:
 
 function linesOf(suspicions: Suspicions, focus?: string, count = 5, dead = '') {
   const nodes = names(count);
-  const layout = layoutRing(700, 600, count);
+  const boxes = layoutNetwork({
+    area: AREA,
+    nodes,
+    groups: [],
+    featured: [],
+    fontPx: 15,
+    isLargeType: false,
+    shape: 'plain',
+    isCompact: false,
+  }).slots;
   const membership = new Map<NodeId, Map<NodeId, MemberStatusView>>();
   for (const [believer, subject, status] of suspicions) {
     const row = membership.get(nodeId(believer)) ?? new Map<NodeId, MemberStatusView>();
@@ -26,12 +36,7 @@ function linesOf(suspicions: Suspicions, focus?: string, count = 5, dead = '') {
   }
   const states = new Map(nodes.map((node) => [node, { state: node === dead ? 'dead' : 'live' }]));
   const view = { membership, nodes: states } as unknown as Pick<ClusterView, 'membership' | 'nodes'>;
-  const lines = suspicionLines(
-    nodePoints(layout, nodes),
-    layout.nodeRadius,
-    view,
-    focus === undefined ? undefined : nodeId(focus),
-  );
+  const lines = suspicionLines(boxes, view, focus === undefined ? undefined : nodeId(focus));
   return lines.map(({ believer, subject, kind }) => `${believer}>${subject} ${kind}`);
 }
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
-import { siblingValuesText } from '../scene/replica-labels';
-import { cardValues, type ValueOptions } from './card-content';
+import { chipsText } from '../scene/value-chips';
+import { cardValues, type ValueOptions } from './card-values';
 
 /** Its home replicas are n1, n3 and n4, and its first fallback is n2. */
 const KEY = 'cart:alice';
@@ -15,7 +15,7 @@ function shown(lab: ObservableLab, options: Partial<ValueOptions> = {}) {
       characters: 24,
       naming: 'value',
       ...options,
-    }).map(({ short, status }) => `${node} ${short.text} (${status})`),
+    }).map((row) => `${node} ${chipsText(row)}${row[0]?.stacked ? ` +${row[0].stacked}` : ''} (${row[0]?.status})`),
   );
 }
 
@@ -55,6 +55,7 @@ it('a card shows a hint’s value, and what differs between siblings on one line
     'n2 qty: 3 (hint)',
   ]);
   expect(shown(lab, { lines: 1 })[0]).toBe('n1 qty: 2 | qty: 3 (sibling)');
+  expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 qty: 3 +1 (sibling)');
   await lab.close();
 });
 
@@ -69,11 +70,13 @@ it('marks both sides of a conflict, although last-write-wins has a winner', asyn
   await lab.close();
 });
 
-it('a long sibling is not shortened if a short one leaves room for it', async () => {
-  const lab = await create({});
-  for (const value of ['pen', 'book, pen, cup']) await lab.client(value).put(KEY, value);
-  const versions = [...(lab.trace.latest().versions.get(KEY)?.versions.values() ?? [])];
-  const others = versions.map(({ value }) => value);
-  expect(siblingValuesText(versions, others)).toBe('pen | book, pen, cup');
+it('a replica is stale only once the write has given up on it', async () => {
+  const lab = await create({ hintedHandoff: false }, { seed: 1 });
+  await lab.cut('n1', 'n3');
+  await lab.put(KEY, 'pen', { via: 'n1' });
+  expect(shown(lab)).toContain('n3 no value (pending)');
+
+  await lab.runFor(500);
+  expect(shown(lab)).toContain('n3 no value (stale)');
   await lab.close();
 });

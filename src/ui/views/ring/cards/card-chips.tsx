@@ -1,0 +1,130 @@
+// Draws the values on a node's card. A hint is a chip in an envelope, and a click shows the whole values.
+
+import { Mail, MailOpen } from 'lucide-react';
+import type { NodeId } from '../../../../base/ids';
+import { keyStateOf } from '../../../../trace/facts/replicas';
+import { Popover } from '../../../components/popover';
+import { WholeValue } from '../../../components/whole-value';
+import { useView } from '../../../context/lab-context';
+import { VersionStamp } from '../../versions/version-stamp';
+import type { CardContent, LabelledValue } from './card-content';
+import { SMALL_TEXT } from './card-text';
+import { versionsHeld } from './card-values';
+import { ValueChip } from './value-chip';
+
+const ROWS = 'flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
+
+export function CardChips({ content }: { readonly content: CardContent }) {
+  const { node, rows, keyName } = content;
+  const chips = rows.map((row) => (
+    <div key={row.map(keyOf).join()} className="flex w-full gap-[0.25em]">
+      {row.map((value) => (
+        <HeldValue key={keyOf(value)} value={value} content={content} />
+      ))}
+    </div>
+  ));
+  if (keyName === undefined) return <div className={ROWS}>{chips}</div>;
+
+  return (
+    <Popover
+      label={`Values on ${node}`}
+      className="max-h-80 w-80 max-w-[90vw] space-y-2 overflow-auto p-3"
+      trigger={
+        <button type="button" className={ROWS}>
+          {chips}
+        </button>
+      }
+    >
+      {() => <WholeValues node={node} keyName={keyName} />}
+    </Popover>
+  );
+}
+
+const isFormer = ({ status }: LabelledValue): boolean => ['lost', 'replaced', 'delivered'].includes(status);
+
+const holderAttribute = (value: LabelledValue): string =>
+  isFormer(value) ? 'data-former' : value.status === 'hint' ? 'data-hints' : 'data-replica';
+
+const keyOf = (value: LabelledValue): string => `${holderAttribute(value)} ${value.id}`;
+
+const SETTLES = 'motion-safe:animate-[value-settles_450ms_ease-out]';
+const STACK = 'shadow-[0.12em_0.12em_0_var(--panel),0.2em_0.2em_0_currentColor]';
+const OUTDATED = 'border-dashed bg-transparent!';
+const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
+  stale: OUTDATED,
+  losing: OUTDATED,
+  replaced: OUTDATED,
+  lost: 'border-dashed bg-bad-soft! text-bad!',
+};
+
+function HeldValue({ value, content }: { readonly value: LabelledValue; readonly content: CardContent }) {
+  const { node, keyName, hasStamps } = content;
+  const { status, word, stacked, id } = value;
+  const attributes = {
+    [holderAttribute(value)]: node,
+    'data-status': status,
+    'data-part': status === 'hint' ? 'hint' : `replica ${status}`,
+  };
+  const count = stacked && <span className={`shrink-0 ${SMALL_TEXT}`}> +{stacked}</span>;
+
+  if (status === 'hint' || status === 'delivered') {
+    const Envelope = status === 'hint' ? Mail : MailOpen;
+    return (
+      <div
+        {...attributes}
+        className={`flex h-[1.75em] min-w-0 flex-1 items-center gap-[0.25em] rounded-[0.42em] border-[0.09em] border-warn pr-[0.3em] pl-[0.08em] text-warn ${status === 'hint' ? `bg-warn-soft ${SETTLES}` : 'border-dashed'}`}
+      >
+        <ValueChip chip={value} isStruck={status === 'delivered'} className="h-[1.42em]! rounded-[0.3em]! px-[0.35em]!">
+          {count}
+        </ValueChip>{' '}
+        <span className={`ml-auto flex shrink-0 items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
+          {value.hasIcon !== false && <Envelope aria-hidden size="1.1em" />}
+          {word}
+        </span>
+      </div>
+    );
+  }
+
+  const look =
+    id === undefined ? `${OUTDATED} border-line-strong! font-normal! text-ink-2!` : (LOOKS[status] ?? SETTLES);
+  const isBad = status === 'conflict' || status === 'lost';
+  return (
+    <ValueChip
+      {...attributes}
+      chip={value}
+      isStruck={isFormer(value)}
+      className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? 'max-sm:gap-0.5 max-sm:px-0.5' : ''}`}
+    >
+      {word !== '' && (
+        <span
+          className={`shrink-0 ${SMALL_TEXT} ${isBad ? 'text-bad' : 'font-semibold text-ink'} ${hasStamps ? `mr-auto ${status === 'lost' ? '' : 'max-sm:sr-only'}` : ''}`}
+        >
+          {` ${word}`}
+        </span>
+      )}
+      {count}
+      {hasStamps && id !== undefined && keyName !== undefined && (
+        <span className={`flex shrink-0 font-normal ${SMALL_TEXT}`}>
+          {' '}
+          <VersionStamp keyName={keyName} id={id} />
+        </span>
+      )}
+    </ValueChip>
+  );
+}
+
+function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyName: string }) {
+  const { stored, hinted } = versionsHeld(keyStateOf(useView().view, keyName), node);
+  if (stored.length + hinted.length === 0) return <p>{node} holds no version of this key.</p>;
+
+  const titled = [
+    ...stored.map((version) => ({ version, title: version.label })),
+    ...hinted.map((version) => ({ version, title: `${version.label}, in a hint` })),
+  ];
+  return titled.map(({ version, title }) => (
+    <div key={title}>
+      <p className="text-xs text-ink-2">{title}</p>
+      <WholeValue name={keyName} value={version.value} />
+    </div>
+  ));
+}

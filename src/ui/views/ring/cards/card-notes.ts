@@ -1,0 +1,158 @@
+// The words on a node's card: its state, role and hints.
+
+import type { NodeId } from '../../../../base/ids';
+import type { DiagramPart } from '../../../../course/parts';
+import type { Settings } from '../../../../trace/events/event';
+import type { ClusterView } from '../../../../trace/views/views';
+import { countText, nodeListText } from '../../../format/numbers';
+import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
+import type { KeyLoad } from '../scene/key-load';
+import type { NodeStatus } from '../scene/node-status';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+import { utilisationOf } from '../scene/utilisation';
+import { textEm } from './card-text';
+
+export interface CardNote {
+  readonly text: string;
+  readonly tone: 'plain' | 'strong' | 'hint' | 'bad';
+  /** The name by which a lesson highlights the note. */
+  readonly part?: 'hint' | 'remainder';
+  /** Shorter texts, for a card that has no room for `text`. The longest comes first. */
+  readonly shorter?: readonly string[];
+  /** It never makes its card taller. */
+  readonly isOptional?: boolean;
+}
+
+export function loadNote({ keys, limit }: KeyLoad): CardNote {
+  const count = countText(keys, 'key');
+  if (keys <= limit) return { text: count, shorter: [`${keys}`], tone: 'plain' };
+  return { text: `${count} · overloaded`, shorter: [`${keys} · overloaded`, count, `${keys}`], tone: 'bad' };
+}
+
+const LOAD_TONES = { normal: 'plain', high: 'strong', overloaded: 'bad' } as const;
+
+export interface NoteContext {
+  readonly view: ClusterView;
+  readonly config: Settings;
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  /** The parts that a lesson step hides. */
+  readonly hidden: readonly DiagramPart[];
+}
+
+/** What the card's chips already say. */
+export interface ShownValues {
+  readonly siblings: number;
+  readonly labelledHints: number;
+  readonly isEmpty: boolean;
+}
+
+/** Returns the notes in order of importance. */
+export function cardNotes(
+  context: NoteContext,
+  node: NodeId,
+  { label, text }: NodeStatus,
+  values: ShownValues,
+): readonly CardNote[] {
+  const { view, config, frame, scene, hidden } = context;
+  const shown = view.nodes.get(node);
+  if (node === frame.departed || shown === undefined)
+    return [{ text: node === frame.departed ? 'removed' : 'starting', tone: 'plain' }];
+
+  const isPlain = label === undefined;
+  const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
+  const hint = hidden.includes('hint') ? undefined : hintNote(view, node, values.labelledHints);
+  const rack = config.nodes.find(({ id }) => id === node)?.rack;
+  const { slotOf, tokens } = frame.ring;
+  const remainder = slotOf === undefined ? -1 : tokens.findIndex((slot) => slot.node === node);
+  const utilisation = utilisationOf(view, node);
+  const isInOwnPanel = frame.inside === undefined && frame.groups.some(({ name }) => name === shown.dc);
+
+  const notes: readonly (CardNote | false | undefined)[] = [
+    !isPlain && {
+      text: hidden.includes('gossip') ? label : text,
+      shorter: [label],
+      tone: shown.state === 'live' ? 'strong' : 'bad',
+    },
+    utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
+    hint,
+    values.siblings > 1 && { text: `${values.siblings} siblings`, tone: 'strong', isOptional: true },
+    role !== undefined && {
+      text: role,
+      shorter: role === 'coordinator' ? ['coord.'] : [],
+      tone: 'plain',
+      isOptional: true,
+    },
+    remainder >= 0 &&
+      !hidden.includes('remainder') && {
+        text: `hash mod ${tokens.length} = ${remainder}`,
+        shorter: [`mod ${tokens.length} = ${remainder}`],
+        tone: 'plain',
+        part: 'remainder',
+      },
+    shown.dc !== undefined && !isInOwnPanel && { text: `in ${shown.dc}`, tone: 'plain', isOptional: true },
+    rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
+    isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
+    ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'strong' })),
+    isPlain &&
+      (values.isEmpty || frame.isPlacement) && {
+        text: keyCountText(shown),
+        tone: 'plain',
+        isOptional: !values.isEmpty,
+      },
+  ];
+  return notes.flatMap((note) => note || []);
+}
+
+export function roleOf(
+  node: NodeId,
+  { replication }: Settings,
+  { selectedKey, request, parts }: RingScene,
+): string | undefined {
+  const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
+  if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';
+  if (request?.coordinator === node) return 'coordinator';
+  if (home.includes(node)) return 'replica';
+
+  const standsIn = request !== undefined && parts.get(node)?.standsInFor !== undefined;
+  return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
+}
+
+/** Undefined if the node has no hints, or if its envelopes say it all. */
+function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number): CardNote | undefined {
+  if (!nodes.get(node)?.hintsHeld) return undefined;
+
+  const held = [...hints.held.values()].filter(({ holder }) => holder === node);
+  const areKept = held.every(({ kept }) => kept !== undefined);
+  if (held.length === 0 || (held.length <= labelled && !areKept)) return undefined;
+
+  const count = held.length === 1 ? 'hint' : countText(held.length, 'hint');
+  const text = `${count} for ${nodeListText([...new Set(held.map(({ owner }) => owner))])}`;
+  const kept = areKept ? [`${text}, kept past expiry`, `${count} past expiry`] : [];
+  return { text: kept[0] ?? text, shorter: [...kept, text, count], tone: 'hint', part: 'hint' };
+}
+
+export const notesText = (notes: readonly CardNote[]): string => notes.map(({ text }) => text).join(' · ');
+
+/**
+ * Distributes the notes over lines with these widths, in units of the notes' font size. The first is the heading. A note
+ * takes the first line on which it fits whole, and is shortened or left out only if there is none.
+ */
+export function arrangeNotes(notes: readonly CardNote[], widths: readonly number[]): readonly (readonly CardNote[])[] {
+  const lines = widths.map((): CardNote[] => []);
+
+  for (const note of notes) {
+    const open = lines.filter((line, i) => i === 0 || line.length > 0 || !note.isOptional);
+    const fits = (line: CardNote[], text: string) =>
+      textEm(notesText([...line, { ...note, text }]), note.tone === 'plain' ? 400 : 600) <=
+      (widths[lines.indexOf(line)] ?? 0);
+
+    const texts = [note.text, ...(note.shorter ?? [])];
+    const text = texts.find((each) => open.some((line) => fits(line, each)));
+    if (text !== undefined) open.find((line) => fits(line, text))?.push({ ...note, text });
+    else if (note.tone !== 'plain' && !note.isOptional)
+      open.findLast((line) => line.length === 0)?.push({ ...note, text: texts.at(-1) ?? '' });
+  }
+  return lines;
+}

@@ -1,0 +1,28 @@
+// The type of the cards: how wide their text is, and the classes that they share.
+import type { Box } from '../geometry/label-placement';
+import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
+import { MIN_FONT_PX } from '../layout/card-sizes';
+
+export const NAME_EM = 1.15;
+/** A chip's border and padding. */
+export const CHIP_FRAME_EM = 1.15;
+/** The space between a card's edges and its chips. */
+export const CARD_PADDING_EM = 1.1;
+
+/** The class of secondary text, and its size. It is never smaller than `MIN_FONT_PX`. */
+export const SMALL_TEXT = 'text-[max(12px,0.85em)]';
+export const smallTextEm = (fontPx: number): number => Math.max(0.85, MIN_FONT_PX / fontPx);
+
+export const textEm = (text: string, weight = 600): number => textWidth(text, weight) / LABEL_FONT_PX;
+
+/** Cards glide when a partition regroups them, so that the eye can follow them. */
+export const CARD_FRAME =
+  'pointer-events-auto absolute flex leading-tight whitespace-nowrap ease-in-out motion-safe:transition-[top,left] motion-safe:duration-700';
+
+export const boxStyle = ({ x, y, width, height }: Box, fontSize: number) => ({
+  left: Math.round(x),
+  top: Math.round(y),
+  width,
+  height,
+  fontSize,
+});

@@ -1,0 +1,123 @@
+// The chips on a node's card: its replica's versions of the selected key, its hints, and values that it no longer stores.
+
+import type { NodeId } from '../../../../base/ids';
+import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
+import { valuesOfKey } from '../../../../trace/text/short-value';
+import type { ClusterView, VersionNode } from '../../../../trace/views/views';
+import { type Chip, neutralChip, plainText, versionChip } from '../scene/value-chips';
+import type { FormerValue } from './former-values';
+
+export interface CardValue extends Chip {
+  /** `stored` is neutral: it does not say whether the version is current. A `pending` replica awaits a write. */
+  readonly status:
+    | 'current'
+    | 'sibling'
+    | 'losing'
+    | 'stale'
+    | 'pending'
+    | 'stored'
+    | 'hint'
+    | 'conflict'
+    | FormerValue['status'];
+  /** The version's id. Undefined if the chip says that there is no value. */
+  readonly id: string | undefined;
+  /** The number of older versions that are stacked beneath this one. */
+  readonly stacked?: number;
+  /** For a hint, the nodes that it is meant for. */
+  readonly owners?: readonly NodeId[];
+}
+
+export interface ValueOptions {
+  readonly lines: number;
+  readonly characters: number;
+  /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
+  readonly naming: 'version' | 'value' | 'value only';
+  /** Puts the key before a short value, as 'value only' always does. */
+  readonly namesKey?: boolean;
+  /** A clock or timestamp follows each value, which is then shown alone and without marks. */
+  readonly hasStamps?: boolean;
+  /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
+  readonly marksConflicts?: boolean;
+}
+
+const MAX_PAIR_CHARACTERS = 16;
+/** The room that a second chip on a line takes for its frame, in characters. */
+const FRAME_CHARACTERS = 3;
+
+/** Returns the versions of a key in a node's replica and in its hints. */
+export function versionsHeld(state: KeyState, node: NodeId) {
+  const { status, holds } = replicaStatus(state, node);
+  const hints = state.hints.filter(({ holder }) => holder === node);
+  const versionsOf = (ids: Iterable<string>) => [...ids].flatMap((id) => state.key?.versions.get(id) ?? []);
+
+  return { status, hints, stored: versionsOf(holds), hinted: versionsOf(new Set(hints.flatMap(({ holds }) => holds))) };
+}
+
+/** Returns at most `lines` rows of chips. Versions without a line of their own share one, or form a stack. */
+export function cardValues(
+  view: ClusterView,
+  key: string,
+  node: NodeId,
+  isHome: boolean,
+  options: ValueOptions,
+  former: readonly FormerValue[] = [],
+): readonly (readonly CardValue[])[] {
+  const state = keyStateOf(view, key);
+  const { status, stored, hinted, hints } = versionsHeld(state, node);
+  if (status === 'empty') return [];
+
+  const others = valuesOfKey(view, key);
+  const { lines, characters, naming, namesKey, hasStamps } = options;
+  const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
+    const chip = { ...versionChip(version, others, characters), id: version.id };
+    if (naming === 'version') return { ...chip, short: plainText(version.label) };
+    if (hasStamps) return { ...chip, short: plainText(chip.short.text) };
+
+    const text = `${key} = ${chip.short.text}`;
+    const isWanted = mayNameKey && (namesKey || naming === 'value only') && version.value !== undefined;
+    if (!isWanted || text.length > Math.min(characters, MAX_PAIR_CHARACTERS)) return chip;
+    return { ...chip, short: { text, parts: [...plainText(`${key} = `).parts, ...chip.short.parts] } };
+  };
+
+  const shownStatus = shownStatusOf(view, state, node, status, options);
+  const replica = stored.map((version): CardValue => ({ ...chipOf(version, true), status: shownStatus }));
+  if (isHome && replica.length === 0) replica.push({ ...neutralChip('no value'), id: undefined, status: shownStatus });
+
+  const envelopes = hinted.map((version): CardValue => {
+    const owners = hints.filter(({ holds }) => holds.includes(version.id)).map(({ owner }) => owner);
+    return { ...chipOf(version, false), status: 'hint', owners };
+  });
+
+  // A card with one line prefers its replica, and names its hint in the heading.
+  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), characters);
+  const hintRows = inRows(envelopes, lines - replicaRows.length, 0);
+  const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
+  return [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
+}
+
+function inRows(values: readonly CardValue[], lines: number, characters: number): readonly (readonly CardValue[])[] {
+  if (lines < 1) return [];
+  if (values.length <= lines) return values.map((value) => [value]);
+
+  const alone = values.slice(values.length - lines + 1).map((value) => [value]);
+  const rest = values.slice(0, values.length - alone.length);
+  const length = rest.reduce((sum, { short }) => sum + short.text.length, FRAME_CHARACTERS);
+  if (rest.length === 2 && length <= characters) return [rest, ...alone];
+
+  return [rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
+}
+
+function shownStatusOf(
+  view: ClusterView,
+  state: KeyState,
+  node: NodeId,
+  status: 'current' | 'sibling' | 'losing' | 'stale',
+  { naming, marksConflicts }: ValueOptions,
+): CardValue['status'] {
+  // Under last-write-wins, the version that will win is in conflict for as long as a replica holds the one that loses.
+  const hasLoser = () => state.nodes.some((other) => replicaStatus(state, other).status === 'losing');
+  if (marksConflicts && (status === 'current' ? hasLoser() : status !== 'stale')) return 'conflict';
+
+  if (naming === 'value only') return 'stored';
+  return status === 'stale' && awaitsWrite(view, state, node) ? 'pending' : status;
+}

@@ -1,0 +1,27 @@
+// Draws a value's chip. The message canvas draws the same shape.
+import type { HTMLAttributes } from 'react';
+import { MarkedText } from '../../../components/marked-text';
+import { versionVariables } from '../../../format/version-colours';
+import type { Chip } from '../scene/value-chips';
+
+interface ValueChipProps extends HTMLAttributes<HTMLDivElement> {
+  readonly chip: Chip;
+  readonly isStruck?: boolean;
+}
+
+/** `children` follow the value. */
+export function ValueChip({ chip, isStruck, className = '', style, children, ...rest }: ValueChipProps) {
+  return (
+    <div
+      {...rest}
+      title={chip.short.text}
+      style={{ ...versionVariables(chip.colour), ...style }}
+      className={`flex h-[1.75em] min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] font-semibold text-(--version) ${className}`}
+    >
+      <span className={`truncate ${isStruck ? 'line-through' : ''}`}>
+        <MarkedText short={chip.short} />
+      </span>
+      {children}
+    </div>
+  );
+}

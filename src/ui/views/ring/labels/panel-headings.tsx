@@ -1,0 +1,74 @@
+// The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
+import type { DiagramPart } from '../../../../course/parts';
+import type { Box } from '../geometry/label-placement';
+import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
+import type { Panel } from '../layout/network-layout';
+import { availabilityLabel, type SideSummary } from '../scene/side-summary';
+import type { RingFrame } from '../scene/use-ring-frame';
+
+interface Phrase {
+  readonly text: string;
+  readonly fill: string;
+  readonly weight: number;
+}
+
+export interface PanelHeading {
+  readonly name: string;
+  /** Whether it says what a side of a partition can do. */
+  readonly isSide: boolean;
+  readonly box: Box;
+  readonly fontPx: number;
+  readonly phrases: readonly (Phrase & { readonly x: number })[];
+}
+
+const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
+const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--ink)' };
+const PHRASE_GAP_EM = 0.9;
+
+function availabilityPhrases(summary: SideSummary | undefined, isShort: boolean): readonly Phrase[] {
+  if (summary === undefined) return [];
+  return (['read', 'write'] as const).map((op) => ({
+    text: isShort ? `${op} ${AVAILABILITY_MARKS[summary[op]]}` : availabilityLabel(op, summary),
+    fill: AVAILABILITY_COLOURS[summary[op]],
+    weight: 500,
+  }));
+}
+
+/** Takes the fullest form that fits. Headings end at the right, because the clients' arrows come from the left. */
+export function panelHeadings(
+  { groups, sides, scale }: RingFrame,
+  panels: readonly Panel[],
+  summaries: readonly SideSummary[],
+  hidden: readonly DiagramPart[],
+): readonly PanelHeading[] {
+  return panels.flatMap(({ group: { name, shortName }, heading }) => {
+    const summary = summaries[groups.findIndex((group) => group.name === name)];
+    const names = sides.length === 0 ? [`Datacenter ${name}`, name, shortName] : [name];
+    const titles = hidden.includes('side-name') ? [] : names.map((text) => [{ text, fill: 'var(--ink)', weight: 700 }]);
+    const [long, short] = [availabilityPhrases(summary, false), availabilityPhrases(summary, true)];
+
+    const fontPx = Math.max(LABEL_FONT_PX, Math.min(LABEL_FONT_PX * scale, heading.height / 1.5));
+    const widthOf = ({ text, weight }: Phrase) => (textWidth(text, weight) / LABEL_FONT_PX + PHRASE_GAP_EM) * fontPx;
+    const totalOf = (form: readonly Phrase[]) => form.reduce((sum, phrase) => sum + widthOf(phrase), 0);
+    const forms = [...titles.map((title) => [...title, ...long]), long, short, ...titles];
+    const form = forms.find((each) => each.length > 0 && totalOf(each) <= heading.width + fontPx / 2);
+    if (form === undefined || heading.height === 0) return [];
+
+    const width = totalOf(form) - (PHRASE_GAP_EM - 0.3) * fontPx;
+    const box = { ...heading, x: heading.x + heading.width - width, width };
+    const phrases = form.map((phrase, i) => ({ ...phrase, x: box.x + totalOf(form.slice(0, i)) }));
+    return { name, isSide: sides.length > 0 && !hidden.includes('sides'), box, fontPx, phrases };
+  });
+}
+
+export function PanelHeadings({ headings }: { readonly headings: readonly PanelHeading[] }) {
+  return headings.map(({ name, isSide, box, fontPx, phrases }) => (
+    <g key={name} data-part="side" data-side={isSide ? name : undefined} fontSize={fontPx}>
+      {phrases.map(({ text, x, fill, weight }) => (
+        <text key={text} x={x} y={box.y + 0.55 * box.height} dominantBaseline="central" fill={fill} fontWeight={weight}>
+          {text}
+        </text>
+      ))}
+    </g>
+  ));
+}

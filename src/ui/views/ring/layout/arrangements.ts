@@ -1,0 +1,112 @@
+// Arranges equal boxes in an area. Each function returns their centres, or undefined if they do not fit.
+import { sum } from 'd3';
+import type { Box } from '../geometry/label-placement';
+import { distance, type Point, TURN } from '../geometry/ring-geometry';
+import { type CardSize, MIN_FONT_PX } from './card-sizes';
+
+const OVAL_SAMPLES = 240;
+/** Ovals of ever squarer shape. More boxes need more of the area's corners. */
+const OUTLINES = [1, 0.8, 0.6].map((roundness) => {
+  const bulge = (value: number) => Math.sign(value) * Math.abs(value) ** roundness;
+  const angles = Array.from({ length: OVAL_SAMPLES + 1 }, (_, i) => (i * TURN) / OVAL_SAMPLES);
+  return angles.map((angle) => ({ x: bulge(Math.sin(angle)), y: -bulge(Math.cos(angle)) }));
+});
+/** A few boxes in a large area stay this close, to be seen together. */
+const SPAN_EM = { least: 16, perBox: 5 };
+/** Rounding must not make boxes that just fit collide. */
+const TOLERANCE_PX = 0.5;
+
+export const areApart = (centres: readonly Point[], { width, height, gap }: CardSize): boolean =>
+  centres.every((a, i) =>
+    centres
+      .slice(i + 1)
+      .every(
+        (b) =>
+          Math.abs(a.x - b.x) + TOLERANCE_PX >= width + gap.width ||
+          Math.abs(a.y - b.y) + TOLERANCE_PX >= height + gap.height,
+      ),
+  );
+
+/**
+ * Spaces boxes clockwise on an oval, on which no link between two of them runs along another. The first two are side by
+ * side at the top or, if `startsAtTop`, the first is there alone.
+ */
+export function onOval(count: number, area: Box, size: CardSize, startsAtTop = false): readonly Point[] | undefined {
+  const pitch = { x: size.width + size.gap.width, y: size.height + size.gap.height };
+  const reach = (SPAN_EM.least + count * SPAN_EM.perBox) * Math.max(size.fontPx, MIN_FONT_PX);
+  const span = { x: Math.min(area.width - size.width, reach), y: Math.min(area.height - size.height, reach) };
+  if (count > 2 * (span.x / pitch.x + span.y / pitch.y + 1)) return undefined;
+
+  // On a flat oval, three boxes would stand in a line.
+  if (span.x < 0 || span.y < 0 || (count > 2 && (span.x < size.width || span.y < 0.7 * size.height))) return undefined;
+
+  const outline = OUTLINES[count <= 9 ? 0 : count <= 12 ? 1 : 2] ?? [];
+
+  // Boxes need the same distance in units of their own size, so wide ones are further apart at the top than at the side.
+  const weight = count <= 5 ? { x: 1, y: 1 } : { x: span.x / pitch.x, y: span.y / pitch.y };
+  let length = 0;
+  const lengths = outline.map((point, i) => {
+    const before = outline[i - 1] ?? point;
+    length += Math.max(Math.abs(point.x - before.x) * weight.x, Math.abs(point.y - before.y) * weight.y);
+    return length;
+  });
+  const spots = Array.from({ length: count }, (_, i) => {
+    const wanted = (((i - (startsAtTop ? 0 : 0.5) + count) % count) / count) * length;
+    return outline[lengths.findIndex((each) => each >= wanted - 1e-9)] ?? { x: 0, y: 0 };
+  });
+
+  const stretch = (axis: 'x' | 'y') => {
+    const values = spots.map((spot) => spot[axis]);
+    const low = Math.min(...values);
+    const range = Math.max(...values) - low;
+    return values.map((value) => (range < 0.3 ? 0 : ((value - low) / range - 0.5) * span[axis]));
+  };
+  const ys = stretch('y');
+  const centres = stretch('x').map((x, i) => ({
+    x: area.x + area.width / 2 + x,
+    y: area.y + area.height / 2 + (ys[i] ?? 0),
+  }));
+  return areApart(centres, size) ? centres : undefined;
+}
+
+const columnsIn = (width: number, size: CardSize): number =>
+  Math.floor((width + size.gap.width + TOLERANCE_PX) / (size.width + size.gap.width));
+
+/** The height of the rows that `count` boxes need. Infinite if a box is wider than `width`. */
+export function rowsHeight(count: number, width: number, size: CardSize): number {
+  if (count === 0) return 0;
+  return Math.ceil(count / Math.max(0, columnsIn(width, size))) * (size.height + size.gap.height) - size.gap.height;
+}
+
+/** Fills rows of similar length. `spread` is the most that a gap may grow, in px, to use spare room. */
+export function inRows(count: number, area: Box, size: CardSize, spread: number): readonly Point[] | undefined {
+  if (count === 0) return [];
+  if (rowsHeight(count, area.width, size) > area.height + TOLERANCE_PX) return undefined;
+
+  const rows = Math.ceil(count / columnsIn(area.width, size));
+  const columns = Math.ceil(count / rows);
+  const pitchOf = (room: number, side: number, gap: number, cells: number) =>
+    Math.min(side + gap + spread, (room - side) / Math.max(1, cells - 1));
+  const pitchX = pitchOf(area.width, size.width, size.gap.width, columns);
+  const pitchY = pitchOf(area.height, size.height, size.gap.height, rows);
+
+  return Array.from({ length: count }, (_, i) => {
+    const row = Math.floor(i / columns);
+    const inRow = size.lines === 0 ? columns : Math.min(columns, count - row * columns);
+    return {
+      x: area.x + area.width / 2 + ((i % columns) - (inRow - 1) / 2) * pitchX,
+      y: area.y + area.height / 2 + (row - (rows - 1) / 2) * pitchY,
+    };
+  });
+}
+
+/** Returns the oval, turned either way, on which the boxes are nearest to where they were: `homes`, in the same order. */
+export function onNearestOval(homes: readonly Point[], area: Box, size: CardSize): readonly Point[] | undefined {
+  const turns = [false, true].flatMap((startsAtTop) => {
+    const centres = onOval(homes.length, area, size, startsAtTop) ?? [];
+    return centres.map((_, turn) => [...centres.slice(turn), ...centres.slice(0, turn)]);
+  });
+
+  const travel = (centres: readonly Point[]) => sum(centres, (centre, i) => distance(centre, homes[i] ?? centre) ** 2);
+  return turns.toSorted((a, b) => travel(a) - travel(b))[0];
+}

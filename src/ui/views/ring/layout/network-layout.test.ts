@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { type NodeId, nodeId } from '../../../../base/ids';
+import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../geometry/label-placement';
+import { distance, evenAngles } from '../geometry/ring-geometry';
+import { layoutNetwork } from './network-layout';
+import { layoutInsideRing } from './placement-layout';
+import { layoutStage, type StageRequest } from './stage-layout';
+
+/** The stage in windows of 1366×650, 1920×950, 1024×768 and 390×700. */
+const STAGES = [
+  { width: 1066, height: 527 },
+  { width: 1620, height: 827 },
+  { width: 724, height: 645 },
+  { width: 390, height: 440 },
+] as const;
+const [LAPTOP] = STAGES;
+const LAB = {
+  ring: 'beside',
+  isPair: false,
+  isCompact: false,
+  hasClients: true,
+  toolbar: 'full',
+  hasTitle: false,
+  textScale: 1,
+} as const;
+
+const names = (count: number) => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
+
+/** Deals the nodes out to `sides` sides in turn, so that the sides are interleaved. */
+function laidOut(request: Partial<StageRequest>, count: number, sides = 0, featured: readonly NodeId[] = names(3)) {
+  const stage = layoutStage({ ...LAPTOP, ...LAB, ...request });
+  const nodes = names(count);
+  const groups = Array.from({ length: sides }, (_, side) => ({
+    name: `Side ${side}`,
+    shortName: `${side}`,
+    nodes: nodes.filter((_, i) => i % sides === side),
+  }));
+  return { stage, ...layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact: false }) };
+}
+
+const overlapping = (boxes: readonly Box[]) =>
+  boxes.filter((box) => boxes.some((other) => other !== box && boxesOverlap(insetBox(box, 0.5, 0.5), other)));
+
+describe('the network’s layout', () => {
+  it.each(STAGES)('keeps nodes apart and inside their own side, at $width×$height', { tags: 'long' }, (size) => {
+    for (const count of [3, 5, 8, 12, 32, 64])
+      for (const sides of [0, 2, 3]) {
+        const { stage, slots, panels } = laidOut(size, count, sides);
+        const label = `${count} nodes, ${sides} sides`;
+        expect([slots.size, panels.length], label).toEqual([count, sides]);
+        expect(
+          overlapping([...slots.values(), ...stage.clientSlots, ...panels.map(({ heading }) => heading)]),
+          label,
+        ).toEqual([]);
+
+        const areaOf = (node: NodeId) => panels.find(({ group }) => group.nodes.includes(node))?.box ?? stage.network;
+        expect(
+          [...slots].filter(([node, box]) => !isBoxInside(box, insetBox(areaOf(node), -1, -1))),
+          label,
+        ).toEqual([]);
+      }
+  });
+
+  it('gives cards to 12 nodes, and of 32 to the featured ones, without moving the tiles', () => {
+    expect(laidOut({}, 12).withCards.size).toBe(12);
+
+    const [first, second] = [laidOut({}, 32), laidOut({}, 32, 0, [nodeId('n9')])];
+    expect([...first.withCards]).toEqual(names(3));
+    expect(second.slots.get(nodeId('n20'))).toEqual(first.slots.get(nodeId('n20')));
+  });
+
+  it('grows with its space, and keeps values at 20 px on a projector', () => {
+    expect(laidOut(STAGES[1], 5).card?.fontPx).toBeGreaterThan(1.3 * (laidOut({}, 5).card?.fontPx ?? Number.NaN));
+    for (const sides of [0, 2])
+      expect(laidOut({ width: 668, height: 620, textScale: 19 / 16 }, 5, sides).card?.fontPx).toBe(20);
+  });
+
+  it('lays out a container without room', () => {
+    expect(laidOut({ width: 0, height: 0 }, 5, 2).slots.size).toBe(5);
+  });
+});
+
+it('cards inside the hash ring clear its band and each other, even if their tokens are adjacent', () => {
+  const stage = layoutStage({ ...LAPTOP, ...LAB, ring: 'around' });
+  const crowded = new Map(names(5).map((node, i) => [node, i / 100]));
+
+  for (const angles of [evenAngles(names(6)), crowded]) {
+    const boxes = [...(layoutInsideRing(stage.ring, angles, stage, false)?.slots.values() ?? [])];
+    expect([boxes.length, overlapping(boxes)]).toEqual([angles.size, []]);
+    for (const box of boxes)
+      expect(distance(centreOf(box), stage.ring.centre) + box.height / 2).toBeLessThan(stage.ring.inner);
+  }
+});

@@ -1,0 +1,233 @@
+// The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
+import { sum } from 'd3';
+import type { NodeId } from '../../../../base/ids';
+import { type Box, boxAround, centreOf, insetBox } from '../geometry/label-placement';
+import type { NodeGroup } from '../geometry/node-groups';
+import { MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
+import { inRows, onNearestOval, onOval, rowsHeight } from './arrangements';
+import { type CardSize, type CardStyle, cardSizes, tileSizes } from './card-sizes';
+
+export interface Panel {
+  readonly group: NodeGroup;
+  readonly box: Box;
+  /** The strip that is kept free for the group's name. Its height is 0 if there is no room for one. */
+  readonly heading: Box;
+}
+
+export interface NetworkLayout {
+  /** The space of each node. Slots do not overlap. */
+  readonly slots: ReadonlyMap<NodeId, Box>;
+  /** The nodes that are drawn as cards. The others are tiles. */
+  readonly withCards: ReadonlySet<NodeId>;
+  /** Undefined if no node has a card. */
+  readonly card: CardSize | undefined;
+  readonly tile: CardSize | undefined;
+  readonly panels: readonly Panel[];
+  /** The direction in which the panels follow each other. */
+  readonly axis: 'x' | 'y';
+}
+
+export interface NetworkRequest extends CardStyle {
+  readonly area: Box;
+  readonly nodes: readonly NodeId[];
+  /** Empty, or contains each node once. */
+  readonly groups: readonly NodeGroup[];
+  /** The nodes that keep their cards if not all can have one, most important first. */
+  readonly featured: readonly NodeId[];
+  /** A compact picture has only tiles, and its panels have no headings. */
+  readonly isCompact: boolean;
+}
+
+/** More groups than this share one area, because each would have a sliver. */
+const MAX_PANELS = 8;
+const MAX_FEATURED = 12;
+/** In units of the preferred font size. */
+const PANEL_EM = { gap: 1.6, heading: 1.75, padding: 0.75, tightGap: 0.8, tightPadding: 0.35 };
+/** An area that is lower or narrower than this many lines of text has tight panels. */
+const TIGHT_AREA_EM = 26;
+
+/** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */
+export function layoutNetwork(request: NetworkRequest): NetworkLayout {
+  const { area, nodes, isCompact } = request;
+  const groups = request.groups.length > MAX_PANELS ? [] : request.groups;
+  const homes = homesOf(nodes, area);
+  const firstFitting = (options: readonly Option[], tile: CardSize | undefined, withCards: readonly NodeId[]) => {
+    for (const option of options) {
+      const layout = arrange({ ...request, groups }, { ...option, tile, withCards: new Set(withCards), homes });
+      if (layout !== undefined) return layout;
+    }
+    return undefined;
+  };
+
+  const variants = variantsFor(nodes.length, groups.length);
+  const options = (isCompact ? [] : cardSizes(request))
+    .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
+    .sort((a, b) => a.cost - b.cost);
+  const allCards = nodes.length <= MAX_NODES_WITH_LINKS ? firstFitting(options, undefined, nodes) : undefined;
+  if (allCards !== undefined) return allCards;
+
+  const tiles = tileSizes(nodes, request.fontPx);
+  const featured = request.featured.filter((node) => nodes.includes(node)).slice(0, MAX_FEATURED);
+  for (let count = featured.length; count > 0; count--)
+    for (const tile of tiles.filter(({ fontPx }) => fontPx > 0)) {
+      const layout = firstFitting(options, tile, featured.slice(0, count));
+      if (layout !== undefined) return layout;
+    }
+
+  const withoutCards = variants.map((variant) => ({ ...variant, card: undefined }));
+  for (const tile of tiles) {
+    const layout = firstFitting(withoutCards, tile, []);
+    if (layout !== undefined) return layout;
+  }
+
+  const tile = tiles.at(-1);
+  const slots = new Map([...homes].map(([node, at]) => [node, boxAround(at, tile?.width ?? 0, tile?.height ?? 0)]));
+  return { slots, withCards: new Set(), card: undefined, tile, panels: [], axis: 'y' };
+}
+
+/** Roughly where each node stands while there are no groups. */
+const homesOf = (nodes: readonly NodeId[], area: Box): ReadonlyMap<NodeId, Point> =>
+  new Map(
+    nodes.map((node, i) => {
+      const angle = (2 * Math.PI * (i - 0.5)) / nodes.length;
+      const { x, y } = centreOf(area);
+      return [node, { x: x + 0.4 * area.width * Math.sin(angle), y: y - 0.4 * area.height * Math.cos(angle) }];
+    }),
+  );
+
+interface Variant extends Pick<NetworkLayout, 'axis'> {
+  /** In a row, a link can be hidden behind the nodes between its ends. */
+  readonly mayUseRows: boolean;
+  /** In the units of a card size's cost. */
+  readonly cost: number;
+}
+
+/** Panels are best above one another, where the clients' arrows reach each. Only two nodes stay side by side. */
+function variantsFor(nodeCount: number, groupCount: number): readonly Variant[] {
+  const [best, other] = nodeCount === 2 ? (['x', 'y'] as const) : (['y', 'x'] as const);
+  const along = (axis: 'x' | 'y', cost: number) => [
+    { axis, mayUseRows: false, cost },
+    { axis, mayUseRows: true, cost: cost + (groupCount === 0 ? 0.6 : 0.25) },
+  ];
+
+  return [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
+}
+
+type Option = Variant & Pick<NetworkLayout, 'card'>;
+
+interface Attempt extends Option, Pick<NetworkLayout, 'tile' | 'withCards'> {
+  readonly homes: ReadonlyMap<NodeId, Point>;
+}
+
+function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | undefined {
+  const { area, nodes, groups } = request;
+  const { card, tile, withCards } = attempt;
+  if (groups.length === 0) {
+    const slots = placeUngrouped(nodes, area, attempt);
+    return slots && { slots: new Map(slots), withCards, card, tile, panels: [], axis: 'y' };
+  }
+
+  const panels = divide(request, attempt);
+  const placed = panels?.map(({ group, content }) => placeGroup(group.nodes, content, attempt));
+  if (panels === undefined || placed === undefined || placed.includes(undefined)) return undefined;
+
+  return { slots: new Map(placed.flatMap((slots) => slots ?? [])), withCards, card, tile, panels, axis: attempt.axis };
+}
+
+/** Gives each group the room that it needs and a share of the rest. */
+function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: Attempt) {
+  const { axis } = attempt;
+  const isTight = Math.min(area.width, area.height) < TIGHT_AREA_EM * fontPx;
+  const gap = (isTight ? PANEL_EM.tightGap : PANEL_EM.gap) * fontPx;
+  const padding = (isTight ? PANEL_EM.tightPadding : PANEL_EM.padding) * fontPx;
+  const heading = isCompact ? 0 : (isTight ? 0.85 : 1) * PANEL_EM.heading * fontPx;
+  const top = Math.max(heading, padding);
+
+  const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
+  const needs = groups.map(({ nodes }) =>
+    axis === 'y'
+      ? top + padding + heightOfGroup(nodes, area.width - 2 * padding, attempt)
+      : area.width / (groups.length + 1),
+  );
+  const spare = room - sum(needs);
+  if (!(spare >= 0)) return undefined;
+
+  // Three or more nodes need room to stand out of line.
+  const weightOf = ({ nodes }: NodeGroup) => (nodes.length > 2 ? 2 : 1);
+  let start = area[axis];
+  return groups.map((group, i) => {
+    const extent = (needs[i] ?? 0) + (spare * weightOf(group)) / sum(groups, weightOf);
+    const box = axis === 'y' ? { ...area, y: start, height: extent } : { ...area, x: start, width: extent };
+    start += extent + gap;
+
+    const content = { ...insetBox(box, padding, 0), y: box.y + top, height: box.height - top - padding };
+    return { group, box, heading: { ...content, y: box.y, height: heading }, content };
+  });
+}
+
+function heightOfGroup(nodes: readonly NodeId[], width: number, { card, tile, withCards }: Attempt): number {
+  const cardCount = nodes.filter((node) => withCards.has(node)).length;
+  const cards = card === undefined ? 0 : rowsHeight(cardCount, width, card);
+  if (tile === undefined) return cards;
+
+  return rowsHeight(nodes.length, width, tile) + (cards > 0 ? cards + 2 * tile.gap.height : 0);
+}
+
+type Slots = readonly (readonly [NodeId, Box])[];
+
+function slotsAt(nodes: readonly NodeId[], centres: readonly Point[] | undefined, size: CardSize): Slots | undefined {
+  return centres?.flatMap((centre, i) => {
+    const node = nodes[i];
+    return node === undefined ? [] : [[node, boxAround(centre, size.width, size.height)] as const];
+  });
+}
+
+/** The corners of a rectangle inside an oval of tiles keep this share of the area's size from its edges. */
+const OVAL_CORNER = 0.07;
+
+/** Tiles stand on an oval around the cards if they can. */
+function placeUngrouped(nodes: readonly NodeId[], area: Box, attempt: Attempt): Slots | undefined {
+  const { card, tile, withCards, mayUseRows } = attempt;
+  if (tile === undefined) {
+    if (card === undefined) return undefined;
+    const rows = mayUseRows ? inRows(nodes.length, area, card, 3 * card.fontPx) : undefined;
+    return slotsAt(nodes, onOval(nodes.length, area, card) ?? rows, card);
+  }
+
+  const tiles = slotsAt(nodes, onOval(nodes.length, area, tile), tile);
+  if (tiles === undefined) return placeGroup(nodes, area, attempt);
+  if (card === undefined) return tiles;
+
+  const inside = insetBox(area, tile.width + OVAL_CORNER * area.width, tile.height + OVAL_CORNER * area.height);
+  const featured = nodes.filter((node) => withCards.has(node));
+  const cards = placeGroup(featured, inside, { ...attempt, tile: undefined });
+  return cards && [...tiles, ...cards];
+}
+
+/** Tiles fill rows below the cards. A node with a card leaves its tile's place empty, so that the others do not move. */
+function placeGroup(nodes: readonly NodeId[], area: Box, attempt: Attempt): Slots | undefined {
+  const { card, tile, withCards, homes, mayUseRows } = attempt;
+  const place = (members: readonly NodeId[], within: Box, size: CardSize) => {
+    if (members.length === 0) return [];
+
+    const from = members.flatMap((node) => homes.get(node) ?? []);
+    const oval = members.length <= MAX_NODES_WITH_LINKS ? onNearestOval(from, within, size) : undefined;
+    return slotsAt(
+      members,
+      oval ?? (mayUseRows ? inRows(members.length, within, size, 2 * size.fontPx) : undefined),
+      size,
+    );
+  };
+
+  if (tile === undefined) return card && place(nodes, area, card);
+  if (card === undefined) return place(nodes, area, tile);
+
+  const featured = nodes.filter((node) => withCards.has(node));
+  const height = featured.length === 0 ? area.height : rowsHeight(nodes.length, area.width, tile);
+  if (height > area.height) return undefined;
+
+  const below = { ...area, y: area.y + area.height - height, height };
+  const tiles = slotsAt(nodes, inRows(nodes.length, below, tile, 0), tile);
+  const cards = place(featured, { ...area, height: area.height - height - 2 * tile.gap.height }, card);
+  return tiles && cards && [...tiles, ...cards];
+}

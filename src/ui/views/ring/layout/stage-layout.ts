@@ -1,0 +1,181 @@
+// Divides the stage between the toolbar, the clients, the hash ring and the network. The division does not depend on
+// faults or requests, so that nothing but the nodes moves when they happen.
+import type { Size } from '../../../browser/use-size';
+import { type Box, distanceToBox, insetBox } from '../geometry/label-placement';
+import { clamp, layoutRing, type RingLayout } from '../geometry/ring-geometry';
+import { type CardStyle, cardHeight } from './card-sizes';
+
+export interface StageLayout extends CardStyle {
+  /** Its radii are 0 if it is not drawn. */
+  readonly ring: RingLayout;
+  readonly network: Box;
+  readonly clientSlots: readonly Box[];
+  readonly clientFontPx: number;
+  /** The areas of the toolbar and of the guarantees indicator. */
+  readonly corners: readonly Box[];
+}
+
+export interface StageRequest extends Size {
+  /** `beside`: a small ring beside the network. `large`: a large one beside it. `around`: the ring contains the nodes. */
+  readonly ring: 'none' | 'beside' | 'large' | 'around';
+  /** Two nodes with wide cards, below their clients. */
+  readonly isPair: boolean;
+  readonly isCompact: boolean;
+  readonly hasClients: boolean;
+  /** `heal` is only the buttons that take a fault back. */
+  readonly toolbar: 'none' | 'heal' | 'full';
+  /** Whether the top left corner names the selected key. */
+  readonly hasTitle: boolean;
+  /** The page's text size relative to the default. It is above 1 on a projector. */
+  readonly textScale: number;
+}
+
+const FONT_PX = { least: 13, most: 23, largeType: 20, client: 20 };
+/** The font grows by 1 px for this many px of the stage's mean side. */
+const STAGE_PX_PER_FONT_PX = 46;
+/** In px at the default text size. */
+const TOOLBAR = { height: 48, smallHeight: 34, width: 500, indicatorWidth: 300 };
+const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
+const TITLE_EM = 2.2;
+const MIN_WIDE = { widthEm: 41, ratio: 1.2 };
+const MIN_SIDE_RING_PX = 170;
+const CLIENT_LINES = 2;
+
+/** Whether the toolbar's buttons are small. */
+export const isNarrowStage = ({ width }: Size, textScale: number): boolean => width < 620 * textScale;
+
+export function layoutStage(request: StageRequest): StageLayout {
+  const { width, height, textScale, isCompact, isPair, hasTitle } = request;
+  const hasToolbar = request.toolbar !== 'none';
+  const isLargeType = textScale > 1 && !isCompact;
+  const least = isLargeType && width > 500 ? FONT_PX.largeType : FONT_PX.least;
+  const grown = (Math.sqrt(width * height) / STAGE_PX_PER_FONT_PX) * (isPair ? 1.25 : 1);
+  const fontPx = clamp(grown, least, FONT_PX.most * textScale);
+  const style = { fontPx, isLargeType, shape: isPair ? 'wide' : 'plain' } as const;
+  if (isCompact) return { ...style, ...layoutCompact(request), clientSlots: [], clientFontPx: fontPx, corners: [] };
+
+  const bar = (isNarrowStage(request, textScale) ? TOOLBAR.smallHeight : TOOLBAR.height) * textScale;
+  const margin = width < 500 ? 5 : 12;
+  const top = hasToolbar ? bar + margin / 2 : hasTitle ? TITLE_EM * fontPx : margin;
+  const corners = hasToolbar
+    ? [
+        { x: 0, y: 0, width: TOOLBAR.width * textScale, height: bar },
+        { x: width - TOOLBAR.indicatorWidth, y: 0, width: TOOLBAR.indicatorWidth, height: bar },
+      ]
+    : [];
+
+  const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - margin };
+  const isWide = !isPair && width >= MIN_WIDE.widthEm * fontPx && width >= MIN_WIDE.ratio * height;
+  const parts = isWide ? sideBySide(request, area, fontPx, corners) : stacked(request, area, fontPx);
+  return { ...style, ...parts, corners };
+}
+
+function layoutCompact(request: StageRequest) {
+  const { width, height, toolbar, textScale, ring } = request;
+  const gutter = TOOLBAR_COLUMNS[toolbar] * textScale;
+  const network = insetBox({ x: gutter, y: 0, width: width - gutter, height }, 6, 6);
+  return { network, ring: layoutRing(request, ring === 'none' ? undefined : network, 0) };
+}
+
+/** The ring stands between two clients in a column, and the network has the rest. */
+function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: readonly Box[]) {
+  const clientFontPx = Math.max(FONT_PX.least, 0.92 * fontPx);
+  const column = { ...area, width: Math.round(0.3 * area.width) };
+  const client = { width: Math.min(column.width, 16 * clientFontPx), height: cardHeight(CLIENT_LINES, clientFontPx) };
+  const slotAt = (y: number, x = column.x + (column.width - client.width) / 2) => ({ ...client, x, y });
+  const bottom = area.y + area.height - client.height;
+  const labelsPx = ringLabelsPx(fontPx);
+  const restFrom = (x: number) => ({ ...area, x, width: area.x + area.width - x });
+
+  if (request.ring === 'around') {
+    const centre = { x: request.width / 2, y: request.height / 2 };
+    const narrow = { width: Math.min(client.width, 14 * clientFontPx) };
+    const clientSlots = [area.y, bottom].map((y) => ({ ...slotAt(y, area.x), ...narrow }));
+    const reach = [...corners, ...clientSlots].map((box) => distanceToBox(box, centre) + labelsPx / 2);
+    const side = Math.min(request.height, 2 * Math.min(...reach));
+    const square = { x: centre.x - side / 2, y: centre.y - side / 2, width: side, height: side };
+    return { clientFontPx, clientSlots, network: square, ring: layoutRing(request, square, labelsPx) };
+  }
+
+  if (request.ring === 'large') {
+    const square = { ...area, width: Math.min(area.height + 2 * labelsPx, 0.52 * area.width) };
+    const rest = restFrom(area.x + square.width + fontPx);
+    return { clientFontPx, ...withClientAbove(request, rest, client), ring: layoutRing(request, square, labelsPx) };
+  }
+
+  if (request.ring === 'none') {
+    const inset = clamp((area.height - 2 * client.height) / 5, 0, 4 * fontPx);
+    const tops = area.height > 2 * client.height + 4 ? [area.y + inset, bottom - inset] : [area.y];
+    const clientSlots = tops.map((y) => slotAt(y, area.x));
+    // The margin is for the outlines of quorums.
+    const network = insetBox(
+      restFrom(area.x + client.width + 2 * fontPx),
+      0.6 * fontPx,
+      area.height > 20 * fontPx ? 0.4 * fontPx : 0,
+    );
+    return { clientFontPx, clientSlots, network, ring: layoutRing(request, undefined, 0) };
+  }
+
+  const count = [2, 1].find((slots) => area.height - slots * client.height >= MIN_SIDE_RING_PX) ?? 1;
+  const between = { ...column, y: area.y + client.height, height: area.height - count * client.height };
+  return {
+    clientFontPx,
+    clientSlots: [area.y, bottom].slice(0, count).map((y) => slotAt(y)),
+    network: restFrom(area.x + column.width + 1.5 * fontPx),
+    ring: layoutRing(request, between, labelsPx),
+  };
+}
+
+/** The clients and a small ring share a row above the network. */
+function stacked(request: StageRequest, area: Box, fontPx: number) {
+  const { ring, isPair, hasClients } = request;
+  const clientFontPx = clamp(area.width / 30, FONT_PX.least, isPair ? fontPx : Math.min(fontPx, FONT_PX.client));
+  const height = cardHeight(CLIENT_LINES, clientFontPx);
+  const gap = clientFontPx / 2;
+  const labelsPx = ringLabelsPx(clientFontPx);
+  const restFrom = (y: number) => ({ ...area, y, height: area.y + area.height - y });
+
+  if (ring === 'large') {
+    const square = { ...area, height: Math.min(area.width, 0.6 * area.height) };
+    const rest = restFrom(area.y + square.height + gap);
+    const client = { width: Math.min(area.width, 16 * clientFontPx), height };
+    return { clientFontPx, ...withClientAbove(request, rest, client), ring: layoutRing(request, square, labelsPx) };
+  }
+
+  if (ring === 'beside') {
+    const row = clamp(0.3 * area.height, height, 15 * fontPx);
+    const client = {
+      x: area.x,
+      y: area.y + (row - height) / 2,
+      width: Math.min(0.54 * area.width, 16 * clientFontPx),
+      height,
+    };
+    const beside = { x: client.x + client.width, y: area.y, width: area.width - client.width, height: row };
+    const network = restFrom(area.y + row + gap);
+    return { clientFontPx, clientSlots: [client], network, ring: layoutRing(request, beside, labelsPx) };
+  }
+
+  const width = Math.min((area.width - gap) / 2, (isPair ? 19.5 : 16) * clientFontPx);
+  const inset = isPair ? 0 : (area.width - 2 * width) / 4;
+  const lefts = hasClients ? [area.x + inset, area.x + area.width - inset - width] : [];
+  const clientSlots = lefts.map((x) => ({ x, y: area.y, width, height }));
+  const network = hasClients ? restFrom(area.y + height + clamp(0.06 * area.height, gap, 2 * fontPx)) : area;
+  return {
+    clientFontPx,
+    clientSlots,
+    network,
+    ring: layoutRing(request, ring === 'none' ? undefined : network, labelsPx),
+  };
+}
+
+/** Gives one client the top of an area, if that leaves the network most of it. */
+function withClientAbove({ hasClients }: StageRequest, area: Box, client: Size) {
+  if (!hasClients || area.height < 3 * client.height) return { clientSlots: [], network: area };
+
+  const taken = 1.2 * client.height;
+  const slot = { ...client, x: area.x + (area.width - client.width) / 2, y: area.y };
+  return { clientSlots: [slot], network: { ...area, y: area.y + taken, height: area.height - taken } };
+}
+
+/** The margin around the ring for the names of the key and its owners. */
+const ringLabelsPx = (fontPx: number): number => 1.75 * fontPx;

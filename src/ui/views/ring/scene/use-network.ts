@@ -1,0 +1,131 @@
+// Places the nodes of a scene, and joins them with links.
+
+import { useMemo } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import type { ClusterView } from '../../../../trace/views/views';
+import { useLab } from '../../../context/lab-context';
+import { useScreen, useShows } from '../../../session/use-screen';
+import { type NodeContent, nodeContents } from '../cards/card-content';
+import { type Box, boxAround, centreOf, diagramBounds } from '../geometry/label-placement';
+import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/message-paths';
+import { inDifferentGroups } from '../geometry/node-groups';
+import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
+import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
+import { REQUEST_BAND } from './heat';
+import { linksToShow, type ShownLink } from './link-lines';
+import { type SuspicionLine, suspicionLines } from './suspicion-lines';
+import type { RingFrame } from './use-ring-frame';
+import type { RingScene } from './use-ring-scene';
+import { useStableValue } from './use-stable-value';
+
+export interface Network {
+  /** The nodes that have a card or a tile. On a heat map, the others are dots. */
+  readonly nodes: readonly NodeContent[];
+  /** Where each node is drawn. */
+  readonly boxes: ReadonlyMap<NodeId, Box>;
+  readonly points: ReadonlyMap<NodeId, Point>;
+  readonly paths: MessagePaths;
+  readonly panels: readonly Panel[];
+  readonly links: readonly ShownLink[];
+  readonly suspicions: readonly SuspicionLine[];
+  /** The font size of values, and the length to which they are shortened. */
+  readonly fontPx: number;
+  readonly characters: number;
+}
+
+const HEAT_DOT_PX = 6;
+const MAX_HEAT_CARDS = 9;
+
+/** `selected` gets a card in any cluster. If there are too many links to draw, only those of `focus` are drawn. */
+export function useNetwork(
+  frame: RingFrame,
+  scene: RingScene,
+  view: ClusterView,
+  selected: NodeId | undefined,
+  focus: NodeId | undefined,
+): Network {
+  const { config } = useLab();
+  const hidden = useScreen((screen) => screen.hidden);
+  const hasBeliefs = useShows('ring-details') && !frame.isHeat && !hidden.includes('gossip');
+  const before = useViewAtStepStart(scene.highlights.includes('copies'));
+
+  const featured = useStableValue(featuredNodes(frame, scene, view, selected));
+  const layout = useMemo(() => layoutOf(frame, featured), [frame, featured]);
+  const { nodes, characters } = nodeContents({ view, config, frame, scene, hidden, before }, layout);
+
+  const drawn = useStableValue(nodes.map(({ node, box }) => [node, box] as const));
+  const gaps = useStableValue(frame.sides.length === 0 ? [] : gapsBetween(layout));
+  const geometry = useMemo(() => {
+    const boxes = new Map([...heatDots(frame), ...drawn]);
+    const points = new Map([...boxes].map(([node, box]) => [node, centreOf(box)]));
+    return { boxes, points, paths: createMessagePaths(boxes, gaps) };
+  }, [frame, drawn, gaps]);
+
+  const { sides, datacenters, scale } = frame;
+  const links = linksToShow(geometry.paths, view, {
+    ...{ focus, datacenters, scale },
+    sides: gaps.length === 0 ? [] : sides,
+    bounds: diagramBounds(frame.layout),
+  });
+  // Suspicion across a partition is expected, so it is drawn only for the focused node.
+  const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
+    ({ believer, subject }) => subject === focus || !inDifferentGroups(sides, believer, subject),
+  );
+
+  const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
+  return { ...geometry, nodes, panels: layout.panels, links, suspicions, fontPx, characters };
+}
+
+function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
+  const { trace } = useLab();
+  const from = useScreen(({ guide }) => guide?.story.steps[guide.step]?.from);
+  const count = isNeeded && from !== undefined ? trace.indexAfter(from) : undefined;
+  return useMemo(() => (count === undefined ? undefined : trace.copyAtIndex(count)), [trace, count]);
+}
+
+/** The nodes that keep their cards if not all can have one, most important first. */
+function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, selected: NodeId | undefined) {
+  if (frame.isCompact) return [];
+
+  const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
+  const standIns = [...scene.parts].flatMap(([node, { standsInFor }]) => (standsInFor === undefined ? [] : node));
+  // A tile shows that its node is down, but a dot cannot name it.
+  const stopped = frame.isHeat ? frame.hosts.filter((node) => view.nodes.get(node)?.state !== 'live') : [];
+  return [
+    ...new Set([
+      selected,
+      ...home,
+      scene.request?.coordinator,
+      ...fallbacks,
+      ...standIns,
+      ...stopped.slice(0, MAX_HEAT_CARDS),
+    ]),
+  ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
+}
+
+function layoutOf(frame: RingFrame, featured: readonly NodeId[]): NetworkLayout {
+  const { inside, stage, hosts, isHeat, isCompact } = frame;
+  if (inside !== undefined) return inside;
+
+  // A removed node belongs to no side, and stands with the last.
+  const strays = hosts.filter((node) => !frame.groups.some(({ nodes }) => nodes.includes(node)));
+  const groups = frame.groups.map((group, i, all) =>
+    i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
+  );
+  const nodes = isHeat ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
+  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact });
+}
+
+function heatDots({ isHeat, nodes, layout: { centre, inner } }: RingFrame) {
+  const orbit = inner - REQUEST_BAND.gap - REQUEST_BAND.thick - 2 * HEAT_DOT_PX;
+  return [...evenAngles(isHeat ? nodes : [])].map(
+    ([node, angle]) => [node, boxAround(pointAtAngle(centre, orbit, angle), HEAT_DOT_PX, HEAT_DOT_PX)] as const,
+  );
+}
+
+const gapsBetween = ({ panels, axis }: NetworkLayout): readonly Gap[] =>
+  panels.slice(1).map(({ box }, i) => {
+    const { x, y, width, height } = panels[i]?.box ?? box;
+    const a = axis === 'y' ? { x, y: (y + height + box.y) / 2 } : { x: (x + width + box.x) / 2, y };
+    return { axis, a, b: axis === 'y' ? { ...a, x: x + width } : { ...a, y: y + height } };
+  });

@@ -1,0 +1,246 @@
+// The part of the picture that changes only with membership, partitions or the container's size.
+
+import { useContext, useMemo } from 'react';
+import type { NodeId } from '../../../../base/ids';
+import type { DiagramPart } from '../../../../course/parts';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import type { Settings } from '../../../../trace/events/event';
+import type { Beat } from '../../../../trace/story/beat';
+import type { ClusterView } from '../../../../trace/views/views';
+import type { Size } from '../../../browser/use-size';
+import { useLab, useViewSelector } from '../../../context/lab-context';
+import { colourIndexOf, useNodes } from '../../../context/nodes';
+import { datacenterNames, nodesOfDatacenter } from '../../../selectors/datacenters';
+import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
+import { useScreen, useShows } from '../../../session/use-screen';
+import type { Scene } from '../../../state/lesson-scene';
+import { labOf, useRuns } from '../../../state/runs';
+import { useStoryStore } from '../../../state/story-store';
+import { useTheme } from '../../common/use-theme';
+import type { NodeGroup } from '../geometry/node-groups';
+import { clamp, MAX_SINGLE_NODES, type RangeArc, type RingLayout, rangeArcs } from '../geometry/ring-geometry';
+import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
+import type { NetworkLayout } from '../layout/network-layout';
+import { layoutInsideRing } from '../layout/placement-layout';
+import { layoutStage, type StageLayout, type StageRequest } from '../layout/stage-layout';
+import { MovableTokenContext } from './movable-token';
+import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
+import { partitionSides } from './partition-sides';
+import { useStableValue } from './use-stable-value';
+
+export interface RingFrame {
+  readonly ring: ReturnType<typeof ringOf>;
+  readonly nodes: readonly NodeId[];
+  /** The nodes that are drawn. They include those removed while down, which can be started to hand off data. */
+  readonly hosts: readonly NodeId[];
+  /** A node that has left the cluster but is still drawn, because a lesson step shows its range transfers. */
+  readonly departed: NodeId | undefined;
+  /** Whether the hash ring has the stage. Only then do ranges and nodes have the nodes' colours. */
+  readonly isPlacement: boolean;
+  /** Whether the user can take the stage away from it again. A lesson on placement decides that. */
+  readonly isEnlargedByChoice: boolean;
+  /** The nodes' places, if they stand inside the ring. */
+  readonly inside: NetworkLayout | undefined;
+  /** True if the nodes stand inside the ring, each at its only token. */
+  readonly isAtTokens: boolean;
+  /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
+  readonly hasBand: boolean;
+  /** Whether a heat map replaces the nodes, because there are too many to draw. */
+  readonly isHeat: boolean;
+  /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
+  readonly isCompact: boolean;
+  /** Empty unless the network is partitioned. */
+  readonly sides: readonly NodeGroup[];
+  /** Empty unless there are several datacenters. */
+  readonly datacenters: readonly NodeGroup[];
+  /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
+  readonly groups: readonly NodeGroup[];
+  readonly stage: StageLayout;
+  readonly layout: RingLayout;
+  /** The size of labels relative to `LABEL_FONT_PX`. */
+  readonly scale: number;
+  readonly indexOf: (node: NodeId) => number;
+  readonly arcs: readonly RangeArc[];
+  /** The token ranges that the current node join or removal moves to a new owner. */
+  readonly moves: readonly MovingArc[];
+  /** The replication factor N. */
+  readonly copies: number;
+}
+
+/** Labels have their default size beside cards with this font size. */
+const BASE_FONT_PX = 14;
+const MAX_LABEL_SCALE = 1.7;
+const MAX_NODES_INSIDE_RING = 8;
+/** A lesson that highlights one of these parts is about placement. */
+const PLACEMENT_PARTS: readonly DiagramPart[] = ['token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'load'];
+
+/** What the current lesson step shows. Undefined outside a lesson's steps. */
+export function useLessonStepScene(): Scene | undefined {
+  const lesson = useScreen(({ guide }) => guide);
+  return lesson && currentScene(lesson);
+}
+
+/** The beat that the caption describes, and the same beat again while the picture should illustrate a ring change. */
+export function useShownBeat(): { readonly beat: Beat | undefined; readonly ringBeat: Beat | undefined } {
+  const lab = useLab();
+  // The story is about the displayed run, not one that is compared with it.
+  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
+  const hasDetails = useShows('ring-details');
+  const beat = useStoryStore(({ current }) => (isShown && hasDetails ? current : undefined));
+  return { beat, ringBeat: useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined };
+}
+
+export const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
+
+function useSettingsWithMovedToken(settings: Settings): Settings {
+  const { node, position } = useContext(MovableTokenContext) ?? {};
+  return useMemo(() => {
+    if (position === undefined) return settings;
+    const nodes = settings.nodes.map((each) => (each.id === node ? { ...each, tokens: [position] } : each));
+    return { ...settings, nodes };
+  }, [settings, node, position]);
+}
+
+function useRingFacts(config: Settings, view: ClusterView, departed: NodeId | undefined) {
+  const { changes, change } = view.ring;
+  return useMemo(() => {
+    const ring = ringOf(config, changes);
+    const next = change === undefined ? undefined : ringOf(config, [...changes, change]);
+    return {
+      ring,
+      next,
+      previous: departed === undefined ? undefined : ringOf(config, changes.slice(0, -1)),
+      arcs: rangeArcs(ring.tokens),
+      moves: next === undefined ? [] : arcsMovedByRingChange(ring, next),
+      copies: config.n,
+    };
+  }, [config, changes, change, departed]);
+}
+
+function useDrawnNodes(view: ClusterView, step: Scene | undefined) {
+  const lab = useLab();
+  const members = useNodes();
+  const withRemoved = useNodes({ withRemoved: true });
+  const sources = step?.panels.includes('transfers') ? [...view.transfers.values()].map(({ source }) => source) : [];
+  const departed = sources.find((source) => !view.nodes.has(source));
+
+  const nodes = useMemo(
+    () =>
+      departed === undefined
+        ? members
+        : [...members, departed].sort((a, b) => colourIndexOf(lab, a) - colourIndexOf(lab, b)),
+    [members, departed, lab],
+  );
+  return { nodes, departed, hosts: step === undefined ? withRemoved : nodes };
+}
+
+const isAboutPlacement = ({ story }: ActiveLesson): boolean =>
+  story.steps.some(
+    ({ show }) =>
+      show?.panels?.includes('transfers') || show?.highlight?.some((part) => PLACEMENT_PARTS.includes(part)),
+  );
+
+/** `isEnlarged` is the user's choice to give the hash ring the stage, or to take it away. */
+export function useRingFrame(
+  size: Size,
+  view: ClusterView,
+  isCompact: boolean,
+  isEnlarged: boolean | undefined,
+): RingFrame {
+  const lab = useLab();
+  const config = useSettingsWithMovedToken(lab.config);
+  const lesson = useScreen(({ guide }) => guide);
+  const step = lesson && currentScene(lesson);
+  const { nodes, hosts, departed } = useDrawnNodes(view, step);
+  const facts = useRingFacts(config, view, departed);
+
+  const isHeat = nodes.length > MAX_SINGLE_NODES;
+  const datacenters = useStableValue(isHeat ? [] : datacenterGroups(config, view));
+  const sides = useStableValue(
+    isHeat ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
+  );
+
+  const hides = (part: DiagramPart) => step?.hide?.includes(part) === true;
+  const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
+  const isAtTokens = hasOneTokenPerNode(facts.ring);
+  const { ringBeat } = useShownBeat();
+  const isSubject =
+    lesson === undefined
+      ? !isCompact && (view.ring.change !== undefined || ringBeat !== undefined)
+      : isAtTokens || isAboutPlacement(lesson);
+  // A partition needs the network's gap.
+  const isPlacement = isHeat || (!hidesBand && (isEnlarged ?? (isSubject && sides.length === 0)));
+  const isEnlargedByChoice = lesson === undefined || !isSubject || isEnlarged === true;
+
+  const keepsToolbar = useShows('small-ring-toolbar');
+  const request = useStableValue<StageRequest>({
+    ...size,
+    isCompact,
+    ring: isPlacement ? 'large' : hidesBand || isCompact ? 'none' : 'beside',
+    isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
+    hasClients: !isPlacement || !hides('request'),
+    toolbar: !hasControls(step) ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
+    hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
+    textScale: useTheme().scale,
+  });
+
+  return useMemo(() => {
+    const mayContainNodes = isPlacement && isAtTokens && hosts.length <= MAX_NODES_INSIDE_RING;
+    const around = mayContainNodes ? layoutStage({ ...request, ring: 'around' }) : undefined;
+    const inside =
+      around &&
+      layoutInsideRing(
+        around.ring,
+        nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous),
+        around,
+        isCompact,
+      );
+    const isRingless = isCompact && !isHeat;
+    const stage = around && inside ? around : layoutStage(isRingless ? { ...request, ring: 'none' } : request);
+
+    return {
+      ...facts,
+      ...{ nodes, hosts, departed, sides, datacenters, isHeat, isCompact, inside, stage },
+      isPlacement: isPlacement && stage.ring.outer > 0,
+      isEnlargedByChoice,
+      isAtTokens: inside !== undefined,
+      hasBand: stage.ring.outer > 0,
+      groups: sides.length > 0 ? sides : datacenters,
+      layout: stage.ring,
+      scale: clamp(stage.fontPx / BASE_FONT_PX, 1, MAX_LABEL_SCALE),
+      indexOf: (node: NodeId) => Math.max(0, colourIndexOf(lab, node)),
+    };
+  }, [
+    facts,
+    request,
+    nodes,
+    hosts,
+    departed,
+    datacenters,
+    sides,
+    lab,
+    isHeat,
+    isCompact,
+    isPlacement,
+    isAtTokens,
+    isEnlargedByChoice,
+  ]);
+}
+
+/** The longest name of a partition side. */
+const MAX_NAME_LENGTH = 12;
+
+function datacenterGroups(settings: Settings, view: ClusterView): readonly NodeGroup[] {
+  const groups = datacenterNames(settings)
+    .map((name) => ({ name, shortName: `${name.slice(0, 3)}…`, nodes: nodesOfDatacenter(view, name) }))
+    .filter(({ nodes }) => nodes.length > 0);
+  return groups.length > 1 ? groups : [];
+}
+
+/** Names a side of a partition after its datacenters, if it contains only whole datacenters. */
+function withDatacenterName(side: NodeGroup, datacenters: readonly NodeGroup[]): NodeGroup {
+  const present = datacenters.filter(({ nodes }) => nodes.some((node) => side.nodes.includes(node)));
+  const name = present.map((dc) => dc.name).join(' + ');
+  const isWhole = present.flatMap(({ nodes }) => nodes).length === side.nodes.length;
+  return isWhole && name.length <= MAX_NAME_LENGTH ? { ...side, name, shortName: name } : side;
+}

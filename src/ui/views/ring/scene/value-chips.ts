@@ -1,0 +1,56 @@
+// A value as the picture shows it: a chip with its short form and its version's colour. The client, the messages and
+// the cards all make their chips here, so that one value looks like one object.
+import { versionId } from '../../../../trace/events/causality';
+import { type OtherValues, type ShortText, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import type { ClusterView, RequestView, VersionNode } from '../../../../trace/views/views';
+import { versionColourIndex } from '../../../format/version-colours';
+
+export interface Chip {
+  readonly short: ShortText;
+  /** The index of its version's colour. Undefined if it stands for no version, or for several. */
+  readonly colour: number | undefined;
+}
+
+/** The length of a value's short form where the cards do not decide it. */
+export const CHIP_CHARACTERS = 16;
+const MAX_LISTED_VERSIONS = 2;
+
+export const plainText = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
+export const neutralChip = (text: string): Chip => ({ short: plainText(text), colour: undefined });
+
+export const versionChip = ({ value, label }: VersionNode, others: OtherValues, characters: number): Chip => ({
+  short: shortValue(value, others, characters),
+  colour: versionColourIndex(label),
+});
+
+/** Returns a chip for each of one or two siblings, or one that counts them. */
+export function siblingChips(
+  view: ClusterView,
+  key: string,
+  siblings: readonly Pick<VersionNode, 'dot' | 'value'>[],
+  characters: number,
+): readonly Chip[] {
+  if (siblings.length > MAX_LISTED_VERSIONS) return [neutralChip(`${siblings.length} siblings`)];
+
+  const others = valuesOfKey(view, key);
+  return siblings.map(({ dot, value }) => {
+    const label = view.versions.get(key)?.versions.get(versionId(dot))?.label;
+    return { short: shortValue(value, others, characters), colour: label ? versionColourIndex(label) : undefined };
+  });
+}
+
+/** Returns the value of a put. Until a coordinator has stored it, it has the colour that its version will get. */
+export function putChip(view: ClusterView, put: RequestView, characters: number): Chip {
+  const short = shortValue(put.value, valuesOfKey(view, put.key), characters);
+  const key = view.versions.get(put.key);
+  const label = [...(key?.versions.values() ?? [])].findLast(({ request }) => request === put.request)?.label;
+  if (label !== undefined) return { short, colour: versionColourIndex(label) };
+
+  const unstored = [...view.requests.recent.values()].filter(
+    (other) => other.key === put.key && other.op !== 'get' && other.outcome === 'running' && other.minted === undefined,
+  );
+  const place = unstored.findIndex(({ request }) => request === put.request);
+  return { short, colour: place < 0 ? undefined : versionColourIndex(`D${(key?.seen ?? 0) + place + 1}`) };
+}
+
+export const chipsText = (chips: readonly Chip[]): string => chips.map(({ short }) => short.text).join(' | ');
