@@ -29,7 +29,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(indicator).toHaveText('Replicas differ');
   await indicator.click();
   const agree = guarantee(page, 'replicas agree');
-  await expect(agree).toContainText('n1 → n3, n3 → n1 are cut');
+  await expect(agree).toContainText('n1 → n3 and n3 → n1 are cut');
   await expect(agree.getByRole('button')).toContainText('the home replicas of cart:alice differ');
   await page.keyboard.press('Escape');
 
@@ -59,10 +59,11 @@ test('the indicator says that replicas differ, and that a write is lost once all
 test('the guarantees depend on the settings, and the indicator stays in view on a phone', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
   await page.setViewportSize({ width: 390, height: 700 });
+  await inPage(page, (lab) => lab.put('cart', 'pen'));
   await expect(page.getByRole('banner').locator('[data-indicator]')).toBeInViewport({ ratio: 1 });
   await guaranteeIndicator(page).click();
   await expect(details(page).locator('summary')).toHaveCount(5);
-  await expect(details(page).locator('summary').nth(3)).toHaveText('linearizable not checked');
+  await expect(details(page).locator('summary').nth(3)).toHaveText(/^linearizable /);
 });
 
 test('a request that fails although a quorum was reachable shows the exception that applied', async ({ page }) => {

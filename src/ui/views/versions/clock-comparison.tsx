@@ -2,6 +2,7 @@
 import type { VersionNode } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
+import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { useUiStore } from '../../state/ui-store';
 import type { Pair, Relation } from './relation';
 
@@ -112,7 +113,10 @@ export function VersionLink({ version: { label, request, mintedAt } }: { readonl
       className="group p-0.5"
       onClick={goToVersion}
     >
-      <span className="rounded-sm bg-accent px-1 font-sans font-semibold text-accent-ink group-hover:underline">
+      <span
+        className="rounded-sm px-1 font-sans font-semibold text-bg forced-color-adjust-none group-hover:underline"
+        style={{ background: versionColours(versionColourIndex(label)).ink }}
+      >
         {label}
       </span>
     </button>

@@ -8,6 +8,7 @@ import { GlossaryText } from '../../components/glossary-text';
 import { ValueButton } from '../../components/value-button';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
+import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { describeTombstone } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
@@ -164,7 +165,12 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
       <ul className="mt-0.5 space-y-1 text-xs">
         {(isExpanded ? siblings : siblings.slice(-SHOWN_AT_FIRST)).map((version) => (
           <li key={version.id} className="flex items-baseline gap-2">
-            <span className={`shrink-0 font-semibold ${siblings.length > 1 ? 'text-warn' : ''}`}>{version.label}</span>
+            <span
+              className="shrink-0 font-semibold"
+              style={{ color: versionColours(versionColourIndex(version.label)).ink }}
+            >
+              {version.label}
+            </span>
             {version.value === undefined ? (
               <TombstoneText version={version} model={model} />
             ) : version.value.preview.length <= MAX_LISTED_CHARACTERS ? (

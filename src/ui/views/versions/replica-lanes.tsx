@@ -133,9 +133,9 @@ interface LaneRowProps {
 
 const STATUS_TONES = {
   current: 'text-ok',
-  sibling: 'text-warn',
-  stale: 'text-warn',
-  losing: 'text-warn',
+  sibling: 'text-ink',
+  stale: 'text-ink',
+  losing: 'text-ink',
   empty: 'text-ink-2',
 } as const;
 

@@ -123,7 +123,7 @@ function useNodeBoxes() {
     const measure = () => {
       const origin = stage.getBoundingClientRect();
       const entries = [...stage.querySelectorAll('[data-node]')].map((node) => {
-        const disc = node.querySelector('[data-disc]') ?? node.querySelector('circle');
+        const disc = node.querySelector(':scope > circle');
         const { x, y, width, height } = (disc ?? node).getBoundingClientRect();
         const centre = { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
         return [node.getAttribute('data-node'), { ...centre, width, height, isRound: disc !== null }];

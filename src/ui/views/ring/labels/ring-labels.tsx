@@ -112,7 +112,9 @@ function occupiedBoxes({ stage, scale }: RingFrame, { selectedKey }: RingScene, 
     ...nodes.map(({ box }) => box),
     ...(selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
-    ...links.flatMap(({ label, labelAt }) => (label === undefined ? [] : [linkLabelBox(labelAt, label, scale)])),
+    ...links.flatMap(({ label, labelAt }) =>
+      label === undefined || labelAt === undefined ? [] : [linkLabelBox(labelAt, label, scale)],
+    ),
   ];
 }
 

@@ -159,6 +159,8 @@ function Arrowheads({ link, intent }: { readonly link: ShownLink; readonly inten
 
 function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
   const { labelAt, labelFrom } = link;
+  if (labelAt === undefined) return <title>{link.label}</title>;
+
   return (
     <>
       {labelFrom !== undefined && (
@@ -169,8 +171,8 @@ function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly
         />
       )}
       <text
-        x={link.labelAt.x}
-        y={link.labelAt.y}
+        x={labelAt.x}
+        y={labelAt.y}
         textAnchor="middle"
         dominantBaseline="central"
         fontSize={12 * scale}

@@ -1,7 +1,7 @@
 // Selects the links to draw and computes their geometry and state.
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView, LinksView } from '../../../../trace/views/views';
-import { type Box, boxAround, centreOf, choosePosition, distanceToBox } from '../geometry/label-placement';
+import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from '../geometry/label-placement';
 import type { LinkLine } from '../geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
@@ -24,7 +24,8 @@ export interface ShownLink extends LinkLine {
   readonly label: string | undefined;
   /** Position of the cut marker: the midpoint unless it is obstructed. */
   readonly mark: Point;
-  readonly labelAt: Point;
+  /** Undefined if the label has no room. */
+  readonly labelAt: Point | undefined;
   /** If the label is far from the link, the point on the link where the line to the label starts. */
   readonly labelFrom: Point | undefined;
 }
@@ -36,6 +37,8 @@ interface LinkOptions {
   readonly datacenters?: readonly NodeGroup[];
   /** The area that the links' labels stay in. */
   readonly bounds: Box;
+  /** Areas that they keep off, besides the nodes. */
+  readonly reserved?: readonly Box[];
   readonly scale: number;
 }
 
@@ -46,7 +49,7 @@ interface LinkOptions {
 export function linksToShow(
   { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  { focus, sides = [], datacenters = [], bounds, scale }: LinkOptions,
+  { focus, sides = [], datacenters = [], bounds, reserved = [], scale }: LinkOptions,
 ): readonly ShownLink[] {
   const nodes = [...boxes.keys()];
   const usual = (nodes.length <= MAX_NODES_WITH_LINKS ? nodes : [])
@@ -74,7 +77,7 @@ export function linksToShow(
   const kept = shown.filter(
     (link) => !(isCrowded && link.crossesPartition) || link.from === focus || link.to === focus,
   );
-  return placeMarkersAndLabels(kept, [...boxes.values()], gaps, bounds, scale);
+  return placeMarkersAndLabels(kept, [...boxes.values(), ...reserved], gaps, bounds, scale);
 }
 
 /** If more links than this cross the partition, only the focused node's are drawn. */
@@ -103,10 +106,11 @@ function placeMarkersAndLabels(
   });
   const labels: Box[] = [];
   return marked.map((link) => {
-    if (link.label === undefined) return { ...link, labelAt: link.mark, labelFrom: undefined };
+    if (link.label === undefined) return { ...link, labelAt: undefined, labelFrom: undefined };
     const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels, ...nodes];
-    const spot = choosePosition(labelCandidates(link, link.label, scale), { boxes, band: undefined }, bounds);
-    const labelAt = spot === undefined ? link.mark : centreOf(spot.box);
+    const isFree = (box: Box) => isBoxInside(box, bounds) && !boxes.some((other) => boxesOverlap(box, other));
+    const spot = labelCandidates(link, link.label, scale).find(({ box }) => isFree(box));
+    const labelAt = spot && centreOf(spot.box);
     if (spot !== undefined) labels.push(spot.box);
     return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
   });

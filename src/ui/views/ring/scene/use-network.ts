@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { type NodeContent, nodeContents } from '../cards/card-content';
-import { type Box, boxAround, centreOf, diagramBounds } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, diagramBounds, insetBox } from '../geometry/label-placement';
 import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
@@ -65,7 +65,8 @@ export function useNetwork(
   const links = linksToShow(geometry.paths, view, {
     ...{ focus, datacenters, scale },
     sides: gaps.length === 0 ? [] : sides,
-    bounds: diagramBounds(frame.layout),
+    bounds: frame.inside === undefined ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),
+    reserved: layout.panels.map(({ heading }) => heading),
   });
   // Suspicion across a partition is expected, so it is drawn only for the focused node.
   const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
