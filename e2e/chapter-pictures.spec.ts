@@ -49,6 +49,17 @@ test('keys change owner while a token moves, and chapter 4 continues with that r
   await expect.poll(() => nodeLooks(page)).toEqual(looks);
 });
 
+test('a node’s bar keeps its length when another node joins', async ({ page }) => {
+  const bar = page.locator('[data-card=oslo] [data-keys]');
+  const filled = () => bar.evaluate((element) => element.style.width);
+  await page.goto('/#chapter=3/2');
+  const before = await filled();
+
+  await predict(page, '3/2', 'Add paris');
+  await expect(page.getByText(/of 100 keys moved/)).toBeVisible();
+  expect(await filled()).toBe(before);
+});
+
 test('a lost item stays in view, and a merge marks the items that it brings back or loses', async ({ page }) => {
   await predict(page, '8/2', 'Heal the link');
   await button(page, 'Skip').click();

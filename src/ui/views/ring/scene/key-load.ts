@@ -6,6 +6,8 @@ export interface KeyLoad {
   readonly keys: number;
   /** The most keys that a node can own without being overloaded. */
   readonly limit: number;
+  /** The keys of all nodes. */
+  readonly total: number;
 }
 
 /** A node is overloaded above this percentage of an equal share. */
@@ -14,4 +16,5 @@ const OVERLOAD_PERCENT = 140;
 export const keyLoadOf = (dots: readonly KeyDot[], node: NodeId, nodeCount: number): KeyLoad => ({
   keys: dots.filter(({ owner }) => owner === node).length,
   limit: Math.ceil((OVERLOAD_PERCENT * dots.length) / nodeCount / 100),
+  total: dots.length,
 });
