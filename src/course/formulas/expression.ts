@@ -96,9 +96,11 @@ const FUNCTIONS: Readonly<Record<string, readonly [least: number, most: number]>
   beside: [2, 2],
 };
 
-/** `hash` and `score` are not reserved, because lessons older than those functions may use them as names. */
+/** Lessons that are older than these functions and views may use them as their own names. */
+const ADDED_NAMES = ['hash', 'score', 'records'];
+
 export const isReservedName = (name: string): boolean =>
-  isViewName(name) || isEventKind(name) || (Object.hasOwn(FUNCTIONS, name) && name !== 'hash' && name !== 'score');
+  !ADDED_NAMES.includes(name) && (isViewName(name) || isEventKind(name) || Object.hasOwn(FUNCTIONS, name));
 
 /** `names` are the request and variable names that the lesson has defined so far. Throws LabError `bad-claim`. */
 export function parseExpression(text: string, names: ReadonlySet<string>): Expression {

@@ -66,7 +66,7 @@ export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 
   }
   if (settings.consistency === 'cp') {
     const [loser, winner] = compareCpVersions(a.dot, b.dot) > 0 ? [b, a] : [a, b];
-    const explanation = `The writes were concurrent. CP mode keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
+    const explanation = `The writes were concurrent. A linearizable store keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
     return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
   }
   const reason = explainConcurrency(a, b, rows);

@@ -13,6 +13,7 @@ import {
 import { verdictText } from '../../../../course/design/judge-design';
 import { type LimitResult, limitText, metricOf } from '../../../../course/design/limits';
 import { labTimeText } from '../../../../trace/text/units';
+import type { TrafficMark } from '../../../../trace/views/views';
 import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
@@ -124,6 +125,12 @@ function openRequest({ measurement }: LastRun, target: Target): void {
   openInLaboratory(runShowing(measurement, 'Your design', target), route).catch(showError);
 }
 
+/** Returns a request that counts against a limit which the run broke, if the figure is about single requests. */
+function requestBeyond(limit: Limit, { measurement }: LastRun): TrafficMark | undefined {
+  const mark = markFor(metricOf(limit), measurement);
+  return limit.figure === 'failed' ? (mark ?? markFor(metricOf({ figure: 'unanswered' }), measurement)) : mark;
+}
+
 interface LimitRowProps {
   readonly limit: Limit;
   readonly result: LimitResult | undefined;
@@ -132,7 +139,7 @@ interface LimitRowProps {
 
 function LimitRow({ limit, result, last }: LimitRowProps) {
   const metric = metricOf(limit);
-  const mark = result?.isMet === false && last !== undefined ? markFor(metric, last.measurement) : undefined;
+  const mark = result?.isMet === false && last !== undefined ? requestBeyond(limit, last) : undefined;
 
   return (
     <li className="grid grid-cols-[1.5rem_1fr_auto] gap-x-1 py-2">
