@@ -5,10 +5,11 @@ import { parseArgs } from 'node:util';
 import { benchmarkHistoryChecks } from './histories';
 import { benchmarkLoad } from './load';
 import { benchmarkMemoryGrowth } from './memory';
+import { benchmarkRegions } from './regions';
 import { benchmarkTraceLog } from './trace';
 import { type Measured, measureVariants, VARIANTS } from './variants';
 
-const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'table'] as const;
+const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'regions', 'table'] as const;
 const USAGE = `Usage: npm run bench -- [--only ${SECTIONS.join(',')}] [--rounds 15] [--operations 160000 (of the memory section)]`;
 
 const { values } = parseArgs({
@@ -37,6 +38,10 @@ if (wanted.includes('trace')) printSection('Trace ingestion and seeking', benchm
 if (wanted.includes('memory'))
   printSection('Memory of a long run', () => benchmarkMemoryGrowth(Number(values.operations)));
 if (wanted.includes('histories')) printSection('Checking an imported history of 25,000 events', benchmarkHistoryChecks);
+if (wanted.includes('regions')) {
+  console.log('\nStarting a large cluster');
+  await benchmarkRegions();
+}
 if (wanted.includes('table'))
   printSection("User-facing performance, compared with targets and this machine's limits", runBenchmarkTable);
 

@@ -213,6 +213,12 @@ const TEXTS = {
 
   // Why a node crashed or cannot use its disk.
   error: (text: string) => ({ text, clause: text.endsWith('.') ? text.slice(0, -1) : text }),
+  'broken-invariant': (invariant: string, seed: number) =>
+    advise(
+      `a bug in Ringside broke the invariant “${invariant}”`,
+      `no data was deleted. Save or share this run (seed ${seed}) to reproduce the bug`,
+      ', but ',
+    ),
   'removal-expired': () =>
     detailed('it was removed too long ago', 'and its data could resurrect deleted or overwritten values'),
   'node-abandoned': () =>

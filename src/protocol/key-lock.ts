@@ -87,7 +87,7 @@ class LockHolder implements LockedKey {
   }
 
   #assertHeld(): void {
-    assert(this.#steps > 0, 'the key must still be locked');
+    assert(this.#steps > 0, 'the key must still be locked (rule 12)');
   }
 
   #endCallback(): void {
@@ -100,6 +100,8 @@ class LockHolder implements LockedKey {
 
 /** Passes the lock to the next waiter, or removes it. */
 function releaseLock(core: Core, key: string, { waiting, refused }: KeyLock): void {
+  assert(core.locks.get(key)?.waiting === waiting, 'a key must have one lock at a time (rule 12)');
+
   const next = waiting.shift();
   if (next !== undefined) {
     next();

@@ -90,6 +90,10 @@ describe('a swarm run is checked as `--check` does', () => {
 describe('regressions found by randomised testing', () => {
   const findingsOfSavedPlan = (seed: number) => checkPlan(savedPlan(`seed ${seed}`)).findings;
 
+  it('the write-backs of other cp gets may keep a key locked until a get times out (seed 28; rule 46)', () => {
+    expect(runSeed(28, { operations: OPERATIONS }).findings).toEqual([]);
+  });
+
   it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
     expect(findingsOfSavedPlan(1153)).toEqual([]);
   });

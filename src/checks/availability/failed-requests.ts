@@ -76,6 +76,8 @@ class KeyTraffic {
   readonly #sent = new Map<string, number[]>();
   /** By node and key: merges that were stored, which include the backlog of older operations. */
   readonly #stored = new Map<string, number[]>();
+  /** By receiver and key: replica writes that were sent, which include the write-backs of `cp` gets. */
+  readonly #replicated = new Map<string, number[]>();
 
   constructor(private readonly requestTimeoutUs: number) {}
 
@@ -84,6 +86,8 @@ class KeyTraffic {
 
     if (isWrite || event.kind === 'ReadRepairSent' || event.kind === 'HintSent')
       getOrInsert(this.#sent, event.key, () => []).push(event.at);
+    else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut')
+      getOrInsert(this.#replicated, `${event.to} ${event.key}`, () => []).push(event.at);
     else if (event.kind === 'VersionStored' || event.kind === 'HintStored')
       getOrInsert(this.#stored, `${event.node} ${event.key}`, () => []).push(event.at);
   }
@@ -94,6 +98,7 @@ class KeyTraffic {
 
     const sent = countSince(at - this.requestTimeoutUs, this.#sent.get(key));
     const stored = countSince(at, this.#stored.get(`${node} ${key}`));
-    return Math.max(sent - 1, stored);
+    const replicated = countSince(at, this.#replicated.get(`${node} ${key}`));
+    return Math.max(sent - 1, stored, replicated - 1);
   }
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { assert } from '../../base/assert';
 import { type LabTime, labTime, messageId, nodeId, type RequestId, requestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { isPromise, type MaybePromise } from '../../base/maybe-promise';
-import { reasonFor } from '../../base/reasons';
+import { describeReason, reasonFor } from '../../base/reasons';
 import type { Input } from '../../protocol/inputs';
 import type { Message } from '../../protocol/messages';
 import type { Output } from '../../protocol/outputs';
@@ -221,6 +222,21 @@ describe('NodeHost', () => {
     expect(report.failure).toEqual({ at: 100, code: 'crash', reason: reasonFor('error', 'oh') });
     expect(posted).toHaveLength(1);
     expect(report.events.map(({ kind }) => kind)).toEqual(['MessageSent']);
+  });
+
+  it('stops a node whose assertion fails, and reports the invariant and the seed', () => {
+    const { host, inputs } = hostOf(() => {
+      assert(false, 'two must be three (rule 1)');
+    });
+    expectSync(host.start());
+
+    const { failure } = expectSync(host.run(grant(200, { commands: [client(r1), client(r1, 50)] })));
+
+    expect(inputs).toHaveLength(1);
+    expect(failure?.code).toBe('crash');
+    expect(failure && describeReason(failure.reason)).toBe(
+      `a bug in Ringside broke the invariant “two must be three (rule 1)”, but no data was deleted. Save or share this run (seed ${spec.seed}) to reproduce the bug`,
+    );
   });
 
   it('discards the messages and events of a run() call whose disk commit failed', () => {

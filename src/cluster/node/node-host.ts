@@ -2,13 +2,14 @@
 // the lab time that the conductor grants. Messages, replies and events are released only after the preceding writes are
 // durable.
 
-import { assert, assertUnreachable } from '../../base/assert';
+import { assert, assertUnreachable, BrokenInvariant } from '../../base/assert';
 import { addTime, type LabTime, type MessageId, type NodeId } from '../../base/ids';
 import { LabError, thrownReason } from '../../base/lab-error';
 import { isLabClientRequest, isLoadRequest, isMetricsOnly } from '../../base/load-request-ids';
 import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { probe } from '../../base/probe';
 import { type RandomStream, randomStream } from '../../base/random';
+import { reasonFor } from '../../base/reasons';
 import type { BootSpec, PreparedBoot } from '../../protocol/boot';
 import type { Input, StorageResult, Timer } from '../../protocol/inputs';
 import type { Message } from '../../protocol/messages';
@@ -182,7 +183,11 @@ export class NodeHost {
       for (const load of this.#spec.loads) this.#loads.startLoad(load, at);
       return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
     } catch (thrown) {
-      return { ...this.#buildReport(window, undefined, toHostFailure(thrown, at)), incarnation, freshDisk: false };
+      return {
+        ...this.#buildReport(window, undefined, toHostFailure(thrown, at, this.#spec)),
+        incarnation,
+        freshDisk: false,
+      };
     }
   }
 
@@ -211,14 +216,14 @@ export class NodeHost {
       }
       if (grant.maxEvents === undefined) this.#advanceClockTo(grant.until);
     } catch (thrown) {
-      failure = toHostFailure(thrown, this.#now);
+      failure = toHostFailure(thrown, this.#now, this.#spec);
     }
     try {
       const committed = this.#storage?.commit();
       if (isPromise(committed)) yield* wait(committed);
     } catch (thrown) {
       this.#discardWindow(firstSeq);
-      failure = toHostFailure(thrown, grant.from);
+      failure = toHostFailure(thrown, grant.from, this.#spec);
     }
     if (failure?.code === DISK_FULL) failure = { ...failure, neededBytes: this.#storage?.refusedBytes };
     return this.#buildReport(grant.window, foreign, failure);
@@ -463,8 +468,9 @@ function isUntracedTimer(timer: Timer): boolean {
 const clampToNow = (at: LabTime | undefined, now: LabTime): LabTime | undefined =>
   at === undefined || at >= now ? at : now;
 
-const toHostFailure = (thrown: unknown, at: LabTime): HostFailure => ({
+const toHostFailure = (thrown: unknown, at: LabTime, { seed }: StartSpec): HostFailure => ({
   at,
   code: thrown instanceof LabError ? thrown.code : 'crash',
-  reason: thrownReason(thrown),
+  reason:
+    thrown instanceof BrokenInvariant ? reasonFor('broken-invariant', thrown.invariant, seed) : thrownReason(thrown),
 });

@@ -136,6 +136,24 @@ describe('purging tombstones after all replicas confirm (rule 28)', () => {
     await lab.close();
   });
 
+  it('keeps a value that is written between the confirmation and the purge', async () => {
+    const lab = await create(CONFIG, { seed: 28 });
+    await putAndDelete(lab, 'k');
+    const purgeRequests = () => eventsOf(lab, 'MessageSent').filter(({ type }) => type === 'ReapTombstone');
+    await lab.runFor(2900);
+    while (purgeRequests().length === 0) await lab.runFor(2);
+
+    for (const { id } of purgeRequests()) await lab.message(id, { delayMs: 60 });
+    const [first = ''] = preferenceListOf(lab.config, 'k');
+    expect(await lab.put('k', 'again', { via: first, w: 'all' })).toMatchObject({ outcome: 'ok' });
+    await lab.runFor(200);
+
+    expect(eventsOf(lab, 'NodeCrashed')).toEqual([]);
+    expect(eventsOf(lab, 'TombstoneReaped')).toEqual([]);
+    expect((await lab.get('k')).siblings).toEqual(['again']);
+    await lab.close();
+  });
+
   it('survives a restart of every node during the grace period', async () => {
     const lab = await create(CONFIG, { seed: 32 });
     await putAndDelete(lab, 'k');

@@ -14,7 +14,7 @@ import { isAwaitingRebuild } from '../repair/amnesia';
 import type { RequestPlan } from '../ring/preference';
 import { shedLoad } from '../service/service-queue';
 import { summarise } from '../value';
-import { EMPTY_CLOCK } from '../versions/clock';
+import { EMPTY_CLOCK, normaliseClock } from '../versions/clock';
 import type { ClientWrite } from './client-write';
 import { isSearching } from './fallback-search';
 import { routeWrite } from './forward';
@@ -66,7 +66,7 @@ export function onClientRequest(core: Core, request: ClientRequest): void {
     op: request.op,
     key,
     value: request.op === 'put' ? request.value : undefined,
-    context: request.context ?? EMPTY_CLOCK,
+    context: normaliseClock(request.context ?? EMPTY_CLOCK),
     quorum,
     mayBeAt: [],
     origin: undefined,

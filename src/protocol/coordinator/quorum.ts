@@ -1,12 +1,13 @@
 // Coordinator logic shared by reads and writes: tracks replicas, replaces timed-out ones with fallbacks, responds as
 // soon as the outcome is certain, and closes the request when no replica is pending (rules 10, 17, 20, 21).
 
+import { assert } from '../../base/assert';
 import { type NodeId, type RequestId, usFromMs } from '../../base/ids';
 import { isMetricsOnly } from '../../base/load-request-ids';
 import { probe } from '../../base/probe';
 import type { Reason } from '../../base/reasons';
 import { type Core, reply, send, setTimer, trace } from '../core';
-import { writeUsesOutdatedRing } from '../membership/current-ring';
+import { datacenterOf, writeUsesOutdatedRing } from '../membership/current-ring';
 import { isSloppy, isStrict } from '../quorum-kind';
 import { quorumSizeFor, type RequestQuorum } from '../quorum-levels';
 import { mergeAfterPurges } from '../repair/purge-record';
@@ -97,6 +98,8 @@ export function openRequest(
 
 /** Adds a slot that tracks the target's response. Sets a timeout unless the target is this node. */
 export function openSlot(core: Core, request: CoordinatedRequest, { node, standsInFor }: Target): ReplicaSlot {
+  if (core.overrides?.plan === undefined) assertValidTarget(core, request, { node, standsInFor });
+
   const slot: ReplicaSlot = {
     node,
     standsInFor,
@@ -110,6 +113,18 @@ export function openSlot(core: Core, request: CoordinatedRequest, { node, stands
   request.slots.push(slot);
   if (node !== core.self) setReplicaTimer(core, request, node);
   return slot;
+}
+
+function assertValidTarget(core: Core, { slots }: CoordinatedRequest, { node, standsInFor }: Target): void {
+  for (const slot of slots) assert(slot.node !== node, 'the targets of a request must be distinct (rule 17)');
+  if (standsInFor === undefined) return;
+
+  assert(!isStrict(core.settings), 'a strict quorum must not use fallbacks (rules 18, 19)');
+  assert(standsInFor !== node, 'a fallback must stand in for another node (rule 26)');
+  assert(
+    datacenterOf(core, standsInFor) === datacenterOf(core, node),
+    'a fallback must be in the datacenter of the replica that it replaces (rule 42)',
+  );
 }
 
 function setReplicaTimer(core: Core, { request }: CoordinatedRequest, replica: NodeId): void {
@@ -287,6 +302,12 @@ export function quorumOutcome(request: CoordinatedRequest): Outcome | undefined 
 
 /** Responds to the client, or to the node that forwarded the request. */
 export function respondToRequest(core: Core, request: CoordinatedRequest, outcome: Outcome, reason?: Reason): void {
+  assert(!request.answered, 'a request must be answered once (rule 16)');
+  assert(
+    outcome !== 'ok' || countTowardsQuorum(request) >= request.needed,
+    'a request must reach its quorum before it succeeds (rule 16)',
+  );
+
   request.answered = true;
   request.outcome = outcome;
   request.reason = reason ?? (outcome === 'ok' ? undefined : quorumFailureReason(request));
@@ -315,6 +336,8 @@ export function advanceStorePhase(core: Core, request: CoordinatedRequest): void
 }
 
 export function closeRequest(core: Core, request: CoordinatedRequest): void {
+  assert(request.answered, 'a request must be answered before it is closed (rule 46)');
+
   core.coordinated.delete(request.request);
   if (request.origin === undefined && !isMetricsOnly(request.request)) {
     trace(core, { kind: 'RequestClosed', request: request.request, replicas: replicaStates(request) });

@@ -18,6 +18,7 @@ import { countReachable, newOwnerTargets, type RequestPlan, type Target } from '
 import { serveInTurn } from '../service/service-queue';
 import { summarise } from '../value';
 import { mergeClocks } from '../versions/clock';
+import { assertNewVersion } from '../versions/invariants';
 import type { VersionCreation, VersionSet } from '../versions/version-set';
 import type { ClientWrite } from './client-write';
 import type { CoordinatedRequest } from './coordinated-request';
@@ -141,6 +142,8 @@ function createVersion(lock: LockedKey, write: OpenWrite, replica: LocalReplica)
     timeMs: Math.floor(core.now / 1000),
     writtenUs: timestampUsOf(core, clientWrite),
   });
+  assertNewVersion(core, stored, context, replica.floor, created);
+
   const rejection = replica.rejectionReason();
   if (rejection !== undefined) {
     probe('own-hint-refused');

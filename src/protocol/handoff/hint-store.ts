@@ -1,5 +1,6 @@
 // Stores, decodes and deletes hints, and enforces the hint limit (rule 26).
 
+import { assert } from '../../base/assert';
 import { labTime, type NodeId } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { reasonFields } from '../../base/reasons';
@@ -8,6 +9,7 @@ import type { StorageResult } from '../inputs';
 import { type LockedKey, withKeyLock } from '../key-lock';
 import { decodeHint, encodeHint, fallbackActorRecordKey, type Hint, hintKey } from '../records';
 import { sameDot } from '../versions/clock';
+import { assertStorable } from '../versions/invariants';
 import { summariseSiblings, type VersionSet } from '../versions/version-set';
 import type { HandoffEvent } from './hint-events';
 import type { HeldHint } from './hint-index';
@@ -33,6 +35,9 @@ export function prepareHintWrite(
   held: VersionSet,
   set: VersionSet,
 ): { readonly value: Uint8Array; readonly event: () => HandoffEvent } {
+  assert(!isAtHintLimit(core, owner, key), 'a node must not store a new hint beyond hintLimit (rule 26)');
+  assertStorable(core, set);
+
   const known = core.hints.get(owner, key);
   const storedAtMs = Math.floor((known !== undefined && sharesSibling(held, set) ? known.storedAt : core.now) / 1000);
   core.hints.put(owner, key, labTime(storedAtMs * 1000));

@@ -3,6 +3,7 @@
 // Sources: Dynamo §4.8; van Renesse et al., "A gossip-style failure detection service", 1998; SWIM for incarnations and
 // refutation.
 
+import { assert } from '../../base/assert';
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, setTimer, trace, write } from '../core';
@@ -127,6 +128,8 @@ export function refuteSuspicion(core: Core, suspected: number, heardFrom: NodeId
   }
   core.refuting = true;
   const incarnation = suspected + 1;
+  assert(incarnation > core.incarnation, 'a refutation must raise the incarnation (rule 24)');
+
   const record = { key: INCARNATION_KEY, value: encodeNumber(incarnation) };
   const emitRefuted = (): void => trace(core, { kind: 'SuspicionRefuted', incarnation, heardFrom });
   const announceIncarnation = (): void => {

@@ -2,6 +2,7 @@
 // nodes confirm that. A node that receives no messages at all assumes that it is isolated (SelfDoubted) and marks
 // nobody down.
 
+import { assert } from '../../base/assert';
 import { type NodeId, usFromMs } from '../../base/ids';
 import { probe } from '../../base/probe';
 import { type Core, send, trace } from '../core';
@@ -122,6 +123,13 @@ export function onAnswerSuspicion(core: Core, from: NodeId, response: AnswerSusp
 
 function declareDown(core: Core, row: MembershipRow): void {
   const confirmers = [...row.confirmers];
+  assert(row.status === 'suspected', 'a node must be suspected before it is marked down (rule 23)');
+  assert(
+    confirmers.length > 0 && confirmers.every((node) => node !== core.self && node !== row.node),
+    'other peers must confirm a suspicion before a node is marked down (rule 23)',
+  );
+  assert(!core.isIsolated, 'a node that hears from nobody must mark nobody down (rule 24)');
+
   setStatus(core, row, 'down');
   trace(core, { kind: 'NodeDeclaredDown', of: row.node, incarnation: row.incarnation, confirmers });
   sendGossip(core);

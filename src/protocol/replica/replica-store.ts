@@ -1,4 +1,5 @@
 // Writes a node's local replicas and keeps the in-memory indexes consistent. All replica writes must use this module.
+import { assert } from '../../base/assert';
 import { type Core, trace } from '../core';
 import type { LockedKey } from '../key-lock';
 import type { WriteEntry } from '../outputs';
@@ -10,6 +11,7 @@ import { earliestPurgeTime, isTombstone } from '../repair/tombstone';
 import { trackIfUnowned } from '../transfer/unowned-keys';
 import { EMPTY_CLOCK } from '../versions/clock';
 import { raiseCounterFloor } from '../versions/counter-floor';
+import { assertStorable } from '../versions/invariants';
 import type { VersionSet } from '../versions/version-set';
 
 /**
@@ -23,7 +25,11 @@ export function writeReplica(
   also: readonly WriteEntry[] = [],
 ): void {
   const { core, key } = lock;
-  if (set !== undefined) trackIfUnowned(core, key);
+  if (set !== undefined) {
+    assertStorable(core, set);
+    trackIfUnowned(core, key);
+  }
+
   const entry = { key: dataKey(key), value: set === undefined ? undefined : encodeSet(set) };
   const emitWritten = (): void => {
     release();
@@ -39,6 +45,11 @@ export function writeReplica(
 
 /** Deletes the local replica `own`, which holds only deleted versions, and remembers the purge in the same batch. */
 export function purgeReplica(lock: LockedKey, own: VersionSet, record: PurgeRecord, release?: () => void): void {
+  assert(
+    own.siblings.every(({ value }) => value === undefined),
+    'a purge must delete only tombstones (rule 28)',
+  );
+
   const { core, key } = lock;
   const also = [...rememberPurge(core, key, record), ...raiseCounterFloor(core, own.clock, EMPTY_CLOCK)];
 

@@ -17,6 +17,7 @@ import { purgeRecordOf, rememberPurge } from '../repair/purged-keys';
 import type { RepairReplica } from '../repair/repair-messages';
 import { discardUnreadableRecord, traceUnreadable, treatUnreadableAsAbsent } from '../repair/unreadable-records';
 import { purgedCounterOf, raiseCounterFloor } from '../versions/counter-floor';
+import { assertMerged } from '../versions/invariants';
 import type { StoreCause } from '../versions/version-events';
 import { EMPTY_SET, sameSets, summariseSiblings, type VersionSet } from '../versions/version-set';
 import { traceLwwDiscards, truncateForStorage } from './clock-truncation';
@@ -123,6 +124,9 @@ function storeMerge(
     return;
   }
 
+  if (record === undefined && incoming.purged === undefined)
+    assertMerged(core, own ?? EMPTY_SET, incoming.set, untruncated);
+
   if (isDiskFull(core)) {
     probe('not-stored-on-full-disk');
     lock.afterRelease(() => onNotStored?.(own));
@@ -176,6 +180,7 @@ export function mergeIntoHint(
       }
       // Hints keep the full clock. The owner truncates it on delivery (rule 14).
       const kept = core.versioning.merge(held, set);
+      assertMerged(core, held, set, kept);
       const overruled = core.versioning.overruled(held, set);
       const { value, event } = prepareHintWrite(core, owner, key, held, kept);
       const emitHintStored = (): void => {

@@ -18,6 +18,22 @@ export interface Dot {
 
 export const EMPTY_CLOCK: Clock = [];
 
+/** True if the entries are sorted by actor, each actor appears once, and counters are at least 1. */
+export function isWellFormed(clock: Clock): boolean {
+  let previous: string | undefined;
+  for (const { actor, counter } of clock) {
+    if (counter < 1 || (previous !== undefined && previous >= actor)) return false;
+    previous = actor;
+  }
+  return true;
+}
+
+/** Returns the clock that a list of entries means. A context that was written by hand can have them in any order. */
+export const normaliseClock = (entries: readonly ClockPair[]): Clock =>
+  isWellFormed(entries)
+    ? entries
+    : entries.filter(({ counter }) => counter >= 1).reduce((clock, pair) => mergeClocks(clock, [pair]), EMPTY_CLOCK);
+
 export function counterOf(clock: Clock, actor: string): number {
   for (const pair of clock) if (pair.actor === actor) return pair.counter;
   return 0;

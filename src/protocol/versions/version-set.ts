@@ -196,9 +196,12 @@ export const summariseSiblings = (siblings: readonly Sibling[]): SiblingSummary[
 
 export function sortVersions<Version extends Sibling>(versions: readonly Version[]): readonly Version[] {
   if (versions.length < 2) return versions;
-  return [...versions].sort((a, b) => {
-    if (a.dot.actor !== b.dot.actor) return a.dot.actor < b.dot.actor ? -1 : 1;
-    if (a.dot.counter !== b.dot.counter) return a.dot.counter - b.dot.counter;
-    return a.digest < b.digest ? -1 : a.digest > b.digest ? 1 : 0;
-  });
+  return [...versions].sort(compareVersions);
+}
+
+/** Orders versions by dot and digest. */
+export function compareVersions(a: Sibling, b: Sibling): number {
+  if (a.dot.actor !== b.dot.actor) return a.dot.actor < b.dot.actor ? -1 : 1;
+  if (a.dot.counter !== b.dot.counter) return a.dot.counter - b.dot.counter;
+  return a.digest < b.digest ? -1 : a.digest > b.digest ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 // One compaction, run in bounded steps (leveldb db/db_impl.cc, DoCompactionWork). It drops versions that no snapshot
 // can see, and tombstones for which no deeper level can hold an older version.
 
+import { assert } from '../../base/assert';
 import { groupBy } from '../../base/collections';
 import type { Steps } from '../../base/maybe-promise';
 import type { Compression } from '../format/compression';
@@ -33,6 +34,7 @@ interface JobContext {
 export class CompactionJob {
   readonly outputs: MergedTable[] = [];
   readonly dropped = { versions: 0, tombstones: 0 };
+  private entriesRead = 0;
   private merge: MergingIterator | undefined;
   private builder: TableBuilder | undefined;
   /** The previous entry's key and sequence number. */
@@ -73,6 +75,7 @@ export class CompactionJob {
         this.closeOutput();
         break;
       }
+      this.entriesRead++;
       handled += entry.key.length + entry.value.length;
       if (this.mustKeepEntry(entry.key)) this.writeEntry(entry.key, entry.value);
       const more = this.merge.advance();
@@ -125,6 +128,17 @@ export class CompactionJob {
       this.grandparentOverlap.tables++;
       this.grandparentOverlap.bytes += table.bytes;
     }
+  }
+
+  /** Call this before the inputs are deleted. */
+  assertComplete(): void {
+    const written = this.outputs.reduce((sum, { entries }) => sum + entries, 0);
+
+    assert(this.merge !== undefined && !this.merge.current, 'a compaction must read all of its inputs (rule 36)');
+    assert(
+      written + this.dropped.versions === this.entriesRead,
+      'a compaction must write every entry that it does not drop (rule 36)',
+    );
   }
 
   private closeOutput(): void {

@@ -117,7 +117,10 @@ export class Compactor {
   }
 
   // One MANIFEST record adds the outputs and removes the inputs atomically.
-  private installResult({ plan, outputs, dropped }: CompactionJob): void {
+  private installResult(job: CompactionJob): void {
+    job.assertComplete();
+
+    const { plan, outputs, dropped } = job;
     const { tables } = this.parts;
     this.job = undefined;
     this.writeManifestEdit(plan, outputs);

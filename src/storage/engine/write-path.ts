@@ -1,5 +1,6 @@
 // The write path (rule 34; leveldb db/db_impl.cc). A batch goes to the commit log and memtable; a full memtable becomes
 // immutable and is then flushed to a table. Only appends trigger these steps, so they are deterministic.
+import { assert } from '../../base/assert';
 import type { MaybePromise } from '../../base/maybe-promise';
 import type { Compactor } from '../compaction/compactor';
 import type { SnapshotList } from '../iterators/snapshots';
@@ -72,6 +73,8 @@ export class WritePath {
   }
 
   private rotateMemtable(): void {
+    assert(this.immutable === undefined, 'a memtable must be flushed before the next one is rotated (rule 34)');
+
     const { memtable, log, manifest } = this.parts;
     const newLog = manifest.newFileNumber();
     this.immutable = { memtable, log, draft: new TableDraft(memtable, this.parts.compression) };

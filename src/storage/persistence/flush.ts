@@ -1,6 +1,7 @@
 // Writes a full memtable out as a level-0 table and retires its log (leveldb doc/impl.md "Level 0"). Everything is staged
 // together, so the next transaction publishes all of it or nothing.
 
+import { assert } from '../../base/assert';
 import type { Compression } from '../format/compression';
 import { FLUSHED_CHUNK_BYTES } from '../format/constants';
 import { userKeyOf } from '../format/internal-key';
@@ -25,6 +26,8 @@ export function flushMemtable(
   log: number,
   nextLog: number,
 ): Extract<StorageEvent, { kind: 'TableWritten' }> {
+  assert(log < nextLog, 'a flush must delete only a log that is older than the live one (rule 34)');
+
   const { staging, manifest, tables } = target;
   const { bytes, entries, blocks, smallest, largest } = draft.finish();
   const table = manifest.newFileNumber();

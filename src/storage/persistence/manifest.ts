@@ -1,5 +1,6 @@
 // Tracks the live files and persists them in the MANIFEST (leveldb doc/impl.md, db/version_set.cc). Each change is one
 // record. A long MANIFEST is replaced by a new one that starts with the full state.
+import { assert } from '../../base/assert';
 import { concatBytes, tryTextOf, utf8 } from '../../base/bytes';
 import { COMPARATOR_NAME, LEVELS, MAX_FILE_NUMBER, MAX_SEQUENCE } from '../format/constants';
 import { corruptionError } from '../format/corruption';
@@ -95,6 +96,12 @@ export class Manifest {
 
   /** Changes the state and stages the record that makes the change durable. */
   logAndApply(change: VersionChange): void {
+    assertValidChange(this.levels, change);
+    assert(
+      (change.logNumber ?? this.logNumber) >= this.logNumber,
+      'the number of the oldest live log must not decrease (rule 37)',
+    );
+
     const { writer, snapshotBytes } = this.written;
     if (writer.bytes > Math.max(MANIFEST_LIMIT_BYTES, 2 * snapshotBytes)) this.rewrite();
     const edit: VersionEdit = { deleted: [], added: [], ...this.currentCounters(), ...change };
@@ -155,6 +162,34 @@ export class Manifest {
       if (gone.size + added.length === 0) return tables;
       return [...tables.filter(({ table }) => !gone.has(table)), ...added].sort(level === 0 ? newestFirst : byKey);
     });
+  }
+}
+
+// Runs before anything is staged, so that a wrong change is never committed and its inputs are never deleted.
+function assertValidChange(levels: Levels, { deleted = [], added = [] }: VersionChange): void {
+  for (const { table, level } of deleted)
+    assert(
+      levels[level]?.some((live) => live.table === table),
+      'a compaction must delete only live tables (rule 36)',
+    );
+
+  for (const level of new Set(added.map((table) => table.level))) {
+    const isKept = ({ table }: TableMeta): boolean =>
+      !deleted.some((one) => one.table === table && one.level === level);
+    const tables = [...(levels[level] ?? []).filter(isKept), ...added.filter((table) => table.level === level)];
+    assert(level < LEVELS, 'a table must be added to an existing level (rule 36)');
+    assert(new Set(tables.map(({ table }) => table)).size === tables.length, 'a table must be live once (rule 36)');
+    if (level > 0) assertDisjoint(tables.sort(byKey), added);
+  }
+}
+
+// Two older tables are not compared: an imported database could overlap there, which is not this engine's mistake.
+function assertDisjoint(sorted: readonly TableMeta[], added: readonly TableMeta[]): void {
+  for (const [i, table] of sorted.entries()) {
+    const next = sorted[i + 1];
+    if (next === undefined || compareInternalKeys(table.largest, next.smallest) < 0) continue;
+
+    assert(!added.includes(table) && !added.includes(next), 'the tables of a level below 0 must be disjoint (rule 36)');
   }
 }
 

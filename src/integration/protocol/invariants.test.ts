@@ -1,0 +1,48 @@
+// A broken invariant must stop one node visibly and leave its data alone. A user's mistake must not break one.
+import { afterEach, expect, it, vi } from 'vitest';
+import { encodeContext } from '../../lab/api/context-token';
+import { create } from '../../lab/node-lab';
+import { CompactionJob } from '../../storage/compaction/compaction-job';
+import { eventsOf } from '../testing/queries';
+
+afterEach(() => vi.restoreAllMocks());
+
+it('a compaction that loses entries crashes the node before it deletes its inputs (rule 36)', {
+  tags: 'long',
+}, async () => {
+  const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 256 }, { seed: 7 });
+  const job = CompactionJob.prototype as unknown as { writeEntry(): void };
+  const bug = vi.spyOn(job, 'writeEntry').mockImplementation(() => {});
+
+  // Keys in a scattered order make the tables overlap, so that they must be merged.
+  const acknowledged: string[] = [];
+  for (let i = 0; i < 100 && eventsOf(lab, 'NodeCrashed').length === 0; i++) {
+    const key = `key ${(i * 37) % 100}`;
+    if ((await lab.put(key, key)).outcome === 'ok') acknowledged.push(key);
+  }
+
+  expect(eventsOf(lab, 'NodeCrashed')).toMatchObject([
+    { subject: 'n1', reason: expect.stringMatching(/a compaction must write every entry.*rule 36.*seed 7/) },
+  ]);
+
+  bug.mockRestore();
+  await lab.start('n1');
+
+  expect(acknowledged.length).toBeGreaterThan(4);
+  for (const key of acknowledged) expect((await lab.get(key)).siblings).toEqual([key]);
+  await lab.close();
+});
+
+it('a hand-made context that names an actor twice covers its higher counter (rule 9)', async () => {
+  const lab = await create({ nodes: 1, n: 1, r: 1, w: 1 });
+  await lab.put('k', 'first');
+  await lab.put('k', 'second');
+  const context = encodeContext(
+    'k',
+    [1, 2].map((counter) => ({ actor: 'n1', counter, timeMs: 0 })),
+  );
+
+  expect(await lab.put('k', 'third', { context: String(context) })).toMatchObject({ outcome: 'ok' });
+  expect((await lab.get('k')).siblings).toEqual(['third']);
+  await lab.close();
+});
