@@ -1,7 +1,7 @@
 // A broken invariant must stop one node visibly and leave its data alone. A user's mistake must not break one.
 import { afterEach, expect, it, vi } from 'vitest';
-import { encodeContext } from '../../lab/api/context-token';
-import { create } from '../../lab/node-lab';
+import { create, replay } from '../../lab/node-lab';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { CompactionJob } from '../../storage/compaction/compaction-job';
 import { eventsOf } from '../testing/queries';
 
@@ -33,16 +33,18 @@ it('a compaction that loses entries crashes the node before it deletes its input
   await lab.close();
 });
 
-it('a hand-made context that names an actor twice covers its higher counter (rule 9)', async () => {
+it('a context in a hand-edited run may name an actor twice, and covers its higher counter (rule 9)', async () => {
   const lab = await create({ nodes: 1, n: 1, r: 1, w: 1 });
-  await lab.put('k', 'first');
-  await lab.put('k', 'second');
-  const context = encodeContext(
-    'k',
-    [1, 2].map((counter) => ({ actor: 'n1', counter, timeMs: 0 })),
-  );
+  for (const value of ['first', 'second', 'third']) await lab.put('k', value);
+  const run = await captureRun(lab);
 
-  expect(await lab.put('k', 'third', { context: String(context) })).toMatchObject({ outcome: 'ok' });
-  expect((await lab.get('k')).siblings).toEqual(['third']);
-  await lab.close();
+  const context = [2, 1].map((counter) => ({ actor: 'n1', counter, timeMs: 0 }));
+  const file = JSON.parse(serialiseRun({ ...run, trace: undefined }), (_name, value) =>
+    value?.op === 'put' && JSON.stringify(value).includes('third') ? { ...value, context } : value,
+  );
+  const edited = await replay(parseRun(JSON.stringify(file)));
+
+  expect(eventsOf(edited, 'NodeCrashed')).toEqual([]);
+  expect(eventsOf(edited, 'VersionStored').at(-1)?.siblings).toMatchObject([{ dot: { actor: 'n1', counter: 3 } }]);
+  await Promise.all([lab.close(), edited.close()]);
 });
