@@ -25,20 +25,18 @@ const CLUSTERS: Readonly<Record<string, SettingsInput>> = {
   },
 };
 
-/** Prints the median CPU time and memory that each cluster took to start and serve one put, in interleaved rounds. */
+/** Prints the least CPU time and memory that each cluster took to start and serve one put, in interleaved rounds. */
 export async function benchmarkRegions(): Promise<void> {
   const clusters = Object.entries(CLUSTERS).map(([name, config]) => ({ name, config, costs: [] as Cost[] }));
   for (let round = 0; round < ROUNDS; round++)
     for (const { config, costs } of clusters) costs.push(await measureStart(config));
 
   for (const { name, costs } of clusters) {
-    const seconds = median(costs.map((cost) => cost.seconds));
-    const megabytes = median(costs.map((cost) => cost.bytes)) / 1e6;
+    const seconds = Math.min(...costs.map((cost) => cost.seconds));
+    const megabytes = Math.min(...costs.map((cost) => cost.bytes)) / 1e6;
     console.log(`${NODES} nodes ${name.padEnd(30)}${seconds.toFixed(2)} s  ${megabytes.toFixed(0)} MB`);
   }
 }
-
-const median = (values: readonly number[]): number => Number(values.toSorted((a, b) => a - b)[values.length >> 1]);
 
 interface Cost {
   readonly seconds: number;

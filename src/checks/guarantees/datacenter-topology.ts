@@ -1,6 +1,5 @@
 // Checks that replicas, fallbacks, coordinators and link latencies respect datacenters (rules 41 to 44). Must hold at
 // all times.
-import { defaultLink } from '../../base/default-link';
 import { type RequestId, usFromMs } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
 import type { Run } from '../trace-model/run';
@@ -60,9 +59,18 @@ const fallbackProblem = (run: Run, fallback: string | undefined, replica: string
     ? `${fallback} is a fallback for ${replica}, which is in another datacenter`
     : undefined;
 
+// Reads the settings without the network's `defaultLink`, so that a mistake there is not repeated here.
+function configuredLatency(run: Run, from: string, to: string) {
+  const { link, interDcLink = link, dcLinks = [] } = run.settings;
+  if (!crossesDatacenters(run, from, to)) return link.latency;
+
+  const ends = [from, to].map((node) => String(run.datacenters.get(node)));
+  return dcLinks.find(({ between }) => ends.every((dc) => between.includes(dc)))?.latency ?? interDcLink.latency;
+}
+
 function latencyProblem(run: Run, { at, due, id, node, to, copyOf }: EventOf<'MessageSent'>): string | undefined {
   if (copyOf !== undefined || !haveKnownDatacenters(run, [node, to])) return undefined;
-  const { minMs, maxMs } = defaultLink(run.settings, run.datacenters.get(node), run.datacenters.get(to)).latency;
+  const { minMs, maxMs } = configuredLatency(run, node, to);
   if (due - at >= usFromMs(minMs) && due - at <= usFromMs(maxMs)) return undefined;
   return `message ${id} takes ${(due - at) / 1000} ms on a link of ${minMs}–${maxMs} ms`;
 }

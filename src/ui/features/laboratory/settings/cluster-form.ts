@@ -40,6 +40,8 @@ export function toFormValues(settings: Settings): FormValues {
     ['tokenRange', settings.tokenRange?.join(' to ') ?? ''],
     ['keyTokens', keyTokensText(settings)],
     ['mergeFunction', settings.mergeFunction ?? ''],
+    // The form has no field for these, but must not lose them.
+    ...(settings.dcLinks === undefined ? [] : [['dcLinks', JSON.stringify(settings.dcLinks)]]),
     ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
       const value = settingValue(settings, name);
       return [name, typeof value === 'boolean' ? value : String(value ?? '')];
@@ -106,6 +108,7 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     if (value !== undefined) setPath(config, setting.name.split('.'), parseField(setting, value));
   }
   config.mergeFunction = mergeFunctionFromForm(values);
+  if (isFilled(values.dcLinks)) config.dcLinks = JSON.parse(values.dcLinks);
   if (isFilled(values.tokenRange)) config.tokenRange = parseNumbers(values.tokenRange);
   if (isFilled(values.keyTokens)) config.keyTokens = parseKeyTokens(values.keyTokens);
   const hasDefaultNodes = nodes.every(

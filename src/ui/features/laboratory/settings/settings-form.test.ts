@@ -96,7 +96,8 @@ describe('the settings form', () => {
   });
 
   it('round-trips datacenters and spreads new nodes over them', () => {
-    for (const settings of [TWO_REGIONS, THREE_REGIONS].map(settingsFor))
+    const unequal = { ...THREE_REGIONS, dcLinks: [{ between: ['us', 'eu'], latency: 40 }] };
+    for (const settings of [TWO_REGIONS, THREE_REGIONS, unequal].map(settingsFor))
       expect(settingsFor(configFromForm(toFormValues(settings), toNodeFormValues(settings)))).toEqual(settings);
     const grown = resizedNodes(toNodeFormValues(settingsFor(TWO_REGIONS)), 10, ['east', 'west']);
     expect(grown.slice(8).map(({ dc }) => dc)).toEqual(['east', 'west']);
