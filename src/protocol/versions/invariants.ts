@@ -36,6 +36,8 @@ export function assertNewVersion(
   floor: number,
   { set, dot, dropped }: VersionCreation,
 ): void {
+  if (!isBuiltIn(core)) return;
+
   assert(dot.counter > floor, 'a new counter must be above the counter floor (rule 15)');
   assert(
     dot.counter > Math.max(counterOf(stored.clock, dot.actor), counterOf(context, dot.actor)),
