@@ -39,6 +39,7 @@ it('a card says which value its replica holds and whether it is current, stale o
   await lab.partition([['n1'], ['n3']]);
   await phone.put(KEY, 'ink', { via: 'n1' });
   await laptop.put(KEY, 'cup', { via: 'n4' });
+  await lab.runFor(500);
   expect(shown(lab)).toEqual(['n1 ink (sibling)', 'n3 pen (stale)', 'n4 cup (sibling)']);
   await lab.close();
 });
@@ -73,8 +74,10 @@ it('marks both sides of a conflict, although last-write-wins has a winner', asyn
 it('a replica is stale only once the write has given up on it', async () => {
   const lab = await create({ hintedHandoff: false }, { seed: 1 });
   await lab.cut('n1', 'n3');
-  await lab.put(KEY, 'pen', { via: 'n1' });
-  expect(shown(lab)).toContain('n3 no value (pending)');
+  await lab.pause();
+  void lab.put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(60);
+  expect(shown(lab)).toEqual(['n1 pen (current)', 'n3 no value (pending)', 'n4 pen (current)']);
 
   await lab.runFor(500);
   expect(shown(lab)).toContain('n3 no value (stale)');

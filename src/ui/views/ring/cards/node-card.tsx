@@ -159,7 +159,7 @@ function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCoun
       aria-hidden
       data-heartbeat={count}
       title={`Heartbeat ${count}. ${node} raises it and gossips it to a random peer.`}
-      className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] text-ink-2 tabular-nums ${SMALL_TEXT}`}
+      className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] contain-paint text-ink-2 tabular-nums ${SMALL_TEXT}`}
     >
       <Heart size="1em" className={count % 2 === 0 ? 'text-field-line' : 'fill-accent/60 text-accent'} />
       {hasCount && count}

@@ -10,7 +10,8 @@ import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
 import { type Box, centreOf } from '../geometry/label-placement';
-import { type MessagePaths, pointOnPath } from '../geometry/message-paths';
+import { linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
+import type { Point } from '../geometry/ring-geometry';
 import type { Network } from '../scene/use-network';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
@@ -36,6 +37,7 @@ interface MessageCanvasProps {
 /** The messages that a lesson step leaves out if it hides `gossip`. */
 const BACKGROUND = /Gossip|Suspicion|Merkle|Bucket/;
 const TRAIL = 0.3;
+const MAX_NODES_WITH_CLEAR_LINKS = 6;
 /** A flight shorter than two frames of wall time is too fast to animate, so it appears as a fading trail. */
 const MIN_ANIMATED_FLIGHT_US = 33_000;
 
@@ -152,7 +154,12 @@ export function MessageCanvas(props: MessageCanvasProps) {
   // Also redraw on render: selection, hover, size and theme can change while paused.
   useEffect(() => draw(frameClock.now()));
 
-  return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={area} />;
+  // Cards above the canvas need a layer of their own, which costs CPU time. They get one only if links pass behind them.
+  const hasClearLinks = frame.hosts.length <= MAX_NODES_WITH_CLEAR_LINKS && network.panels.length === 0;
+  const zIndex = hasClearLinks || frame.isCompact ? 2 : 0;
+  return (
+    <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ ...area, zIndex }} />
+  );
 }
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
@@ -163,8 +170,13 @@ function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
 function messageArea({ stage, layout: { width, height } }: RingFrame, { boxes }: MessagePaths, hasLabels: boolean) {
-  const [marginX, marginY] = hasLabels ? [7 * stage.fontPx, 4 * stage.fontPx] : [16, 16];
-  const points = [...boxes.values()].map(centreOf);
+  const [marginX, marginY] = hasLabels ? [7 * stage.fontPx, 4 * stage.fontPx] : [12, 12];
+  // Without labels, only the links are drawn on, and they end at the cards' inner edges.
+  const all = [...boxes.values()];
+  const linkEnds = () =>
+    all.flatMap((from, i) => all.slice(i + 1).flatMap((to) => Object.values(linkSegment(from, to) ?? {})));
+  const points: readonly Point[] =
+    hasLabels || all.length > MAX_NODES_WITH_CLEAR_LINKS ? all.map(centreOf) : linkEnds();
   const xs = points.map(({ x }) => x);
   const ys = points.map(({ y }) => y);
   const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));

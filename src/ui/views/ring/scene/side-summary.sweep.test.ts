@@ -101,7 +101,7 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.client('laptop').get(KEY, { via: 'n1' });
   expect(shown(lab).clients).toMatchObject([
     { response: 'stale: returns pen', tone: 'warn' },
-    { written: { text: 'ink' }, tone: 'ok' },
+    { written: { short: { text: 'ink' } }, tone: 'ok' },
   ]);
   expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
     ['write', 'n3', 'n4'],
