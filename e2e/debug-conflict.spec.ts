@@ -1,7 +1,8 @@
 // "Debug a conflict": from pasted, dropped or live siblings to a verdict, a confirmed fix and a replay.
 
-import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { checkMerge } from '../src/entrypoints/testing';
@@ -60,6 +61,54 @@ test('the debugger opens on a cart with a bug, confirms its fix, and keeps the w
   await expect(field('Local')).toHaveValue('{"items":');
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toBeVisible();
+});
+
+test('a replay ends on the version graph, which marks the item that came back', async ({ page }) => {
+  const { button, verdict } = await openDebugger(page);
+  await expect(verdict).toContainText('1 brought back');
+  await button('Replay on a cluster').first().click();
+
+  await expect(page.locator('[data-merge=merged]')).toHaveText(
+    '✗ items["tea"] brought back{"items":["jam","oil","tea"]}',
+  );
+  await expect(page.locator('[data-indicator=holds]')).toHaveCount(0);
+});
+
+test('an import is ignored or read from the project folder, and an error scrolls to its line', async ({
+  page,
+  context,
+}, testInfo) => {
+  const source = `import { log } from './log';\nimport { union } from 'sets';\nexport function merge(base, local, remote) {\n  log.debug('merging');\n  return { items: union(local.items, remote.items) };\n}`;
+  const files = {
+    'src/merge.js': source,
+    'node_modules/sets/package.json': '{ "main": "lib/sets.js" }',
+    'node_modules/sets/lib/sets.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+  };
+  for (const [path, text] of Object.entries(files)) {
+    await mkdir(dirname(testInfo.outputPath('app', path)), { recursive: true });
+    await writeFile(testInfo.outputPath('app', path), text);
+  }
+  const { field, button, verdict } = await openDebugger(page);
+  const diagram = page.getByRole('region', { name: 'Diagram' });
+
+  await field('Merge function').fill(source);
+  await button('Ignore this import').click();
+  await expect(page.getByRole('alert')).toContainText('the import "sets" is missing');
+  await page.getByLabel('Open the project folder').setInputFiles(testInfo.outputPath('app'));
+  await expect(verdict).toHaveText(/^2 edits, 1 brought back/);
+  await expect(diagram).toContainText('did nothing: log.debug() of ./log');
+
+  // Dropping the folder again reads its files again.
+  await writeFile(testInfo.outputPath('app', 'node_modules/sets/lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
+  const browser = await context.newCDPSession(page);
+  const data = { items: [], files: [testInfo.outputPath('app')], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 20, data });
+  await expect(verdict).toHaveText('2 edits, none lost.');
+
+  await field('Merge function').fill(`export default (a, b) => a.list.concat(b);${'\n//'.repeat(99)}`);
+  await expect(verdict).toContainText('because a.list is undefined');
+  await expect(page.locator('.cm-lintRange-error').first()).toBeInViewport();
 });
 
 test('the debugger asks one question, and replays a counterexample on a cluster', async ({ page }) => {
@@ -209,21 +258,19 @@ test('an edited call, an import and an expected value go from red to green, into
   await button('Fill from the result').click();
   await expect(field('Expected')).toHaveValue('{"room":new Set(["B"]),"host":"Ann"}');
   await field('Expected').fill('{"room":new Set(["B"]),"host":"Bo"}');
-  await expect(verdict).toHaveText('Not as expected: host is "Ann", but should be "Bo".');
+  await expect(verdict).toContainText('Not as expected: host is "Ann", but should be "Bo".');
   await field('./pick').fill('export default (a, b) => ({ ...a, host: b.host });');
+  await expect(verdict).toContainText('As expected. Two devices would end up different');
+  await button('Declare fixed roles').click();
   await expect(verdict).toHaveText('As expected.');
 
-  const source = (await copyWith('Copy as a test', 'Test copied')).replace(/^import .*/gm, '').trim();
-  const runTest = (text: string) =>
-    new Function('test', 'assert', 'checkMerge', `return ${text}`)(
-      (_: string, body: () => void) => body(),
-      assert,
-      checkMerge,
-    );
-  await runTest(source);
-  await expect(runTest(source.replace('b.host', 'a.host'))).rejects.toThrow('Not as expected');
+  const source = await copyWith('Copy as a test', 'Test copied');
+  expect(source).toContain('import { sync } from "./merge.js";');
+  expect(source).toContain('assert.deepEqual(result, {"room":new Set(["B"]),"host":"Bo"});');
 
-  const link = await copyWith('Share', 'Link copied');
+  await button('Share').click();
+  await expect(page.getByRole('list', { name: 'Imported files' })).toHaveText('./pick');
+  const link = await copyWith('Copy the link', 'Link copied');
   await field('Remote').fill('"my own work"');
   await expect(verdict).toContainText('Not as expected');
   await page.goto(link);

@@ -1,5 +1,6 @@
-// Converts an exception or an exceeded limit in user code to an error message and a line number.
-import { messageFields, type Reason, reasonFor } from '../base/reasons';
+// Converts an exception or an exceeded limit in user code to the reason that a trace records.
+import { type Reason, reasonFor } from '../base/reasons';
+import { UNSUPPORTED } from './built-ins/prelude';
 import { SANDBOX_LIMITS, type SandboxError } from './sandbox';
 
 export const MAX_MESSAGE_LENGTH = 300;
@@ -8,14 +9,16 @@ const MIB = 1024 * 1024;
 /** The kind of user code: a merge function or a coding exercise. Saved traces rely on their separate error codes. */
 type Caller = 'merge' | 'code';
 
-function sandboxErrorReason(thrown: SandboxError, caller: Caller): Reason {
+export function sandboxErrorReason(thrown: SandboxError, caller: Caller): Reason {
   const name = thrown.name?.slice(0, MAX_MESSAGE_LENGTH);
   const message = thrown.message.slice(0, MAX_MESSAGE_LENGTH);
   const isMerge = caller === 'merge';
   if (name === undefined) return reasonFor(`${caller}-threw`, message);
-  // DETERMINISM_PRELUDE throws a 'Refused' error when the code uses Math.random or the current time.
+  // The prelude throws a 'Refused' error when the code uses Math.random or the current time.
   if (name === 'Refused')
     return isMerge ? reasonFor('merge-nondeterministic', message) : reasonFor('code-nondeterministic');
+  if (name === UNSUPPORTED)
+    return sandboxErrorReason({ ...thrown, name: 'ReferenceError', message: `'${message}' is not defined` }, caller);
   if (isMerge && name === 'SyntaxError') return reasonFor('merge-syntax', message);
   if (isMerge && name === 'ReferenceError') return reasonFor('merge-outside-variable', message);
   if (name !== 'InternalError') return reasonFor('exception', name, message);
@@ -23,9 +26,3 @@ function sandboxErrorReason(thrown: SandboxError, caller: Caller): Reason {
   if (message === 'stack overflow') return reasonFor(`${caller}-stack`);
   return isMerge ? reasonFor('merge-memory', SANDBOX_LIMITS.bytes / MIB) : reasonFor('code-memory');
 }
-
-export const callError = (thrown: SandboxError, source: string, caller: Caller) => ({
-  ...messageFields(sandboxErrorReason(thrown, caller)),
-  // QuickJS reports an unexpected end of input after the last line, so clamp the line number.
-  line: thrown.line === undefined ? undefined : Math.min(thrown.line, source.trimEnd().split('\n').length),
-});

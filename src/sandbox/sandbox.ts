@@ -27,6 +27,8 @@ export interface SandboxError {
   readonly message: string;
   /** The line in the user's code, counted from 1; undefined if the error occurred elsewhere. */
   readonly line: number | undefined;
+  /** The column in that line, counted from 1. */
+  readonly column?: number | undefined;
 }
 
 export type SandboxResult =
@@ -199,11 +201,12 @@ export function toSandboxError(dumped: unknown): SandboxError {
     readonly message: unknown;
     readonly stack?: unknown;
   };
-  const [, line] = new RegExp(`\\b${USER_FILE_NAME}:(\\d+)`).exec(String(stack)) ?? [];
+  const [, line, column] = new RegExp(`\\b${USER_FILE_NAME}:(\\d+)(?::(\\d+))?`).exec(String(stack)) ?? [];
   return {
     name: String(name ?? 'Error'),
     message: String(message),
     line: line === undefined ? undefined : Number(line),
+    column: column === undefined ? undefined : Number(column),
   };
 }
 

@@ -1,21 +1,18 @@
 // Previews and checks merge functions off the main thread, so that a slow one cannot freeze the page.
 
 import { serveWorker } from '../../lab/workers/worker-rpc';
-import { compileCustomMerge, consoleOutput } from '../../sandbox/merge-function';
 import { sandbox } from '../../sandbox/sandbox';
 import { type DebugRun, runDebugCall } from './calls/debug-run';
 import type { MergeCheckInput } from './checker/check-input';
 import { runMergeCheck } from './checker/check-merge';
-import { buildPreview, type Preview, type PreviewRequest } from './preview';
+import { type Preview, type PreviewRequest, previewMerge } from './preview';
 
 const api = {
   /** Calls `onStart` once the sandbox has loaded, just before the function runs. */
-  async preview({ text, orders, root }: PreviewRequest, onStart: () => unknown): Promise<Preview> {
-    const merge = await compileCustomMerge(text);
+  async preview(request: PreviewRequest, onStart: () => unknown): Promise<Preview> {
+    const run = await sandbox();
     await onStart();
-    const [order] = orders;
-    const logs = await consoleOutput(text, order?.rest[0]?.base, [order?.first, order?.rest[0]?.sibling]);
-    return { ...buildPreview(merge, orders, root), logs };
+    return previewMerge(run, request);
   },
   async debug(input: MergeCheckInput, onStart: () => unknown): Promise<DebugRun> {
     await sandbox();

@@ -1,7 +1,8 @@
 // Generates a merge function for a data model from one small helper per field type.
 
+import { isDate } from '../../base/text/date-text';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { hlcFields, isDate, isHlc } from './model/clock';
+import { hlcFields, isHlc } from './model/clock';
 import { type Conflict, clockPath, entriesOf, type Field, fieldAt, isArray, keyFields } from './model/field';
 import type { ModelSpec, RemovalPolicy } from './model/model-spec';
 import { separatorOf } from './model/text-edits';

@@ -1,15 +1,19 @@
 import { expect, it } from 'vitest';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { compileCustomMerge } from '../../sandbox/merge-function';
+import { sandbox } from '../../sandbox/sandbox';
 import { CRDT_TEMPLATES, EXAMPLES } from './examples';
 import type { Conflict } from './model/field';
 import { mergeInOrder, ordersWithBase, threeWayMerge } from './model/merge-order';
 import { resolveModel } from './model/resolve-model';
 import { mergeFunctionSourceFor } from './model-template';
-import { buildPreview } from './preview';
+import { previewMerge } from './preview';
 
 const preview = async (text: string, conflict: Conflict = { base: undefined, siblings: [1, 2] }) =>
-  buildPreview(await compileCustomMerge(text), ordersWithBase(conflict), resolveModel(conflict, {}));
+  previewMerge(await sandbox(), {
+    code: { mergeFunction: text },
+    orders: ordersWithBase(conflict),
+    root: resolveModel(conflict, {}),
+  });
 
 it.each<[string, OptionalJson]>([
   [
@@ -26,7 +30,8 @@ it.each<[string, OptionalJson]>([
 ])('the merge template generated for the %s example keeps both edits', async (name, value) => {
   const { model, ...conflict } = EXAMPLES[name] ?? expect.unreachable();
   const text = mergeFunctionSourceFor(resolveModel(conflict, model), conflict, model);
-  expect(await preview(text, conflict)).toEqual({ result: { ok: true, value }, others: [{ ok: true, value }] });
+  const { result, others, violation } = await preview(text, conflict);
+  expect({ result, others, violation }).toEqual({ result: { ok: true, value }, others: [{ ok: true, value }] });
 });
 
 it.each(Object.entries(CRDT_TEMPLATES))(

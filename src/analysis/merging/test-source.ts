@@ -1,33 +1,227 @@
-// Writes a conflict as a test for Node's test runner.
-import type { SharedConflict } from './checker/conflict-link';
-import { isModelGiven } from './model/model-spec';
-import { literalText, tagOf } from './model/tagged';
+// Writes a conflict as a test for Node's test runner. The test imports the user's function, and needs no Ringside.
+//
+// Without an expected value, its assertions come from the edits of the siblings, and not from the present result. So it
+// fails while an edit is lost, and passes for any fix that keeps them.
+import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { FRAMEWORK_FIELDS, prepareCall } from '../../sandbox/calls/calling-conventions';
+import { type CallPlan, isIdentifier, parseCall } from '../../sandbox/modules/call-line';
+import type { Binding } from '../../sandbox/modules/load-modules';
+import { findingsAt, type MergeOutcome } from './checker/own-conflict';
+import { locationText } from './model/diff';
+import { type EditedPlace, editedPlaces, type PlaceStep, sumOfEdits } from './model/edit-outcomes';
+import { type Conflict, distinct, isArray, isPresent } from './model/field';
+import { mapConflict } from './model/json-strings';
+import type { FieldSpec } from './model/model-spec';
+import { literalText, tagDates, tagOf, untagUndefined } from './model/tagged';
 
-export function testSource(title: string, work: SharedConflict): string {
-  const { base, siblings, expected, model = {}, call, mergeFunction, imports = {} } = work;
-  // A plain `undefined` would mean that nothing is expected, so an expected deletion stays tagged.
-  const expectedText = tagOf(expected) === 'undefined' ? JSON.stringify(expected) : literalText(expected);
+export interface TestRequest {
+  readonly title: string;
+  readonly conflict: Conflict;
+  /** What the function returns now. */
+  readonly result: MergeOutcome;
+  readonly expected?: OptionalJson;
+  /** Also asserts that the order of the arguments does not matter. */
+  readonly isSymmetric?: boolean;
+  readonly call: string;
+  readonly bindings: readonly Binding[];
+  /** The name of the user's source file, if it is known. */
+  readonly fileName: string | undefined;
+}
 
-  const properties = [
-    `base: ${literalText(base)},`,
-    `siblings: [${siblings.map(literalText).join(', ')}],`,
-    expected !== undefined && `expected: ${expectedText},`,
-    isModelGiven(model) && `model: ${JSON.stringify(model)},`,
-    '// To test your own module instead, remove the source and add `module` beside `call`.',
-    `mergeFunction: ${JSON.stringify(mergeFunction)},`,
-    Object.keys(imports).length > 0 && `imports: ${JSON.stringify(imports)},`,
+const quote = (text: string): string => JSON.stringify(text);
+const member = (name: string): string => (isIdentifier(name) ? `?.${name}` : `?.[${quote(name)}]`);
+
+function importLines({ call, bindings, fileName }: TestRequest): readonly string[] {
+  const path = quote(`./${fileName ?? 'merge.js'}`);
+  const words: readonly string[] = call.match(/(?<![\w$.])[\w$]+/g) ?? [];
+  const used = bindings.filter(({ name }) => words.includes(name) && !['base', 'local', 'remote'].includes(name));
+  const unexported = used.flatMap(({ name, exportedAs }) => (exportedAs === undefined ? name : []));
+
+  return [
+    ...(fileName === undefined ? ['// Change this path to that of your file.'] : []),
+    ...(unexported.length > 0 ? [`// The file must export ${unexported.join(', ')}.`] : []),
+    ...used.map(({ name, exportedAs = name }) => {
+      if (exportedAs === 'default') return `import ${name} from ${path};`;
+      return `import { ${exportedAs === name ? name : `${exportedAs} as ${name}`} } from ${path};`;
+    }),
   ];
+}
 
-  return `import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { checkMerge } from 'ringside-lab/testing';
+/** An expression for the id of `item`, in the form that `entriesOf` gives it. */
+function idExpression({ key }: FieldSpec): string {
+  const field = (path: string) => `item${path.split('.').map(member).join('')}`;
+  if (key === undefined) return 'item';
+  return typeof key === 'string' ? field(key) : `[${key.map(field).join(', ')}]`;
+}
 
-test(${JSON.stringify(title)}, async () => {
-  const conflict = {
-    ${properties.filter(Boolean).join('\n    ')}
+/** An expression for the items of `list` that have the step's id. */
+const matchingItems = (list: string, { spec, id }: PlaceStep): string =>
+  `[...(${list} ?? [])].filter((item) => same(${idExpression(spec)}, ${literalText(JSON.parse(id))}))`;
+
+function accessor(steps: readonly PlaceStep[]): string {
+  return steps.reduce((container, step) => {
+    if (step.spec.type !== 'record') return `${matchingItems(container, step)}[0]`;
+    if (step.tag !== 'Map') return container + member(step.id);
+    return `[...(${container} ?? [])].find(([key]) => String(key) === ${quote(step.id)})?.[1]`;
+  }, 'result');
+}
+
+const wordsAdded = (base: OptionalJson, text: string): readonly string[] =>
+  text.split(/\s+/).filter((word) => word !== '' && !String(base).split(/\s+/).includes(word));
+
+/** If several sides edited one place, any one of their edits may win, unless they can be combined. */
+function contestedAssertion({ base, edits, merged }: EditedPlace, actual: string, label: string): string {
+  if (edits.some(({ outcome }) => outcome === 'combined'))
+    return typeof merged === 'number' && !Number.isInteger(merged)
+      ? `assert.ok(Math.abs(${actual} - ${merged}) < 1e-9, ${label});`
+      : `assert.deepEqual(${actual}, ${literalText(merged)}, ${label});`;
+
+  const values = edits.map(({ value }) => value);
+  const added = values.flatMap((value) =>
+    typeof value === 'string' && /\s/.test(value) ? [wordsAdded(base, value)] : [],
+  );
+  const isSum = [base ?? 0, ...values].every((value) => typeof value === 'number');
+  const allowed = distinct(isSum ? [...values, sumOfEdits(base, values)] : values).map(literalText);
+
+  const isAllowed = `[${allowed.join(', ')}].some((value) => same(${actual}, value))`;
+  const hasWords = added
+    .filter((words) => words.length > 0)
+    .map(
+      (words) =>
+        ` || ${JSON.stringify(words)}.every((word) => typeof ${actual} === 'string' && ${actual}.includes(word))`,
+    );
+  return `assert.ok(${isAllowed}${hasWords.join('')}, ${label});`;
+}
+
+function orderAssertion({ edits, list = { type: 'set' } }: EditedPlace, actual: string, label: string): string {
+  const orders = edits.map(({ value }) => literalText(value)).join(', ');
+  return `assert.ok([${orders}].some((ids) => inOrder(ids, ${actual}.map((item) => ${idExpression(list)}))), ${label});`;
+}
+
+function assertionFor(place: EditedPlace): string {
+  const { at, steps, base, edits, kind } = place;
+  const actual = accessor(steps);
+  const label = quote(locationText(at));
+  const last = steps.at(-1);
+
+  if (findingsAt(place).some(({ fate }) => fate === 'unexplained'))
+    return `// Not checked, because only you know its correct value: ${label}.`;
+  if (kind === 'order') return orderAssertion(place, actual, label);
+  if (kind === 'duplicated' && last !== undefined)
+    return `assert.ok(${matchingItems(accessor(steps.slice(0, -1)), last)}.length <= 1, ${quote(`${locationText(at)} is duplicated`)});`;
+  if (edits.length > 1) return contestedAssertion(place, actual, label);
+  return `assert.deepEqual(${actual}, ${literalText(edits.length === 0 ? base : edits[0]?.value)}, ${label});`;
+}
+
+/** A container of the wrong type hides the edits inside it, so they come from the siblings alone. */
+function editAssertions(conflict: Conflict, result: MergeOutcome): readonly string[] {
+  const edited = editedPlaces(conflict);
+  if ('error' in result)
+    return [...edited.map(assertionFor), "assert.notEqual(result, undefined, 'there is no result');"];
+
+  const isWithin = (inner: EditedPlace, outer: EditedPlace) =>
+    outer.steps.every(({ id }, i) => inner.steps[i]?.id === id);
+  return editedPlaces(conflict, result).flatMap((place) => {
+    const inner = edited.filter((one) => one.steps.length > place.steps.length && isWithin(one, place));
+    const sample = [place.base, ...place.edits.map(({ value }) => value)].find(isPresent);
+    const isBroken = place.kind === 'retyped' || !isPresent(place.merged);
+    if (!isBroken || inner.length === 0 || sample === undefined) return assertionFor(place);
+    return [typeAssertion(place, sample), ...inner.map(assertionFor)];
+  });
+}
+
+function typeAssertion({ at, steps }: EditedPlace, sample: Json): string {
+  const type = tagOf(sample) ?? (isArray(sample) ? 'Array' : 'Object');
+  return `assert.equal(${accessor(steps)}?.constructor, ${type}, ${quote(`the type of ${locationText(at)}`)});`;
+}
+
+/** Lines that call a framework's resolver with the arguments that the framework builds, and define `result`. */
+function frameworkLines(plan: CallPlan, framework: keyof typeof FRAMEWORK_FIELDS, { base, siblings }: Conflict) {
+  const prepared = prepareCall(plan.signature, base, siblings);
+  if (!('args' in prepared))
+    return [
+      `// ${framework} resolves this without calling the function.`,
+      `const result = ${literalText(prepared.value)};`,
+    ];
+
+  const added = FRAMEWORK_FIELDS[framework].filter((name) => siblings.every((one) => !(name in Object(one))));
+  const requirements = {
+    rxdb: [],
+    watermelondb: [
+      "assert.equal(document.id, args[1].id, 'the id');",
+      "assert.ok(document._status !== 'synced' || args[1]._changed.split(',').every((name) => !name || same(document[name], args[2][name])), 'unpushed changes are marked as synced');",
+    ],
+    pouchdb: [
+      "assert.ok(args.some(({ _id, _rev }) => _id === document._id && _rev === document._rev), '_id and _rev');",
+    ],
   };
-  const report = await checkMerge(conflict, { call: ${JSON.stringify(call)} });
-  assert.equal(report.verdict, 'passed', report.text);
-});
+  return [
+    `const args = ${literalText(prepared.args as Json)};`,
+    `const returned = await (${plan.caller})(...structuredClone(args));`,
+    `const whole = returned${plan.wrapper === undefined ? '' : member(plan.wrapper)};`,
+    `const document = ${framework === 'rxdb' ? 'whole.isEqual === true ? args[0].realMasterState : (whole.documentData ?? whole)' : 'whole'};`,
+    ...requirements[framework],
+    `const { ${[...added, '...fields'].join(', ')} } = document;`,
+    `const result = ${added.includes('_deleted') ? '_deleted ? undefined : ' : ''}fields;`,
+  ];
+}
+
+function callLines(plan: CallPlan, { base, siblings }: Conflict, isSymmetric: boolean): readonly string[] {
+  const parameters = /\bsiblings\b/.test(plan.expression)
+    ? 'base, local, remote, siblings = [local, remote]'
+    : 'base, local, remote';
+  const merging = (order: readonly number[]) =>
+    order.map((i) => `versions[${i}]`).reduce((merged, next) => `await mergeCopies(ancestor, ${merged}, ${next})`);
+  const order = siblings.map((_, i) => i);
+
+  return [
+    `const ancestor = ${literalText(base)};`,
+    'const versions = [',
+    ...siblings.map((sibling) => `  ${literalText(sibling)},`),
+    '];',
+    `const call = async (${parameters}) => (${plan.expression});`,
+    'const mergeCopies = async (...values) => structuredClone(await call(...structuredClone(values)));',
+    '',
+    `const result = ${merging(order)};`,
+    ...(isSymmetric
+      ? [`assert.deepEqual(${merging(order.toReversed())}, result, 'two devices end up different');`]
+      : []),
+  ];
+}
+
+const IN_ORDER = `/** True if the ids that both lists have are in the same order. */
+function inOrder(a, b) {
+  const shared = (list, other) => list.filter((id) => other.some((one) => same(one, id)));
+  return same(shared(a, b), shared(b, a));
+}
 `;
+
+/** Throws LabError `bad-arguments` if the call is invalid. */
+export function testSource(request: TestRequest): string {
+  const { title, call, result, isSymmetric = false } = request;
+  const plan = parseCall(call);
+  const asPassed = (value: OptionalJson) => (plan.withDates ? tagDates(value) : value);
+  const conflict = mapConflict(request.conflict, asPassed);
+
+  const assertions =
+    request.expected === undefined
+      ? editAssertions(conflict, result)
+      : [`assert.deepEqual(result, ${literalText(asPassed(untagUndefined(request.expected)))});`];
+  const calling =
+    plan.framework === undefined
+      ? callLines(plan, conflict, isSymmetric)
+      : frameworkLines(plan, plan.framework, conflict);
+  const body = [...calling, ...assertions].map((line) => line && `  ${line}`).join('\n');
+  const needsOrder = body.includes('inOrder(');
+
+  return [
+    "import assert from 'node:assert/strict';",
+    "import { test } from 'node:test';",
+    ...(needsOrder || body.includes('same(') ? ["import { isDeepStrictEqual as same } from 'node:util';"] : []),
+    ...importLines(request),
+    '',
+    ...(needsOrder ? [IN_ORDER] : []),
+    `test(${quote(title)}, async () => {\n${body}\n});\n`,
+  ].join('\n');
 }

@@ -1,8 +1,8 @@
 // A signature describes how a merge function takes arguments and returns its result. It is stored as a comment in the
 // function's source, so saved runs and shared links include it.
-import { mergeFunctionParameters } from './main-function';
+import { parameterName } from './parameters';
 
-/** The signatures listed in the UI. `parseSignature` accepts more. */
+/** The usual signatures, the default first. `parseSignature` accepts more. */
 export const SIGNATURES = [
   '(base, siblings)',
   '(siblings)',
@@ -118,13 +118,11 @@ export function declaredSignature(source: string): string | undefined {
   return parseSignature(text) && (SIGNATURES.find((known) => removeSpaces(known) === removeSpaces(text)) ?? text);
 }
 
-export const withoutSignature = (source: string): string => source.replace(DIRECTIVE, '\n').trimEnd();
+const withoutSignature = (source: string): string => source.replace(DIRECTIVE, '\n').trimEnd();
 
 /** Declares the signature in a comment at the end of the source, so that line numbers do not change. */
 export const withSignature = (source: string, signature: string): string =>
   `${withoutSignature(source)}\n// @signature ${signature}\n`;
-
-const parameterName = (parameter: string): string => /^[\w$.]*/.exec(parameter)?.[0] ?? '';
 
 /** Infers a signature from a function's parameters and source. */
 export function likelySignature(parameters: readonly string[], source: string): string {
@@ -160,17 +158,16 @@ export function likelySignature(parameters: readonly string[], source: string): 
   return text === '(local, remote)' && !names.some(isSideName) ? '(a, b)' : text;
 }
 
-/** Returns a warning if the source declares no signature but its parameters suggest a non-default signature. */
-export function signatureWarning(source: string): string | undefined {
-  if (declaredSignature(source) !== undefined) return undefined;
-  const invalid = DIRECTIVE.exec(source)?.[1];
-  if (invalid !== undefined)
-    return `The signature ${invalid} is not valid, so the merge function is called as (base, siblings). Write one such as (local, remote, base).`;
-  const [first = '', second, third] = mergeFunctionParameters(source).map(parameterName);
-  const likely = likelySignature(mergeFunctionParameters(source), source);
+/** The text of a `@signature` comment that cannot be parsed. */
+export const invalidSignature = (source: string): string | undefined =>
+  declaredSignature(source) === undefined ? DIRECTIVE.exec(source)?.[1] : undefined;
+
+/** Returns the signature that a function's parameters suggest, unless they also fit `(base, siblings)`. */
+export function suggestedSignature(parameters: readonly string[], source: string): string | undefined {
+  const [first = '', second, third] = parameters.map(parameterName);
+  const likely = likelySignature(parameters, source);
   const isBaseFirst = /^(_.*|\.\.\..*|b)$/.test(first) || roleOf(first) === 'base';
   const isPair = second === undefined || roleOf(second) !== undefined || /.[2B]$/.test(second);
-  if (likely === SIGNATURES[0] || (third === undefined && likely !== 'rxdb' && (isBaseFirst || !isPair)))
-    return undefined;
-  return `The merge function is called as (base, siblings), but its parameters look like ${likely}. Choose the signature, or add the line "// @signature ${likely}" to its source.`;
+  const fitsDefault = third === undefined && likely !== 'rxdb' && (isBaseFirst || !isPair);
+  return likely === SIGNATURES[0] || fitsDefault ? undefined : likely;
 }

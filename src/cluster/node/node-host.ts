@@ -166,8 +166,7 @@ export class NodeHost {
       this.#engine = engine;
       this.#storage = storage;
       const recovered = yield* storage.readStartupRecords();
-      const ownMerge =
-        settings.mergeFunction && (yield* wait((yield* wait(loadMergeCompiler()))(settings.mergeFunction)));
+      const ownMerge = settings.mergeFunction && (yield* wait((yield* wait(loadMergeCompiler()))(settings)));
       const { writes, node, freshDisk } = this.#ports.boot({
         ...this.#spec,
         self,

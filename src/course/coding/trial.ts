@@ -5,7 +5,7 @@ import { type Arguments, compileValidatedFunction } from '../../cluster/node/cus
 import { prepareReplay, replaySync } from '../../lab/runs/replay-sync';
 import type { CustomFunctionName } from '../../protocol/settings';
 import type { Json } from '../../protocol/value';
-import type { CallResult } from '../../sandbox/named-function';
+import type { CallResult } from '../../sandbox/calls/named-function';
 import { sandbox } from '../../sandbox/sandbox';
 import type { LabEvent } from '../../trace/events/event';
 import type { CodingExercise } from './coding-exercise';

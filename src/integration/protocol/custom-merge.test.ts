@@ -50,3 +50,33 @@ it("a custom merge function is rejected if it has a syntax error or `conflicts` 
   );
   await expect(create({ mergeFunction: keepLongest })).rejects.toThrow("mergeFunction requires conflicts: 'merge'");
 });
+
+it('mergeCall and mergeImports are saved with the run, and are rejected by name if they are invalid', async () => {
+  const config = {
+    conflicts: 'merge',
+    mergeFunction: 'import { add } from "./add"; export const join = (a, b) => ({ sum: add(a, b) });',
+    mergeCall: 'join(local, remote).sum',
+    mergeImports: { './add/index.ts': 'export const add = (a: number, b: number) => a + b;' },
+  } as const;
+  const lab = await create(config);
+  await lab.put('k', 2);
+  await lab.put('k', 3);
+  expect((await lab.get('k')).siblings).toEqual([5]);
+
+  const text = serialiseRun(await captureRun(lab));
+  const again = await replay(parseRun(text));
+  expect([JSON.parse(text).version, await again.traceHash()]).toEqual([11, await lab.traceHash()]);
+  await Promise.all([lab.close(), again.close()]);
+
+  await expect(create({ ...config, mergeCall: 'join(' })).rejects.toThrow('mergeCall: Invalid call: syntax error');
+  await expect(create({ ...config, mergeImports: { './add': 'a b' } })).rejects.toThrow(
+    'mergeImports: ./add, line 1: syntax error',
+  );
+  await expect(create({ conflicts: 'merge', mergeCall: 'f()' })).rejects.toThrow('mergeCall requires mergeFunction');
+});
+
+it('a lab warns if the parameters of its merge function suggest another call', async () => {
+  const { lab, warnings } = await conflict('(siblings) => siblings');
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('its parameters look like (siblings)')]);
+  await lab.close();
+});

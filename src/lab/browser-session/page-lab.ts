@@ -146,7 +146,7 @@ async function replaceLab(config: SettingsInput, options: CreateOptions): Promis
   const settings = settingsFrom(config, executor);
   if (settings.mergeFunction !== undefined) {
     const { validateMergeFunction } = await import('../settings/validate-merge-function');
-    await validateMergeFunction(settings.mergeFunction);
+    await validateMergeFunction(settings);
   }
   const isAvailable = await takeLock(name, false).catch((thrown: unknown) => {
     // An in-process cluster has no persistent state, so it can run without a lock.

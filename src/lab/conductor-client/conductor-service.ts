@@ -40,10 +40,10 @@ export class ConductorService implements ConductorPort {
 
   /** Rejects with a LabError if a node's storage cannot be opened. */
   static async open(options: OpenOptions, feed: FeedListener, ports: ConductorPorts): Promise<ConductorService> {
-    const { mergeFunction } = options.cluster.settings;
-    if (options.resume === undefined && mergeFunction !== undefined) {
+    const { settings } = options.cluster;
+    if (options.resume === undefined && settings.mergeFunction !== undefined) {
       const { validateMergeFunction } = await import('../settings/validate-merge-function');
-      await validateMergeFunction(mergeFunction);
+      await validateMergeFunction(settings);
     }
     const service = new ConductorService(feed, ports);
     service.opened = await service.conductor.open(options, {

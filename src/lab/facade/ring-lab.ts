@@ -477,7 +477,7 @@ export class RingLab implements ObservableLab {
     this.trace.append(events);
     this.nodes.applyEvents(events);
     this.ringWarnings.applyEvents(events);
-    if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config.mergeFunction, events);
+    if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config, events);
     const changed = JSON.stringify(status) !== JSON.stringify(this.current);
     if (this.current.phase !== 'closed') this.current = status;
     for (const event of events)

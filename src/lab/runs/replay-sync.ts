@@ -13,9 +13,9 @@ import type { Run } from './run-file';
 type PlayedRun = Pick<Run, 'settings' | 'seed' | 'commands'> & { readonly until: LabTime };
 
 /** Loads the sandbox for user code if the settings include a custom function or merge function. */
-export const prepareReplay = async ({ mergeFunction, customFunction }: Settings): Promise<void> => {
-  if (customFunction !== undefined) await loadOverrides();
-  if (mergeFunction !== undefined) await (await loadMergeCompiler())(mergeFunction);
+export const prepareReplay = async (settings: Settings): Promise<void> => {
+  if (settings.customFunction !== undefined) await loadOverrides();
+  if (settings.mergeFunction !== undefined) await loadMergeCompiler();
 };
 
 /** Returns all events before `until`. REQUIRES: `prepareReplay` has finished for these settings. */

@@ -1,11 +1,18 @@
 // Compiles a custom merge function before a cluster is created, so that invalid code is rejected early.
 import { LabError } from '../../base/lab-error';
 import { formatMergeError } from '../../protocol/versions/custom-merge';
-import { validateMergeSource } from '../../sandbox/merge-function';
+import { loadMerge, type MergeCode } from '../../sandbox/calls/merge-function';
+import { sandbox } from '../../sandbox/sandbox';
 
 /** Rejects with LabError `bad-config`. */
-export async function validateMergeFunction(mergeFunction: string): Promise<void> {
-  const error = await validateMergeSource(mergeFunction);
-  if (error !== undefined)
-    throw new LabError('bad-config', `Invalid configuration: mergeFunction: ${formatMergeError(error)}.`);
+export async function validateMergeFunction(code: MergeCode): Promise<void> {
+  const loaded = loadMerge(await sandbox(), code);
+  if ('error' in loaded)
+    throw new LabError('bad-config', `Invalid configuration: ${loaded.setting}: ${formatMergeError(loaded.error)}.`);
+}
+
+/** Returns a warning if the nodes may call the function with the wrong arguments. */
+export async function findCallWarning(code: MergeCode): Promise<string | undefined> {
+  const loaded = loadMerge(await sandbox(), code);
+  return 'error' in loaded ? undefined : loaded.warning;
 }

@@ -1,8 +1,8 @@
 // The warnings that a lab emits to its caller, such as for unknown options.
 
-import { LabError } from '../../base/lab-error';
+import { LabError, thrownMessage } from '../../base/lab-error';
 import { didYouMean, suggestWord } from '../../base/text/did-you-mean';
-import { signatureWarning } from '../../base/text/merge-signature';
+import type { Settings } from '../../protocol/settings';
 import type { LabEvent, RingChange } from '../../trace/events/event';
 import { ringWaitCause } from '../../trace/facts/ring-wait';
 import { describeRingEvent, ringWaitCauseText } from '../../trace/text/ring-text';
@@ -29,6 +29,7 @@ const MAX_WARNINGS = 100;
 
 export class Warnings {
   readonly #emitted = new Set<string>();
+  readonly #checked = new Set<string>();
 
   constructor(readonly emit: (message: string) => void) {}
 
@@ -37,12 +38,25 @@ export class Warnings {
     this.#emitted.add(key);
     this.emit(message);
   }
+
+  /** Runs a slow check the first time that it is requested, and emits the message that it returns. */
+  checkOnce(key: string, check: () => Promise<string | undefined>): void {
+    if (this.#checked.has(key)) return;
+    this.#checked.add(key);
+    void check()
+      .catch((thrown: unknown) => `The ${key} could not be checked: ${thrownMessage(thrown)}`)
+      .then((message) => message === undefined || this.warnOnce(key, message));
+  }
 }
 
 /** Warns when a custom merge function fails, or seems to expect other arguments. */
-export function warnOnMergeProblems(warnings: Warnings, source: string, events: readonly LabEvent[]): void {
-  const signature = events.some(({ kind }) => kind === 'SiblingsMerged') ? signatureWarning(source) : undefined;
-  if (signature !== undefined) warnings.warnOnce('merge signature', signature);
+export function warnOnMergeProblems(warnings: Warnings, settings: Settings, events: readonly LabEvent[]): void {
+  if (events.some(({ kind }) => kind === 'SiblingsMerged'))
+    warnings.checkOnce('merge signature', async () => {
+      const { findCallWarning } = await import('../settings/validate-merge-function');
+      return findCallWarning(settings);
+    });
+
   for (const event of events)
     if (event.kind === 'SiblingsMerged' && event.problem !== undefined)
       warnings.warnOnce(

@@ -18,7 +18,7 @@ export function functionSource(merge: MergeFunction): string {
 }
 
 /** The limits are the same for a cluster, the checker and the debugger. */
-export const MERGE_CODE_LIMITS = { sourceLength: 1_000_000, callLength: 5000, imports: 500 } as const;
+export const MERGE_CODE_LIMITS = { sourceLength: 1_000_000, callLength: 5000, imports: 1000 } as const;
 
 const { sourceLength, callLength, imports } = MERGE_CODE_LIMITS;
 

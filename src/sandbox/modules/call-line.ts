@@ -2,7 +2,7 @@
 // translates signatures into them.
 import { type AnyNode, parse } from 'acorn';
 import { LabError } from '../../base/lab-error';
-import { type Argument, parseSignature, SIGNATURES, WITH_DATES } from '../../base/text/merge-signature';
+import { type Argument, parseSignature, SIGNATURES, type Signature, WITH_DATES } from '../../base/text/merge-signature';
 import { PARSER_OPTIONS, syntaxMessage } from './parse-source';
 
 export interface CallPlan {
@@ -14,6 +14,11 @@ export interface CallPlan {
   readonly isEqualCaller: string | undefined;
   /** True if the times in the data are passed as Date objects. */
   readonly withDates: boolean;
+  /** The call without `withDates(…)` around it. */
+  readonly expression: string;
+  readonly framework: Signature['framework'];
+  /** The property of the result that holds the merged value. */
+  readonly wrapper: string | undefined;
 }
 
 const FRAMEWORKS = ['rxdb', 'watermelondb', 'pouchdb'];
@@ -29,7 +34,7 @@ function argumentText(argument: Argument): string {
     if ('role' in part && argumentText(part) === name) return name;
     return `${isIdentifier(name) ? name : JSON.stringify(name)}: ${argumentText(part)}`;
   });
-  return `{ ${fields.join(', ')} }`;
+  return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
 export const withProperty = (call: string, name: string): string =>
@@ -100,6 +105,9 @@ export function parseCall(call: string): CallPlan {
     signature: wrapper ? `${signature} => { ${wrapper} }` : signature,
     isEqualCaller,
     withDates: dates !== undefined,
+    expression: textOf(dates?.first ?? whole),
+    framework: parseSignature(signature)?.framework,
+    wrapper,
   });
 
   if (framework === undefined) {

@@ -1,15 +1,28 @@
-// Loads a source file and its imports into the sandbox, and evaluates code in the file's top-level scope.
+// Loads a source file and its imports into the sandbox, and evaluates code in the file's top-level scope. All user code
+// runs through this file: on nodes, in Resolve, in coding exercises, in the checker and in the debugger.
 
 import { z } from 'zod';
+import { expectSync, runSteps } from '../../base/maybe-promise';
+import { describeReason, reasonFor } from '../../base/reasons';
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
-import { callError, MAX_MESSAGE_LENGTH } from '../call-error';
-import { DETERMINISM_PRELUDE, GLOBALS_PRELUDE } from '../guest-scripts';
+import { prelude, scriptsNeededBy, UNSUPPORTED } from '../built-ins/prelude';
+import { MAX_MESSAGE_LENGTH, sandboxErrorReason } from '../call-error';
 import { type Sandbox, type SandboxError, toSandboxError } from '../sandbox';
 import { encodeValue } from '../value-codec';
+import { describeFailingExpression } from './failing-expression';
 import { moduleFactory } from './module-factory';
-import { EVALUATE_SCRIPT, fixedClockScript, INSPECT_SCRIPT, LINK_SCRIPT, MISSING_IMPORT } from './module-scripts';
-import { parseSource } from './parse-source';
+import {
+  type Codec,
+  evaluateScript,
+  IGNORE_SCRIPT,
+  INSPECT_SCRIPT,
+  LINK_SCRIPT,
+  MISSING_IMPORT,
+  TAGGED_CODEC,
+} from './module-scripts';
+import { parseFile, specifiersOf } from './parse-source';
+import { isRelative, joinPath, missingPath, resolveImport } from './resolve-import';
 
 export interface CodeFailure {
   /** The message, with its file and line. */
@@ -20,20 +33,30 @@ export interface CodeFailure {
   readonly file?: string | undefined;
   readonly line?: number | undefined;
   readonly missingImport?: string | undefined;
+  /** As for `CallOutput`. */
+  readonly unsupported?: string | undefined;
+  /** The sandbox's own error. Its position refers to the linked code, not to the source. */
+  readonly thrown?: SandboxError | undefined;
 }
 
 export interface CallOutput {
   readonly logs?: readonly string[] | undefined;
   /** The time that the code read, if it did. */
   readonly nowMs?: number | undefined;
+  /** The calls of ignored imports. `name` is the member, such as `log.debug`, and is empty for a default export. */
+  readonly ignored?: readonly { readonly path: string; readonly name: string }[] | undefined;
+  /** What the code used that the sandbox lacks or only approximates, such as `Intl`. Node's result may differ. */
+  readonly unsupported?: string | undefined;
 }
 
-/** `value` is tagged JSON. */
+/** `value` is tagged JSON, or what the codec made. */
 export type Evaluated = ({ readonly value: Json } | CodeFailure) & CallOutput;
 
 const functionSchema = z.object({
   /** An expression such as `merge` or `new Resolver().resolve`. */
   callee: z.string(),
+  /** Every such expression for this function. */
+  aliases: z.array(z.string()),
   /** The top-level name in `callee`. */
   root: z.string(),
   source: z.string(),
@@ -44,21 +67,40 @@ const functionSchema = z.object({
 });
 export type FoundFunction = z.output<typeof functionSchema>;
 
+const bindingSchema = z.object({ name: z.string(), exportedAs: z.string().optional() });
+/** A name that a call can use. */
+export type Binding = z.output<typeof bindingSchema>;
+
+export interface LoadOptions {
+  /** The sources of the files that can be imported, by path. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
+  /** The time of the stopped clock. Without it, the clock and Math.random fail. */
+  readonly nowMs?: number | undefined;
+  /** Keeps ES modules out of strict mode. Saved runs and handed-in exercises may assign undeclared variables. */
+  readonly isSloppy?: boolean;
+}
+
 export interface LoadedModules {
   readonly functions: readonly FoundFunction[];
+  readonly bindings: readonly Binding[];
   /** The top-level statements that failed. A deferred failure recurs when a name that it declares is used. */
   readonly skipped: readonly (CodeFailure & { readonly isDeferred: boolean })[];
   /** The characters that each isolated call compiles. */
   readonly length: number;
   /** Calls the function whose source is `caller`. The arguments may hold tags and undefined. */
   evaluate(run: Sandbox, caller: string, args: readonly unknown[]): Evaluated;
-  /** Returns one self-contained expression for that function, for a cluster's nodes. */
-  bundle(caller: string): string;
+  /** Like `evaluate`, but `codec` turns the JSON `payload` into arguments. `nowMs` overrides the option. */
+  evaluateWith(run: Sandbox, codec: Codec, caller: string, payload: unknown, nowMs?: number): Evaluated;
+  /** Adds the expression that failed to the message. This parses all of the code again. */
+  explain<T extends CodeFailure>(failure: T): T;
 }
+
+export const NO_FUNCTION: CodeFailure = { error: describeReason(reasonFor('merge-not-a-function')) };
 
 // The user's code can redefine the built-ins that the scripts use, so their replies are validated.
 const inspectionSchema = z.object({
   functions: z.array(functionSchema),
+  bindings: z.array(bindingSchema),
   skipped: z.array(z.object({ thrown: z.unknown(), isDeferred: z.boolean() })),
 });
 const replySchema = z.object({
@@ -66,41 +108,77 @@ const replySchema = z.object({
   thrown: z.unknown().optional(),
   logs: z.array(z.string()).optional(),
   nowMs: z.number().optional(),
+  ignored: z.array(z.object({ path: z.string(), name: z.string() })).optional(),
+  unsupported: z.string().optional(),
 });
 
-const NEEDS_GLOBALS = /console|structuredClone/;
 const MAX_REPLY_LENGTH = 1_000_000;
 const UNREADABLE = { name: 'TypeError', error: 'the result cannot be read, because the code redefines built-ins' };
 const TOO_LONG = { name: 'RangeError', error: 'the result is longer than a million characters' };
+/** Globals that Node or a browser has, so their absence is not the code's mistake. */
+const HOST_GLOBAL =
+  /^'?(Buffer|URL(SearchParams)?|Text(En|De)coder|atob|btoa|crypto|fetch|Blob|File|queueMicrotask|(set|clear)(Timeout|Interval|Immediate)|performance|document|navigator|localStorage)'? is not defined/;
 
 function failureAt(thrown: SandboxError, file?: string, line?: number): CodeFailure {
-  const missingImport = thrown.name === MISSING_IMPORT ? thrown.message.slice(0, MAX_MESSAGE_LENGTH) : undefined;
+  const { name } = thrown;
+  const missingImport = name === MISSING_IMPORT ? thrown.message.slice(0, MAX_MESSAGE_LENGTH) : undefined;
+  const hostGlobal = name === 'ReferenceError' ? HOST_GLOBAL.exec(thrown.message)?.[1] : undefined;
+  const unsupported = name === UNSUPPORTED ? thrown.message : hostGlobal;
+
   const message =
-    missingImport === undefined ? callError(thrown, '', 'merge').message : `the import "${missingImport}" is missing`;
+    missingImport === undefined
+      ? describeReason(sandboxErrorReason(thrown, 'merge'))
+      : `the import "${missingImport}" is missing`;
   const place = file ? `${file}, line ${line}` : `line ${line}`;
   const error = line === undefined ? message : `${place}: ${message}`;
-  return { error, name: thrown.name, file, line, missingImport };
+  return { error, name, file, line, missingImport, thrown, ...(unsupported && { unsupported }) };
 }
 
-/** `imports` holds sources by path. Without `nowMs`, the clock and Math.random fail, as they do on a node. */
-export function loadModules(
-  isolated: Sandbox,
-  source: string,
-  imports: Readonly<Record<string, string>> = {},
-  nowMs?: number,
-): LoadedModules | CodeFailure {
-  const files: { readonly path: string; readonly entry: string }[] = [];
+interface LinkedFile {
+  readonly path: string;
+  /** The file's item in the argument of `$link`. */
+  readonly entry: string;
+  readonly lineCount: number;
+}
+
+/** Compiles the main source and the files that its imports reach. */
+function compileFiles(source: string, { imports = {}, isSloppy }: LoadOptions): readonly LinkedFile[] | CodeFailure {
   const pasted = Object.entries(imports).filter(([, text]) => text.trim() !== '');
-  for (const [path, text] of [['', source] as const, ...pasted]) {
-    const parsed = parseSource(path.endsWith('.json') ? `module.exports = ${text}` : text);
+  const byPath = new Map(pasted.map((file) => [isRelative(file[0]) ? joinPath('.', file[0]) : file[0], file]));
+  // `utils.js` may stand for `./utils.js`.
+  const find = (path: string) => byPath.get(path) ?? byPath.get(path.replace(/^\.\//, ''));
+  const resolve = (importer: string, specifier: string) => {
+    const path = expectSync(runSteps(resolveImport(importer, specifier, (one) => find(one)?.[1])));
+    return path === undefined ? undefined : find(path);
+  };
+
+  const reached: [string, string][] = [['', source]];
+  const files: LinkedFile[] = [];
+  for (const [path, text] of reached) {
+    const parsed = parseFile(path, text, isSloppy);
     if ('message' in parsed) return failureAt({ ...parsed, name: 'SyntaxError' }, path, parsed.line);
-    files.push({ path, entry: `[${JSON.stringify(path)}, ${moduleFactory(parsed)}]` });
+
+    const targets = specifiersOf(parsed).map((specifier) => {
+      const file = resolve(path, specifier);
+      if (file !== undefined && !reached.includes(file)) reached.push(file);
+      return [specifier, file === undefined ? missingPath(path, specifier) : reached.indexOf(file)];
+    });
+    const entry = `[${JSON.stringify(path)}, ${moduleFactory(parsed)}, ${JSON.stringify(Object.fromEntries(targets))}]`;
+    files.push({ path, entry, lineCount: entry.split('\n').length });
   }
+  return files;
+}
+
+export function loadModules(isolated: Sandbox, source: string, options: LoadOptions = {}): LoadedModules | CodeFailure {
+  const files = compileFiles(source, options);
+  if ('error' in files) return files;
 
   const locate = (thrown: SandboxError): CodeFailure => {
+    // Whether the parser or the host's stack overflows first depends on the browser, so neither has a line.
+    if (thrown.name === 'SyntaxError' && thrown.message === 'stack overflow') return failureAt(thrown);
+
     let line = thrown.line ?? 0;
-    for (const { path, entry } of files) {
-      const lineCount = entry.split('\n').length;
+    for (const { path, lineCount } of files) {
       if (line > 0 && line < lineCount) return failureAt(thrown, path, line);
       line -= lineCount;
     }
@@ -108,41 +186,46 @@ export function loadModules(
   };
 
   const own = `$link([${files.map(({ entry }) => entry).join(',\n')}])`;
-  const runtime = (nowMs === undefined ? '' : fixedClockScript(nowMs)) + LINK_SCRIPT;
-  // Each isolated call compiles the prelude, so the extra globals are included only if the code uses them.
-  const fullPrelude = DETERMINISM_PRELUDE + GLOBALS_PRELUDE + runtime;
-  const before = NEEDS_GLOBALS.test(own) ? fullPrelude : DETERMINISM_PRELUDE + runtime;
+  const needed = scriptsNeededBy(own);
+  const runtime = (own.includes('$ignoreImport') ? IGNORE_SCRIPT : '') + LINK_SCRIPT;
 
-  const inspected = isolated({ before, own, after: INSPECT_SCRIPT, given: '' });
+  const inspected = isolated({
+    before: prelude(needed, options.nowMs) + runtime,
+    own,
+    after: INSPECT_SCRIPT,
+    given: '',
+  });
   if (!inspected.ok) return locate(inspected.thrown);
   const inspection = inspectionSchema.safeParse(tryParseJson(inspected.text)).data;
   if (inspection === undefined) return UNREADABLE;
 
+  const evaluateWith: LoadedModules['evaluateWith'] = (run, codec, caller, payload, nowMs = options.nowMs) => {
+    const given = JSON.stringify([caller, payload]);
+    // A Date among the arguments is a "Date" in their text.
+    const mentions = given.includes('"Date"') ? `${caller} Date` : caller;
+    const before = prelude([...needed, ...scriptsNeededBy(mentions)], nowMs) + runtime;
+
+    const ran = run({ before, own, after: evaluateScript(codec), given });
+    if (!ran.ok) return locate(ran.thrown);
+    if (codec === TAGGED_CODEC && ran.text.length > MAX_REPLY_LENGTH) return TOO_LONG;
+
+    const reply = replySchema.safeParse(tryParseJson(ran.text)).data;
+    if (reply === undefined) return UNREADABLE;
+    const { value, thrown, ...output } = reply;
+    return { ...output, ...(value === undefined ? locate(toSandboxError(thrown)) : { value }) };
+  };
+
   return {
     // The compiler adds names that start with an underscore.
     functions: inspection.functions.filter(({ root }) => !root.startsWith('_') || source.includes(root)),
+    bindings: inspection.bindings,
     skipped: inspection.skipped.map(({ thrown, isDeferred }) => ({ ...locate(toSandboxError(thrown)), isDeferred })),
     length: own.length,
-    evaluate(run, caller, args) {
-      const given = JSON.stringify(encodeValue([caller, ...args]));
-      const ran = run({
-        before: NEEDS_GLOBALS.test(caller) ? fullPrelude : before,
-        own,
-        after: EVALUATE_SCRIPT,
-        given,
-      });
-      if (!ran.ok) return locate(ran.thrown);
-      if (ran.text.length > MAX_REPLY_LENGTH) return TOO_LONG;
-
-      const reply = replySchema.safeParse(tryParseJson(ran.text)).data;
-      if (reply === undefined) return UNREADABLE;
-      const { value, thrown, ...output } = reply;
-      return { ...(value === undefined ? locate(toSandboxError(thrown)) : { value }), ...output };
+    evaluate: (run, caller, args) => evaluateWith(run, TAGGED_CODEC, caller, encodeValue(args)),
+    evaluateWith,
+    explain(failure) {
+      const cause = failure.thrown && describeFailingExpression(own, failure.thrown);
+      return cause === undefined ? failure : { ...failure, error: `${failure.error}, because ${cause}` };
     },
-    bundle: (caller) => `async (...args) => { const load = () => ${own};
-${runtime}
-const result = await load().evaluate(${JSON.stringify(caller)})(...args);
-return result && JSON.parse(JSON.stringify(result));
-}`,
   };
 }

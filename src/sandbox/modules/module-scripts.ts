@@ -4,12 +4,11 @@ import { decodeValue, encodeValue } from '../value-codec';
 /** The name of the error that using a missing import throws. Its message is the import's path. */
 export const MISSING_IMPORT = 'MissingImport';
 
-/** Defines `$link`, which takes a list of `[path, moduleFactory(…)]`, runs the first module and returns it. */
+/**
+ * Defines `$link`, which takes a list of `[path, moduleFactory(…), targets]`, runs the first module and returns it.
+ * `targets` maps each import to the index of its file, or to the path that is missing.
+ */
 export const LINK_SCRIPT = `
-globalThis.window = globalThis.self = globalThis.global = globalThis;
-globalThis.process = { env: {} };
-if (globalThis.console)
-  for (const name of ['assert', 'group', 'groupCollapsed', 'groupEnd', 'time', 'timeEnd', 'trace']) console[name] = () => {};
 globalThis.$link = (files) => {
   const main = { skipped: [], builtIns: Object.keys(globalThis) };
   const fail = (error) => {
@@ -21,27 +20,21 @@ globalThis.$link = (files) => {
     const get = (_, name) => name === '__esModule' || use();
     return new Proxy(function () {}, { get, set: use, has: use, ownKeys: use, apply: use, construct: use });
   };
-  const stem = (path) => path.replace(/^[.][/]|[.][cm]?[jt]sx?$/g, '');
-  const require = (importer, specifier) => {
-    const parts = specifier[0] === '.' ? importer.split('/').slice(0, -1) : [];
-    for (const part of specifier.split('/')) {
-      if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') {
-        if (parts.pop() === '.') parts.push(part);
-      } else if (part !== '.' || parts.length === 0) parts.push(part);
-    }
-    const path = parts.join('/');
-    const file = files.find(([name]) => stem(name) === stem(path));
-    return file ? (file.module ?? load(file, {})).exports : missingModule(path);
+  const require = (targets, specifier) => {
+    const target = Object.hasOwn(targets, specifier) ? targets[specifier] : specifier;
+    const file = typeof target === 'number' ? files[target] : files.find(([path]) => path === target);
+    return file ? (file.module ?? load(file, {})).exports : missingModule(target);
   };
   const load = (file, module) => {
-    const [path, { names, factory }] = file;
+    const [path, { names, factory }, targets] = file;
     const scope = { __proto__: null };
     for (const name of names) scope[name] = undefined;
     file.module = Object.assign(module, { exports: {}, scope, names });
     Object.assign(scope, {
       module,
       exports: module.exports,
-      require: (specifier) => require(path, specifier),
+      require: (specifier) => require(targets, specifier),
+      $path: path,
       $module: module,
       $importMeta: { env: {} },
       $await: () => fail(new TypeError('the sandbox supports await only inside an async function')),
@@ -53,6 +46,8 @@ globalThis.$link = (files) => {
       },
       $skip(error, names, exported) {
         if (error instanceof InternalError) throw error;
+        // The statement matters only if the call uses it, and then its error is thrown again.
+        if (globalThis.$approximated === error?.message) globalThis.$approximated = undefined;
         main.skipped.push({ error, isDeferred: names.length + exported.length > 0 });
         const failing = { get: () => fail(error), configurable: true, enumerable: true };
         for (const name of names) Object.defineProperty(scope, name, failing);
@@ -86,38 +81,87 @@ globalThis.$link = (files) => {
   return main;
 };`;
 
-/** Stops the clock at `nowMs` and seeds Math.random. It runs after DETERMINISM_PRELUDE, which disables both. */
-export const fixedClockScript = (nowMs: number): string => `{
-  const now = () => (globalThis.$readsClock = ${nowMs});
-  globalThis.Date = new Proxy(Object.assign(Date, { now }), {
-    construct: (target, given, actual) => Reflect.construct(target, given.length > 0 ? given : [now()], actual),
-  });
-  Date.prototype.constructor = Date;
-  globalThis.performance = { now: () => 0 };
-  let state = 123456789;
-  Math.random = () => (state = (state * 48271) % 2147483647) / 2147483647;
+/**
+ * Defines `$ignoreImport`, which returns a stub that accepts every use. `$ignored` records the calls, and `$findStub`
+ * reports a stub in a result, because that result is not the one that the real import gives.
+ */
+export const IGNORE_SCRIPT = `{
+  const paths = new WeakMap();
+  const calls = (globalThis.$ignored = []);
+  const useValue = (path) => $approximate('a value from the ignored import ' + path);
+  const stub = (path, name) => {
+    const call = () => {
+      if (calls.length < 20 && !calls.some((one) => one.path === path && one.name === name)) calls.push({ path, name });
+      return stub(path, name + '()');
+    };
+    const get = (target, key) => {
+      if (key === Symbol.toPrimitive) return () => (useValue(path), '');
+      if (key === Symbol.iterator) return () => (useValue(path), [].values());
+      if (key === 'prototype') return target.prototype;
+      if (key === '__esModule' || key === 'then' || key === 'toJSON' || typeof key === 'symbol') return key === '__esModule' || undefined;
+      return key === 'call' || key === 'apply' || (key === 'default' && name === '') ? proxy : stub(path, name ? name + '.' + key : key);
+    };
+    const construct = (_, __, actual) => (actual === proxy ? call() : Object.create(actual.prototype));
+    const ownKeys = (target) => (useValue(path), Reflect.ownKeys(target));
+    const proxy = new Proxy(function () {}, { get, ownKeys, apply: call, construct });
+    paths.set(proxy, path);
+    return proxy;
+  };
+  globalThis.$ignoreImport = (path) => stub(path, '');
+  globalThis.$findStub = (value, seen = new Set()) => {
+    if (paths.has(value)) return useValue(paths.get(value));
+    if (typeof value !== 'object' || value === null || seen.has(value)) return;
+    seen.add(value);
+    for (const part of value instanceof Map || value instanceof Set ? value : Object.values(value)) $findStub(part, seen);
+  };
 }`;
 
-const DUMP_ERROR = `(error) => error instanceof Error ? { name: error.name, message: error.message, stack: error.stack } : error ?? null`;
+/** Sandbox code that converts the arguments and the result of a call. */
+export interface Codec {
+  /** A function of the payload and its JSON text, which returns the arguments. */
+  readonly decode: string;
+  /** A function of the result and the payload, which returns JSON data. */
+  readonly encode: string;
+}
 
-/** Calls a function in the main module's scope. It is given the tagged JSON of `[source, ...arguments]`. */
-export const EVALUATE_SCRIPT = `((encode, decode, dump, stringify, compiled) => (main, given) => {
-  const [source, ...args] = given.includes('"$js"') ? decode(JSON.parse(given)) : JSON.parse(given);
-  const reply = (outcome) => stringify({ ...outcome, logs: globalThis.$logs?.splice(0), nowMs: globalThis.$readsClock });
+export const TAGGED_CODEC: Codec = {
+  decode: `((decode) => (args, text) => (text.includes('"$js"') ? decode(args) : args))(${decodeValue})`,
+  encode: `((encode) => (value) => encode(value))(${encodeValue})`,
+};
+
+const DUMP_ERROR = `(error) => error instanceof Error ? { __proto__: null, name: error.name, message: error.message, stack: error.stack } : error ?? null`;
+
+/** Calls a function in the main module's scope. It is given the JSON text of `[source, payload]`. */
+export const evaluateScript = ({
+  decode,
+  encode,
+}: Codec): string => `((decode, encode, dump, { parse, stringify }, compiled) => (main, given) => {
+  const [source, payload] = parse(given);
+  const { $logs, $ignored, $findStub } = globalThis;
+  // No prototype: the code may have defined Object.prototype.toJSON.
+  const reply = (outcome) => stringify({
+    __proto__: null,
+    ...outcome,
+    logs: $logs?.splice(0),
+    ignored: $ignored?.splice(0),
+    nowMs: globalThis.$readsClock,
+    unsupported: globalThis.$approximated,
+  });
   const failure = (error) => {
-    if (error instanceof InternalError) throw error;
-    return reply({ thrown: dump(main.missing ?? error) });
+    const thrown = error instanceof InternalError ? error : (main.missing ?? error);
+    if (thrown instanceof InternalError || !(thrown instanceof Error)) throw thrown;
+    return reply({ thrown: dump(thrown) });
   };
   // Code that catches the error of a missing import has not run as it would in its own program.
-  const success = (value) => (main.missing ? failure() : reply({ value: encode(value) }));
+  const success = (value) => (main.missing ? failure() : ($findStub?.(value), reply({ value: encode(value, payload) })));
   main.missing = undefined;
   try {
-    const value = (compiled[source] ??= main.evaluate(source))(...args);
+    const value = (compiled[source] ??= main.evaluate(source))(...decode(payload, given));
     return value instanceof Promise ? value.then(success).catch(failure) : success(value);
   } catch (error) {
     return failure(error);
   }
-})(${encodeValue}, ${decodeValue}, ${DUMP_ERROR}, JSON.stringify, {})`;
+})(${decode}, ${encode}, ${DUMP_ERROR}, JSON, {})`;
 
 /** Lists the main module's functions and methods, and the errors of the statements that were skipped. */
 export const INSPECT_SCRIPT = `(main) => {
@@ -129,7 +173,8 @@ export const INSPECT_SCRIPT = `(main) => {
   const visit = (path, value, facts, depth) => {
     const isClass = typeof value === 'function' && (/^class\\b/.test(value) || membersOf(value.prototype).length > 0);
     if (typeof value === 'function' && !isClass && !functions.has(value) && !/\\[native code\\]\\s*}$/.test(depth > 0 ? value : ''))
-      functions.set(value, { ...facts, callee: path, source: String(value).slice(0, 20000), isDefault: value === main.default });
+      functions.set(value, { ...facts, callee: path, aliases: [], source: String(value).slice(0, 20000), isDefault: value === main.default });
+    functions.get(value)?.aliases.push(path);
     if (Object(value) !== value || value === globalThis || Array.isArray(value) || depth > (isClass ? 1 : 0)) return;
 
     for (const [name, method] of methodsOf(value))
@@ -137,17 +182,23 @@ export const INSPECT_SCRIPT = `(main) => {
     for (const [name, method] of isClass ? methodsOf(value.prototype) : [])
       visit('new ' + path + '().' + name, method.value, facts, 2);
   };
-  const globals = Object.keys(globalThis).filter((name) => !main.builtIns.includes(name));
-  let exported = [];
+  const globals = Object.keys(globalThis).filter((name) => !main.builtIns.includes(name) && name[0] !== '$');
+  const exportNames = new Map();
   try {
-    exported = Object.values(Object.getOwnPropertyDescriptors(main.exports)).map(({ value }) => value);
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(main.exports)))
+      exportNames.set(value, [...(exportNames.get(value) ?? []), name]);
+    if (!Object.hasOwn(main.exports, '__esModule')) exportNames.set(main.exports, ['default']);
   } catch {} // the module only exports a missing import
+  const bindings = [];
   for (const name of [...main.names, ...globals]) {
     try {
       const value = main.evaluate(name);
-      visit(name, value, { root: name, isHandler: false, isExported: value === main.default || exported.includes(value) }, 0);
+      const names = exportNames.get(value) ?? [];
+      const exportedAs = names.includes(name) ? name : names[0];
+      bindings.push({ name, exportedAs });
+      visit(name, value, { root: name, isHandler: false, isExported: value === main.default || exportedAs !== undefined }, 0);
     } catch {} // the name's declaration was skipped
   }
   const skipped = main.skipped.map(({ error, isDeferred }) => ({ thrown: (${DUMP_ERROR})(error), isDeferred }));
-  return JSON.stringify({ functions: [...functions.values()], skipped });
+  return JSON.stringify({ functions: [...functions.values()], bindings, skipped });
 }`;

@@ -2,7 +2,6 @@
 
 import { type Program, parse, parseExpressionAt } from 'acorn';
 import { type Transform, transform } from 'sucrase';
-import { withoutArrows } from '../merge-function';
 
 export interface ParsedSource {
   readonly code: string;
@@ -11,7 +10,8 @@ export interface ParsedSource {
 
 export interface SyntaxProblem {
   readonly message: string;
-  readonly line: number;
+  /** Undefined if the source is nested too deeply to parse. */
+  readonly line: number | undefined;
 }
 
 interface ParserError extends Error {
@@ -57,7 +57,7 @@ function withRewrites<T>(text: string, read: (code: string) => T): T {
 const parseScript = (text: string): ParsedSource =>
   withRewrites(text, (code) => ({ code, program: parse(code, PARSER_OPTIONS) }));
 
-function parseDialect(text: string, dialect: readonly Transform[]): ParsedSource {
+function parseDialect(text: string, dialect: readonly Transform[], isSloppy: boolean): ParsedSource {
   const compile = (...transforms: Transform[]) =>
     transforms.length === 0
       ? text
@@ -69,12 +69,28 @@ function parseDialect(text: string, dialect: readonly Transform[]): ParsedSource
   } catch (thrown) {
     // Converting a module turns on strict mode, which would break an old script.
     if (!String(thrown).includes('sourceType: module')) throw thrown;
-    return parseScript(compile(...dialect, 'imports'));
+    const converted = compile(...dialect, 'imports');
+    return parseScript(isSloppy ? converted.replace(/^"use strict";/, '') : converted);
   }
 }
 
-/** If no dialect fits, returns the error of the one that read furthest. */
-export function parseSource(source: string): ParsedSource | SyntaxProblem {
+/**
+ * Sucrase reports an error in an arrow function's body on the line of the parameters. Parsing the code again with plain
+ * functions finds the real line.
+ */
+const withoutArrows = (source: string): string => source.replace(/(^|= *)(\(.*\)(?::.*?)?) *=> *\{/gm, '$1function$2{');
+
+/** How engines and acorn word an overflow of the host's stack. */
+const STACK_OVERFLOW = /call stack|too much recursion|stack space/i;
+
+/** Sucrase needs quadratic time for this, and QuickJS cannot run it. */
+const DEEP_NESTING = /(?:[([{]\s*){1000}/;
+const TOO_DEEP = { message: 'stack overflow', line: undefined };
+
+/** If no dialect fits, returns the error of the one that read furthest. `isSloppy` keeps a module out of strict mode. */
+function parseSource(source: string, isSloppy = false): ParsedSource | SyntaxProblem {
+  if (DEEP_NESTING.test(source)) return TOO_DEEP;
+
   const text = source.replace(/^\uFEFF?(#!.*)?/, '').trimEnd();
   // An anonymous function or an object is valid only as an expression.
   const expression = `(${text.replace(/;$/, '')}\n)`;
@@ -84,15 +100,26 @@ export function parseSource(source: string): ParsedSource | SyntaxProblem {
   for (const form of text.trimStart().startsWith('{') ? [expression, text] : [text, expression])
     for (const dialect of DIALECTS) {
       try {
-        return parseDialect(form, dialect);
+        return parseDialect(form, dialect, isSloppy);
       } catch (thrown) {
         const error = thrown as ParserError;
+        if (STACK_OVERFLOW.test(error.message)) return TOO_DEEP;
+
         const line = Math.min(error.loc?.line ?? 1, lineCount);
         if (line > furthest.line) furthest = { message: syntaxMessage(error), line };
       }
     }
 
   const plain = withoutArrows(text);
-  const retried = plain === text ? furthest : parseSource(plain);
-  return 'line' in retried && retried.line > furthest.line ? retried : furthest;
+  const retried = plain === text ? furthest : parseSource(plain, isSloppy);
+  return 'line' in retried && (retried.line ?? 0) > furthest.line ? retried : furthest;
 }
+
+/** Parses an imported file, which may also be JSON. */
+export const parseFile = (path: string, text: string, isSloppy = false): ParsedSource | SyntaxProblem =>
+  parseSource(path.endsWith('.json') ? `module.exports = ${text.replace(/^\uFEFF/, '')}` : text, isSloppy);
+
+/** The paths that a parsed source imports. Imports of types are gone by then. */
+export const specifiersOf = ({ code }: ParsedSource): readonly string[] => [
+  ...new Set([...code.matchAll(/\brequire\(\s*(['"`])([^'"`\n]+)\1\s*\)/g)].flatMap(([, , path]) => path ?? [])),
+];

@@ -103,30 +103,49 @@ export function CheckboxGroup<Word extends string>({ title, all, labels, chosen,
 
 interface FileInputProps extends Pick<ComponentProps<'input'>, 'ref' | 'accept' | 'multiple'> {
   readonly label: string;
+  /** Chooses a folder, and passes all of its files. */
+  readonly isFolder?: boolean | undefined;
   readonly onFiles: (files: readonly [File, ...File[]]) => void;
 }
 
 /** A hidden file input, which another control opens with `click()`. */
-export function FileInput({ label, onFiles, ...rest }: FileInputProps) {
+export function FileInput({ label, isFolder, onFiles, ...rest }: FileInputProps) {
   const onChange = ({ target }: ChangeEvent<HTMLInputElement>) => {
     const [first, ...others] = target.files ?? [];
     target.value = ''; // so that choosing the same file again fires another event
     if (first !== undefined) onFiles([first, ...others]);
   };
-  return <input {...rest} type="file" aria-label={label} className="hidden" onChange={onChange} />;
+  return (
+    <input
+      {...rest}
+      {...(isFolder && { webkitdirectory: '' })}
+      type="file"
+      aria-label={label}
+      className="hidden"
+      onChange={onChange}
+    />
+  );
 }
 
 type FileButtonProps = ComponentProps<typeof Button> & Omit<FileInputProps, 'ref'>;
 
 /** A button that opens the file chooser. Its text defaults to `label`. */
-export function FileButton({ label, accept, multiple, onFiles, children = `${label}…`, ...rest }: FileButtonProps) {
+export function FileButton({
+  label,
+  accept,
+  multiple,
+  isFolder,
+  onFiles,
+  children = `${label}…`,
+  ...rest
+}: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
       <Button {...rest} onClick={() => input.current?.click()}>
         {children}
       </Button>
-      <FileInput ref={input} label={label} accept={accept} multiple={multiple} onFiles={onFiles} />
+      <FileInput ref={input} label={label} accept={accept} multiple={multiple} isFolder={isFolder} onFiles={onFiles} />
     </>
   );
 }

@@ -43,6 +43,8 @@ export interface OpenRun extends PageRun {
   readonly route: string;
   /** For a replay from the conflict debugger: what the merge got wrong. */
   readonly mergeConclusion?: string | undefined;
+  /** For such a replay: a label for each part that the merged value loses or brings back. */
+  readonly mergeMarks?: readonly string[] | undefined;
   /** The run as it was opened, without the commands given since. */
   readonly source: Run;
 }
@@ -84,6 +86,7 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
   readonly fork?: Fork;
   readonly route?: string;
   readonly mergeConclusion?: string;
+  readonly mergeMarks?: readonly string[];
 }
 
 interface OpeningOptions {
@@ -206,7 +209,15 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
 
 async function replayRun(
   run: Run,
-  { name = run.name, fork, refusalOf, executor = executorFor(fork), route = '', mergeConclusion }: ReplayOptions,
+  {
+    name = run.name,
+    fork,
+    refusalOf,
+    executor = executorFor(fork),
+    route = '',
+    mergeConclusion,
+    mergeMarks,
+  }: ReplayOptions,
   signal: AbortSignal,
   report: (done: number) => void,
 ): Promise<Omit<OpenRun, 'activity'>> {
@@ -238,6 +249,7 @@ async function replayRun(
     skippedCommands,
     route,
     mergeConclusion,
+    mergeMarks,
     source: run,
   };
 }

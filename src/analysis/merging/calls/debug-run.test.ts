@@ -1,6 +1,7 @@
 // Tests how the debugger loads pasted code, and which call it proposes.
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from '../checker/check-input';
+import { IGNORED_IMPORT } from '../ignored-import';
 import { editedPlaces } from '../model/edit-outcomes';
 import { literalText } from '../model/tagged';
 import { readLiteral } from '../values/read-literal';
@@ -40,6 +41,7 @@ it.each([
     'merge(local, remote)',
     'export const merge = (...objects) => Object.assign({}, ...objects);\nmerge.withOptions = (options, ...objects) => merge(...objects);',
   ],
+  ['merge(local, remote)', 'function () { return Object.assign({}, ...arguments); }'],
   ['merge(local, remote).merged', 'async (a, b) => ({ merged: { ...a, ...b }, conflicts: undefined })'],
   ['(merge(local, remote), local)', 'function (to, from, options) { Object.assign(to, from); }'],
   ['(await merge(local, remote), local)', 'async (a, b) => { await 0; Object.assign(a, b); }'],
@@ -124,7 +126,7 @@ it('a list item that is not JSON is named by its literal', () => {
   expect(places.map(({ at }) => at)).toEqual(['[new Set([1])]', '[NaN]']);
 });
 
-it('a source of nearly a million characters runs, and lacks only the replay', { tags: 'long' }, async () => {
+it('a source of nearly a million characters runs, and can be replayed', { tags: 'long' }, async () => {
   const helper = (i: number) =>
     `export function step${i}(list: number[]) {\n${'  for (const item of list) if (item > list.length) list.push(item * 2);\n'.repeat(8)}}\n`;
   const source = `${Array.from({ length: 1550 }, (_, i) => helper(i)).join('')}export ${JOIN}`;
@@ -132,7 +134,59 @@ it('a source of nearly a million characters runs, and lacks only the replay', { 
   expect(source.length).toBeGreaterThan(900_000);
   expect(await debug(source)).toMatchObject({
     text: MERGED,
-    replay: { obstacle: expect.stringContaining('too long') },
+    replay: { run: {} },
   });
   expect((await debug(source + source)).text).toContain('at most 1,000,000 characters');
+});
+
+it.each([
+  ['return a.list.map(String);', 'a.list is undefined'],
+  ['return a.a.x.y + b.b;', 'a.a.x is undefined'],
+  ['return [...a.list, ...b.list];', 'a.list is undefined'],
+  ['for (const item of b.list) a.push(item);', 'b.list is undefined'],
+  ['return String(a.merge(b));', 'a.merge is not a function'],
+  ['return Object.keys(b.map);', 'b.map is not an object'],
+])('the error of `%s` names the expression', async (body, cause) => {
+  const { failure } = await debug(`export default (a, b) => {\n  ${body}\n};`);
+  expect(failure).toMatchObject({ line: 2, error: expect.stringContaining(`, because ${cause}`) });
+});
+
+describe('an ignored import', () => {
+  const ignoring = async (body: string) => {
+    const source = `import Base, { create } from 'lib';\nconst log = create('sync');\nclass Helper extends Base {}\nexport default async (a, b) => { ${body} };`;
+    return (await debug(source, { imports: { lib: IGNORED_IMPORT } })).observed?.results[0];
+  };
+
+  it('does nothing, and its calls are recorded', async () => {
+    const result = await ignoring('await log.debug(new Helper()); return { ...a, ...b };');
+    expect(result).toMatchObject({
+      value: { a: 1, b: 2 },
+      ignored: [{ path: 'lib', name: 'create' }, { name: 'create().debug' }],
+    });
+    expect(result?.unsupported).toBeUndefined();
+  });
+
+  it.each(['return { ...a, id: create() };', 'return { a: create() + 1 };', 'return { ...a, ...create(b) };'])(
+    'makes the result of `%s` unreliable',
+    async (body) => expect((await ignoring(body))?.unsupported).toBe('a value from the ignored import lib'),
+  );
+});
+
+it.each([
+  ['export const f = (a, b, { deep }) => ({ ...a, ...b });', { kind: 'omitted-parameters', names: ['{ deep }'] }],
+  [
+    'export const f = (local, remote, schema) => schema.keys.map(String);',
+    { kind: 'omitted-parameters', names: ['schema'] },
+  ],
+  ['export const mergeUrls = (a, b) => a.split("/");\nexport const apply = (x) => x;', { kind: 'wrong-function' }],
+  ['export const f = (a, b, options) => [Object.assign({}, options), a.b.c];', undefined],
+  ['export const f = (a, b) => a.b.c;\nconst other = (x) => x;', undefined],
+  ['export function merge(a, b) { return a.a === b.a ? a : a.b.c; }\nexport const other = (x) => x;', undefined],
+])('the guess for %j has the doubt %j', async (source, doubt) => {
+  expect((await debug(source)).doubt).toEqual(doubt);
+});
+
+it('a function that copies the array of siblings is not taken for one that wraps its result', async () => {
+  const source = 'function () { return Object.assign({}, ...arguments, { b: 0 }); }';
+  expect((await debug(source, { base: { a: 0, b: 0 } })).call).toBe('merge(local, remote)');
 });

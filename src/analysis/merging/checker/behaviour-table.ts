@@ -1,20 +1,17 @@
 // Groups similar observations into the rows of the behaviour table, losses first.
 import { groupBy } from '../../../base/collections';
+import { ACTIONS, type ActionKind, isSimilarAction, REMOVALS } from '../model/actions';
 import { locationText } from '../model/diff';
 import { type Field, isPathWithin } from '../model/field';
 import { mirrored, namesPath, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, typeText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
-import { ANY_CHANGE, isLoss, isMergedWhole, type Observation, TIMINGS } from './observations';
-import { ELSEWHERE } from './situations';
+import { isLoss, isMergedWhole, type Observation, TIMINGS } from './observations';
 
 const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
 
 export interface BehaviourRow
-  extends Pick<
-    Observation,
-    'paths' | 'outcomes' | 'problem' | 'example' | 'conflict' | 'sideEffect' | 'divergence' | 'isErratic'
-  > {
+  extends Pick<Observation, 'paths' | 'outcomes' | 'problem' | 'example' | 'conflict' | 'divergence' | 'isErratic'> {
   /** The title, such as `stops: local empties it, remote adds an item`. List it in `model.intended` to excuse the row. */
   readonly situation: string;
   /** `situation` without the model's notation for paths. `model.intended` accepts either. */
@@ -25,11 +22,15 @@ export interface BehaviourRow
   readonly status: (typeof STATUSES)[number];
   /** What excuses the row. For a lost or failed row, it is an assumption that the user has not accepted. */
   readonly excuse: string | undefined;
+  /** True if `model.intended` excuses the row. */
+  readonly isMarked?: boolean;
+  /** What the edit did to a field other than its own. */
+  readonly sideEffect?: string | undefined;
 }
 
-type Entry = Omit<BehaviourRow, 'situation' | 'title' | 'behaviour'> & RowTitle;
-
-const kindOf = (action: string | undefined) => action?.replace(/^(adds|removes) (?!it$).*/, '$1');
+type Entry = Omit<BehaviourRow, 'situation' | 'title' | 'behaviour' | 'sideEffect'> &
+  Pick<Observation, 'sideEffect'> &
+  RowTitle;
 
 /** True if a title is the entry's situation, or if each of the entry's lost edits is one that a title makes alone. */
 export function isCovered(
@@ -38,13 +39,13 @@ export function isCovered(
 ): boolean {
   const near = titles.filter((title) => namesPath(title, paths[0] ?? '') && (title.timing ?? timing) === timing);
   const isLostAlone = (i: number) =>
-    near.some((title) => title.actions[1 - i] === undefined && kindOf(title.actions[i]) === kindOf(actions[i]));
+    near.some((title) => title.actions[1 - i] === undefined && isSimilarAction(title.actions[i], actions[i]));
   const lost = [0, 1].filter((i) => isLoss(outcomes[i]));
   const isSame = ({ actions: named }: RowTitle) =>
     named.every(
       (one, i) =>
         one === actions[i] ||
-        (one === ANY_CHANGE && ![...named, ...actions].includes(undefined) && actions[i] !== ELSEWHERE),
+        (one === ACTIONS.change && ![...named, ...actions].includes(undefined) && actions[i] !== ACTIONS.elsewhere),
     );
   return near.some(isSame) || (lost.length > 0 && lost.every(isLostAlone));
 }
@@ -52,19 +53,18 @@ export function isCovered(
 export const isProblem = (row: Pick<BehaviourRow, 'status'> | undefined): boolean =>
   row?.status === 'lost' || row?.status === 'failed';
 
-export const MARKED = 'it is listed in model.intended';
-
 /** True for a type that lets one side win, if the checker inferred it: only the user can accept such losses. */
 export const needsAcceptance = (field: Observation['excusedBy']): field is Field =>
   typeof field === 'object' && field.source !== 'given' && (isMergedWhole(field) || field.spec.by !== undefined);
 
 function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winner: ModelSpec['winner']): Entry {
-  const { status, outcomes, timing = 'same time' } = seen;
-  if (status === 'clash' && winner && outcomes[SIDES.indexOf(winner)] === 'kept' && timing === 'same time')
+  const { status, outcomes, timing = 'tie' } = seen;
+  if (status === 'clash' && winner && outcomes[SIDES.indexOf(winner)] === 'kept' && timing === 'tie')
     return { ...seen, excuse: `the winner is ${winner}` };
   const excusing = (excuse: string, isAccepted = false) =>
     ({ ...seen, status: isAccepted ? 'intended' : status, excuse }) as const;
-  if (isProblem(seen) && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen)) return excusing(MARKED, true);
+  if (isProblem(seen) && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen))
+    return { ...excusing('it is listed in model.intended', true), isMarked: true };
   if (!isProblem(seen) || excusedBy === undefined) return { ...seen, excuse: undefined };
   if (excusedBy === 'declines') return excusing('the function reports a conflict (declines)', stated.declines);
   const { path, spec, source } = excusedBy;
@@ -87,19 +87,27 @@ function behaviourOf(
   const near = all.filter((one) => one.paths[0] === paths[0]);
   const loser = outcomes.findIndex(isLoss);
   const losesToLater = (one: Pick<Entry, 'timing' | 'outcomes'>) =>
-    SIDES.some((side, i) => one.timing === `${side} later` && isLoss(one.outcomes[1 - i]) && !isLoss(one.outcomes[i]));
+    SIDES.some((side, i) => one.timing === side && isLoss(one.outcomes[1 - i]) && !isLoss(one.outcomes[i]));
   if (status === 'failed') return problem;
   if (loser < 0 || isErratic) return undefined;
   if (outcomes.includes('duplicated')) return 'items are duplicated';
-  if (timing === 'same time' ? near.some(losesToLater) : losesToLater({ timing, outcomes }))
-    return 'the later side wins';
+  if (timing === 'tie' ? near.some(losesToLater) : losesToLater({ timing, outcomes })) return 'the later side wins';
   if (status === 'clash') return undefined;
-  const isEverKept = (kind: RegExp) =>
-    near.some((one) => one.status === 'kept' && one.outcomes[loser] && kind.test(one.actions[loser] ?? ''));
+  const isEverKept = (kinds?: readonly ActionKind[]) =>
+    near.some((one) => {
+      const action = one.actions[loser];
+      return one.status === 'kept' && one.outcomes[loser] && action && (kinds?.includes(action.kind) ?? true);
+    });
   const side = isMirrored ? '' : `${SIDES[loser]} `;
-  if (!isEverKept(/./)) return `${side}edits are lost`;
-  return outcomes.includes('lost') || isEverKept(/^(removes|empties)/) ? undefined : `${side}removals are undone`;
+  if (!isEverKept()) return `${side}edits are lost`;
+  return outcomes.includes('lost') || isEverKept(REMOVALS) ? undefined : `${side}removals are undone`;
 }
+
+const SIDE_EFFECTS = {
+  'edit-lost': (place: string) => `the edit of ${place} is lost`,
+  removed: (place: string) => `${place} disappears`,
+  changed: (place: string) => `${place} changes too`,
+};
 
 /** `winner` is the side that the stated or the suggested model lets win. Losses at `ownPaths` come first. */
 export function behaviourTable(
@@ -119,7 +127,7 @@ export function behaviourTable(
   const isNews = (entry: Entry) =>
     alone.includes(entry) ||
     !(entry.status === 'kept'
-      ? entry.actions.includes(ELSEWHERE)
+      ? entry.actions.includes(ACTIONS.elsewhere)
       : isCovered(
           alone.filter(({ status, excuse }) => status === entry.status && excuse === entry.excuse),
           entry,
@@ -146,13 +154,14 @@ export function behaviourTable(
 
   return groupsOf(rows.values(), (entry) => entryKey({ ...entry, paths: [] }))
     .map((group): BehaviourRow => {
-      const { actions, timing, isMirrored, ...row } = group[0];
+      const { actions, timing, isMirrored, sideEffect: effect, ...row } = group[0];
       const paths = group.flatMap((entry) => entry.paths);
       const [situation = '', title = ''] = [paths, paths.map(locationText)].map((names) =>
         titleText({ paths: names, actions, timing, isMirrored }),
       );
       const [behaviour, ...others] = new Set(group.map((entry) => behaviourOf(entry, excused)));
-      return { ...row, paths, situation, title, behaviour: others.length === 0 ? behaviour : undefined };
+      const sideEffect = effect && SIDE_EFFECTS[effect.kind](locationText(effect.at));
+      return { ...row, sideEffect, paths, situation, title, behaviour: others.length === 0 ? behaviour : undefined };
     })
     .sort((a, b) => rank(a) - rank(b));
 }

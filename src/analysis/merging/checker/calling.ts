@@ -1,7 +1,6 @@
 // Chooses the signature with which to call the merge function, and detects a wrong one.
 
 import { type Steps, wait } from '../../../base/maybe-promise';
-import { parseParameters } from '../../../base/text/main-function';
 import {
   isSideName,
   likelySignature,
@@ -9,9 +8,10 @@ import {
   roleOf,
   rolesIn,
   SIGNATURES,
-  signatureWarning,
+  suggestedSignature,
   WITH_DATES,
 } from '../../../base/text/merge-signature';
+import { parseParameters } from '../../../base/text/parameters';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { parseCall } from '../../../sandbox/modules/call-line';
 import { valueText } from '../model/diff';
@@ -30,10 +30,10 @@ export interface Call {
 export const callMerge = ({ code, signature }: Call, conflict: Conflict): Steps<MergeResult> =>
   wait(code.calledAs(signature).merge(conflict));
 
-/** Returns the user's signature if given, the inferred one for a module's function, or else the default. */
+/** Returns the user's signature if given, the inferred one for a module's function, or else that of the nodes. */
 export function initialSignature({ call, signature, siblings }: MergeCheck, code: LoadedCode): string {
   if (call !== undefined) return parseCall(call).signature;
-  if (signature !== undefined || !code.isDirect) return signature ?? SIGNATURES[0];
+  if (signature !== undefined || !code.isDirect) return signature ?? code.signatureOnNodes ?? SIGNATURES[0];
   const likely = code.isHandler ? 'rxdb' : likelySignature(code.parameters, code.source);
   return ['(a, b)', '(local, remote)'].includes(likely) &&
     siblings.every((one) => propertyOf(one, '_rev') !== undefined)
@@ -48,7 +48,7 @@ const argumentRoles = (signature: string) =>
 export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode): string | undefined {
   const likely = likelySignature(code.parameters, code.source);
   if (check.signature === undefined)
-    return code.isDirect || signatureWarning(code.source) === undefined ? undefined : likely;
+    return code.signatureOnNodes === SIGNATURES[0] ? suggestedSignature(code.parameters, code.source) : undefined;
   if (parseSignature(check.signature)?.framework !== undefined) return undefined;
   if (parseSignature(likely)?.framework !== undefined) return likely;
   const stated = argumentRoles(check.signature);
@@ -122,6 +122,9 @@ const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|w
 /** Returns the property of a result that holds the merged value, if the result is not that value itself. */
 export function findWrapperName(result: OptionalJson, local: OptionalJson, data: Conflict): string | undefined {
   if (typeof result !== 'object' || result === null) return undefined;
+  // A function that takes two sides copies the array of siblings like any other object.
+  if (!isArray(result) && data.siblings.every((one, i) => textOf(propertyOf(result, `${i}`)) === textOf(one)))
+    return undefined;
 
   const known = new Set([data.base, ...data.siblings].filter(isObject).flatMap(Object.keys));
   const parts = Object.entries(result).filter(([name, part]) => !known.has(name) && resemblesUserData(part, data));
@@ -168,24 +171,31 @@ export function* findSignatureProblem(call: Call): Steps<string | undefined> {
     : undefined;
 }
 
-/** Lists the parameters, destructured ones included, that the function uses but the signature leaves undefined. */
-export function findOmittedParameters({
-  check,
-  code,
-  signature,
-}: Call): readonly { name: string; isOptional: boolean }[] {
-  const { parameters, functionSource } = code;
+/**
+ * Lists the parameters, destructured ones included, that the function uses but the signature leaves undefined. Unless
+ * the user wrote the signature (`isStated`), a constant in it is only a placeholder.
+ */
+export function findOmittedParameters(
+  { parameters, functionSource }: Pick<LoadedCode, 'parameters' | 'functionSource'>,
+  signature: string,
+  isStated: boolean,
+): readonly { name: string; isOptional: boolean }[] {
   const { framework, args = [] } = parseSignature(signature) ?? {};
   const omitted = parameters.flatMap((parameter, i) => {
     const argument = args[i];
-    if (argument === undefined || ('literal' in argument && check.signature === undefined))
-      return /^[{[]/.test(parameter) ? destructured(parameter).map((one) => `${one}=`) : parameter;
+    if (argument === undefined || ('literal' in argument && !isStated)) {
+      const isPatternWithDefault = /^[{[].*[^}\]]$|^[{[].*=\s*(\{\}|\[\])$/s.test(parameter);
+      return isPatternWithDefault ? destructured(parameter).map((one) => `${one}=`) : parameter;
+    }
     if (!('fields' in argument)) return [];
     const unpacked = [...functionSource.matchAll(/(\{[^{}]*\})\s*=\s*(\w+)/g)].find(([, , name]) => name === parameter);
     const isSupplied = (one: string) => argument.fields.some(([key]) => key === /^\w*/.exec(one)?.[0]);
     return destructured(unpacked?.[1] ?? parameter).filter((one) => !isSupplied(one));
   });
   return (framework === undefined ? omitted : []).flatMap((parameter) => {
+    // Destructuring undefined throws, even if the function uses none of the parts.
+    if (/^[{[]/.test(parameter)) return { name: parameter.replace(/\s+/g, ' '), isOptional: false };
+
     const [, name = '', alias = name] = /^(\w+)(?:\s*:\s*(\w+))?/.exec(parameter) ?? [];
     const word = `(?<![\\w$.])${alias}\\b`;
     const test = `([(=,:&|?;{]|=>|return)\\s*${word}\\s*(\\?|\\|\\||&&|[!=]==?\\s*(undefined|null|void))`;

@@ -6,6 +6,11 @@ import { exactObject } from '../../../base/text/exact-object';
 import { declaredSignature, parseSignature, withSignature } from '../../../base/text/merge-signature';
 import { validate } from '../../../base/text/parse-file';
 import type { Json } from '../../../protocol/value';
+import {
+  MERGE_CODE_LIMITS,
+  mergeCallSchema,
+  mergeImportsSchema,
+} from '../../../protocol/versions/merge-function-source';
 import { encodeValue } from '../../../sandbox/value-codec';
 import type { Conflict } from '../model/field';
 import { type ModelSpec, modelSchema, sourceSchemaUpTo, type UserFunction } from '../model/model-spec';
@@ -24,7 +29,7 @@ export interface MergeCheckInput {
   readonly call?: string | undefined;
   /** The correct result for the siblings in the given order. */
   readonly expected?: unknown;
-  /** Such as `(local, remote, base)` or `rxdb`. Inferred for a module; otherwise the default is `(base, siblings)`. */
+  /** Such as `(local, remote, base)` or `rxdb`. The default is `(base, siblings)`, unless the function takes two sides. */
   readonly signature?: string | undefined;
   readonly model?: ModelSpec<UserFunction> | undefined;
   /** The number of conflicts to generate. Default 1,000. */
@@ -45,9 +50,6 @@ export interface MergeCheck extends Conflict, Pick<MergeCheckInput, 'imports' | 
 
 const MAX_VALUE_LENGTH = 16_000;
 const MAX_DEPTH = 32;
-const MAX_SOURCE_LENGTH = 1_000_000;
-const MAX_IMPORTS = 50;
-const MAX_CALL_LENGTH = 5000;
 
 const isShallow = (value: unknown, depth = 0): boolean =>
   typeof value !== 'object' ||
@@ -81,23 +83,15 @@ const outcomeSchema = z.union([
 /** What a module returned in both argument orders. The page draws it, because it cannot run the module. */
 export const observedSchema = z.object({ call: z.string(), results: z.tuple([outcomeSchema, outcomeSchema]) });
 
-const sourceSchema = sourceSchemaUpTo(MAX_SOURCE_LENGTH);
-
 const checkSchema = exactObject('property', {
   base: valueSchema,
   siblings: z
     .array(valueSchema, 'must be an array of the concurrent values')
     .min(2, 'must have at least 2 values')
     .max(32, 'must have at most 32 values'),
-  mergeFunction: sourceSchema.optional(),
-  imports: z
-    .record(z.string().min(1), sourceSchema, 'must map each imported path to its source text')
-    .refine((files) => Object.keys(files).length <= MAX_IMPORTS, `must have at most ${MAX_IMPORTS} files`)
-    .optional(),
-  call: z
-    .string('must be text such as "merge(base, local, remote)"')
-    .max(MAX_CALL_LENGTH, `must be at most ${MAX_CALL_LENGTH} characters`)
-    .optional(),
+  mergeFunction: sourceSchemaUpTo(MERGE_CODE_LIMITS.sourceLength).optional(),
+  imports: mergeImportsSchema.optional(),
+  call: mergeCallSchema.optional(),
   expected: taggedSchema.optional(),
   observed: observedSchema.optional(),
   signature: z

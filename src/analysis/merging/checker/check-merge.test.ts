@@ -36,7 +36,7 @@ it.each<[RegExp, Partial<MergeCheckInput>]>([
   [/^Counterexample.*\(deleted\)/s, { model: { ...COUNTER.model, deletes: true } }],
   [/^Counterexample.*base +\(none\)/s, { model: { ...COUNTER.model, missingBase: true } }],
   [/^Counterexample.*console +got \[7,12\]/s, { mergeFunction: '(base, all) => (console.log("got", all), base)' }],
-  [/^Inconclusive.*look like \(base, ours, theirs\)/s, { mergeFunction: '(o, a, b) => a + b - o' }],
+  [/^Passed.*Called merge\(base, local, remote\)/s, { mergeFunction: '(o, a, b) => a + b - o' }],
   [/^Passed/, { mergeFunction: '(o: number, a: number, b: number) => a + b - o', signature: '(base, ours, theirs)' }],
   [
     /^Passed/,

@@ -2,13 +2,12 @@
 
 import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
 import { runSteps, type Steps } from '../../../base/maybe-promise';
-import { SIGNATURES, withSignature } from '../../../base/text/merge-signature';
+import { isDate, zoneOf } from '../../../base/text/date-text';
 import { serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isDate, zoneOf } from '../model/clock';
 import { diff, locationText } from '../model/diff';
-import { editedPlaces } from '../model/edit-outcomes';
+import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS, isModelGiven, typeText } from '../model/model-spec';
@@ -35,6 +34,7 @@ import {
   type MergeOutcome,
   type OwnConflict,
 } from './own-conflict';
+import { hasDeclaredRoles } from './own-verdict';
 import { buildReplay } from './replay';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
 import { type MergeResult, mergePairwise, type ObservedConflict } from './run-call';
@@ -125,7 +125,7 @@ export async function runMergeCheck(
   for (const { law, message, ...conflict } of reconciled.violations)
     violations.push({ law, message, ...(await runSteps(mergeConflict(search, conflict))) });
   const [first] = violations;
-  const omitted = findOmittedParameters(search);
+  const omitted = findOmittedParameters(code, signature, check.signature !== undefined);
   const isConvicted = first !== undefined && reconciled.questions.length === 0;
   const names = omitted.map(({ name }) => name);
   const questions = omitted.some(({ isOptional }) => isConvicted || !isOptional)
@@ -140,7 +140,7 @@ export async function runMergeCheck(
   let verdict: MergeReport['verdict'] = first === undefined ? 'passed' : 'counterexample';
   if (questions.length > 0) verdict = 'inconclusive';
   // Without a model, only the expected value says what is correct. It says nothing about code that could not run.
-  const hasRun = 'value' in result || code.missingFeature() === undefined;
+  const hasRun = result.unsupported === undefined && ('value' in result || code.missingFeature() === undefined);
   const isDecisive = expectation !== undefined && hasRun && !(expectation.isMet && isModelGiven(check.model));
   if (isDecisive) verdict = expectation.isMet ? 'passed' : 'counterexample';
 
@@ -153,7 +153,9 @@ export async function runMergeCheck(
     conflictLink: code.isDirect ? linkToObserved(page, observed, code.callFor(signature), given.expected) : undefined,
     omitted: names,
     skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
+    ignored: result.ignored ?? [],
     own,
+    diverges: own.divergence !== undefined && !hasDeclaredRoles(check.model, code.callFor(signature)),
     conflict: await runSteps(mergeConflict(search, check)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet: [...search.selfSet],
@@ -317,7 +319,7 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
   if (field === undefined || !isGuess(field)) return decision;
   const { places } = yield* mergeConflict(search, found);
   const isObserved =
-    places.some(({ edits }) => edits.length === 0 || edits.some(({ outcome }) => outcome === 'dropped')) ||
+    places.some(showsLoss) ||
     observations.some(({ status, excusedBy }) => status === 'lost' && excusedBy === undefined);
   const question = askForType(field.path, `no edit is lost, but the result is wrong if it is ${typeText(field.spec)}`);
   return isObserved ? decision : { ...decision, questions: [question] };
@@ -377,11 +379,8 @@ async function toCounterexample(search: Search, finding: Finding, page: string):
   const { check, code, signature } = search;
   if (code.modules === undefined) return { ...finding, logs: [], runFile: '', link: undefined };
 
-  const source =
-    check.call !== undefined || signature === (check.signature ?? SIGNATURES[0])
-      ? (check.mergeFunction ?? '')
-      : withSignature(check.mergeFunction ?? '', signature);
-  const replay = await buildReplay(finding, source, code.modules, code.callFor(signature));
+  const { mergeFunction, imports: mergeImports } = check;
+  const replay = await buildReplay(finding, { mergeFunction, mergeImports, mergeCall: code.callFor(signature) });
   const { logs = [] } = await runSteps(callMerge(search, mapConflict(plainConflict(finding), code.data.parseText)));
   if ('obstacle' in replay) return { ...finding, logs, runFile: '', link: undefined, replayObstacle: replay.obstacle };
 

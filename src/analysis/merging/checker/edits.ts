@@ -1,8 +1,9 @@
 // Applies one random edit that the data model allows.
 import { pick, type RandomStream, randomStream } from '../../../base/random';
+import { isDate } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isDate, isHlc, isTimestampValue, isWallTime } from '../model/clock';
+import { isHlc, isTimestampValue, isWallTime } from '../model/clock';
 import { hasTombstone, isTombstoneOf, tombstoneIdOf } from '../model/designs';
 import {
   clockPath,

@@ -1,7 +1,7 @@
 // Checks a merge function on one conflict: the field rules, the user's invariant and the algebraic laws.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import type { Resolution } from '../../../sandbox/calling-conventions';
+import type { Resolution } from '../../../sandbox/calls/calling-conventions';
 import { type Change, diff, locationText, valueText } from '../model/diff';
 import { type Conflict, type Field, isPathWithin, isPresent, isStamp, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';

@@ -2,8 +2,9 @@
 // function; the data model decides only whether a loss is excused.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { diff, inSameOrder, locationText, valueText } from '../model/diff';
-import { editOutcomeOf } from '../model/edit-outcomes';
+import { ACTIONS, type ActionKind } from '../model/actions';
+import { diff, inSameOrder, valueText } from '../model/diff';
+import { editOutcomeOf, hasTraceOf } from '../model/edit-outcomes';
 import {
   allFields,
   type Conflict,
@@ -25,9 +26,16 @@ import { mapConflict } from '../model/json-strings';
 import { checkResult } from './field-rules';
 import { findLibraryProblem, type Subject } from './laws';
 import { divergenceText } from './own-conflict';
-import { applyEdit, type Edit, ELSEWHERE, listSituations, type Site, type Situation, valueAt } from './situations';
+import { applyEdit, type Edit, listSituations, type Site, type Situation, valueAt } from './situations';
 
-export type Fate = 'kept' | 'combined' | 'lost' | 'brought back' | 'duplicated';
+/** `changed`: the result may include the edit, but does not follow from the edits. */
+export type Fate = 'kept' | 'combined' | 'changed' | 'lost' | 'brought back' | 'duplicated';
+
+/** What an edit did to a field other than its own. `edit-lost`: it undid the other side's edit of that field. */
+interface SideEffect {
+  readonly kind: 'edit-lost' | 'removed' | 'changed';
+  readonly at: string;
+}
 
 export interface Observation extends RowTitle {
   /** What happened to the local and the remote edit. Undefined if there is no such edit at this path, or no result. */
@@ -37,8 +45,7 @@ export interface Observation extends RowTitle {
   readonly problem: string | undefined;
   /** The field whose type excuses the loss or failure, or the model property that does. */
   readonly excusedBy: Field | 'declines' | undefined;
-  /** What the edit did to a field other than its own. */
-  readonly sideEffect?: string | undefined;
+  readonly sideEffect?: SideEffect | undefined;
   /** How the result differs in the other argument order, if it does. */
   readonly divergence?: string | undefined;
   /** The results differ although the timestamps do not tie, and no fixed side wins this situation. */
@@ -49,9 +56,9 @@ export interface Observation extends RowTitle {
   readonly conflict: Conflict & { readonly merged: OptionalJson };
 }
 
-export const ANY_CHANGE = 'changes it';
 export const MAX_OBSERVATIONS = 3000;
-export const isLoss = (fate: Fate | undefined): boolean => fate !== undefined && fate !== 'kept' && fate !== 'combined';
+export const isLoss = (fate: Fate | undefined): boolean =>
+  fate === 'lost' || fate === 'brought back' || fate === 'duplicated';
 
 /** Finds an item that occurs more than once in a list at or around the site. */
 function findDuplicate(
@@ -81,7 +88,9 @@ function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged:
       diff({ ...site.field, spec: { type: 'max' } }, value, after).length === 0
         ? 'kept'
         : editOutcomeOf(before, value, values, after);
-    return outcome === 'dropped' ? ['lost', `${valueText(value, before)} is missing`] : [outcome];
+    if (outcome === 'kept' || outcome === 'combined') return [outcome];
+    const mayIncludeEdit = outcome === 'unknown' && hasTraceOf(value, after ?? null, before, values);
+    return mayIncludeEdit ? ['changed'] : ['lost', `${valueText(value, before)} is missing`];
   }
   const old = entriesOf(spec, before);
   const edited = entriesOf(spec, value);
@@ -140,14 +149,14 @@ function* findSideEffect(
   site: Site,
   edits: readonly (Edit | undefined)[],
   { base, siblings, merged }: Observation['conflict'],
-): Steps<string | undefined> {
-  const side = edits.findIndex((edit) => edit === undefined || edit.action === ELSEWHERE);
+): Steps<SideEffect | undefined> {
+  const side = edits.findIndex((edit) => edit === undefined || edit.action === ACTIONS.elsewhere);
   const other = edits[side];
   if (side < 0 || isDeletedFlag(site)) return undefined;
   if (other !== undefined && isLoss(fateOf(other, undefined, base, merged)[0])) {
     const alone = yield* wait(code.merge({ base, siblings: siblings.with(1 - side, base) }));
     const isKeptAlone = 'value' in alone && !isLoss(fateOf(other, undefined, base, alone.value)[0]);
-    if (isKeptAlone) return `the edit of ${locationText(other.site.path)} is lost`;
+    if (isKeptAlone) return { kind: 'edit-lost', at: other.site.path };
   }
   const [changes = [], ...others] = siblings.map((one) => diff(root, one, merged));
   const change = changes.find(
@@ -157,7 +166,7 @@ function* findSideEffect(
       (after === undefined || !isPathWithin(site.path, field.path)) &&
       others.flat().some((one) => one.at === at),
   );
-  return change && `${locationText(change.at)} ${change.after === undefined ? 'disappears' : 'changes too'}`;
+  return change && { kind: change.after === undefined ? 'removed' : 'changed', at: change.at };
 }
 
 /** `edits` holds the situation's edits in the order of the conflict's siblings. */
@@ -170,7 +179,7 @@ function* observe(
   const { root, code, declines, deletes } = subject;
   const { base } = conflict;
   const ruledOutBy = edits.find((edit) => edit?.ruledOutBy)?.ruledOutBy;
-  const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === 'adds a key');
+  const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === ACTIONS.addKey);
 
   const result = yield* wait(code.merge(conflict));
   const failure = 'error' in result ? result.error : findLibraryProblem(subject, conflict, result);
@@ -184,7 +193,7 @@ function* observe(
   const merged = result.value;
   const fates = edits.map((edit, i): [Fate?, string?] => {
     // A soft deletion concerns the other fields of its record too.
-    if (edit === undefined || (edit.action === ELSEWHERE && !isDeletedFlag(site))) return [];
+    if (edit === undefined || (edit.action === ACTIONS.elsewhere && !isDeletedFlag(site))) return [];
     const [fate, problem] = fateOf(edit, edits[1 - i], base, merged);
     const duplicate = findDuplicate(edit.site, merged);
     if (duplicate === undefined || fate === 'duplicated') return problem ? [fate, problem] : [fate];
@@ -272,10 +281,10 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
           ...judgement,
           paths: [site.path],
           actions: inOrder(edits).map((edit) =>
-            isAnyChange && edit?.action !== ELSEWHERE ? ANY_CHANGE : edit?.action,
+            isAnyChange && edit?.action !== ACTIONS.elsewhere ? ACTIONS.change : edit?.action,
           ),
           outcomes: found.outcomes.map((fate) => (isAnyChange && isLoss(fate) ? 'lost' : fate)),
-          timing: hasClock ? ['remote later', 'same time', 'local later'][lead + 1] : undefined,
+          timing: hasClock ? (['remote', 'tie', 'local'] as const)[lead + 1] : undefined,
           isMirrored: false,
           conflict: { ...conflict, merged },
           example: { ...mapConflict(conflict, (one) => valueAt(site, one)), merged: valueAt(site, merged) },
@@ -289,7 +298,7 @@ export function* observeSituations(subject: Subject, own: Conflict): Steps<reado
 
     // A fixed side wins whichever edit is later, so its results differ in either order of the timestamps.
     const timed = observations.splice(first);
-    const isUntied = ({ timing }: Observation) => timing?.endsWith('later') === true;
+    const isUntied = ({ timing }: Observation) => timing === 'local' || timing === 'remote';
     const dependsOnTime = timed.some((one) => isUntied(one) && !one.divergence);
     observations.push(
       ...timed.map((one) => ({ ...one, isErratic: dependsOnTime && isUntied(one) && !!one.divergence })),
@@ -307,21 +316,21 @@ export const isCoupled = (observations: readonly Observation[], path: string): b
 
 /** True if edits of other fields change the field at `path`, while edits of that field alone have no effect. */
 export const isRecomputed = (observations: readonly Observation[], path: string): boolean =>
-  observations.some(({ sideEffect }) => sideEffect === `${locationText(path)} changes too`) &&
-  !honoursMost(observations, path, /./);
+  observations.some(({ sideEffect }) => sideEffect?.kind === 'changed' && sideEffect.at === path) &&
+  !honoursMost(observations, path);
 
-/** True if the function keeps most of the edits at `path` whose action matches, so that clients evidently make them. */
+/** True if the function keeps most of the edits at `path`, or of those of some `kinds`, so that clients evidently make them. */
 export function honoursMost(
   observations: readonly Observation[],
   path: string,
-  action: RegExp,
+  kinds?: readonly ActionKind[],
   side?: number,
 ): boolean {
   const edits = observations
     .filter(({ paths, status }) => paths[0] === path && status !== 'clash')
     .flatMap(({ actions, outcomes }) =>
       actions.flatMap((one, i) =>
-        one && one !== ELSEWHERE && action.test(one) && i === (side ?? i)
+        one && one !== ACTIONS.elsewhere && (kinds?.includes(one.kind) ?? true) && i === (side ?? i)
           ? { fate: outcomes[i], isContested: actions[1 - i] !== undefined }
           : [],
       ),

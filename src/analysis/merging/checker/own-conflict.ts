@@ -3,18 +3,31 @@
 import { countOf } from '../../../base/text/count-of';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { CallOutput } from '../../../sandbox/modules/load-modules';
 import { diff, locationText, valueText } from '../model/diff';
-import { type EditedPlace, editedPlaces } from '../model/edit-outcomes';
-import { type Conflict, type Field, isArray, textOf } from '../model/field';
+import { type EditedPlace, editedPlaces, type SiblingEdit, typeName } from '../model/edit-outcomes';
+import { type Conflict, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { tagDates, tagOf, toPlain, untagUndefined } from '../model/tagged';
 import { type Difference, differenceText, findDifferences } from '../values/differences';
 import { findChangedType } from '../values/restore-types';
 
-const FATES = ['no result', 'corrupted', 'duplicated', 'brought back', 'lost', 'reordered', 'overruled'] as const;
+const FATES = [
+  'no result',
+  'corrupted',
+  'duplicated',
+  'brought back',
+  'lost',
+  'reordered',
+  'unexplained',
+  'overruled',
+] as const;
 
 export interface OwnFinding {
-  /** `overruled`: another side edited the same place, and the result has that edit. `corrupted`: a type is lost. */
+  /**
+   * `corrupted`: a type is lost. `unexplained`: the result does not follow from the inputs, but may be correct.
+   * `overruled`: another side edited the same place, and the result has that edit.
+   */
   readonly fate: (typeof FATES)[number];
   readonly at: string;
   readonly text: string;
@@ -27,6 +40,7 @@ export interface OwnConflict {
   readonly summary: string;
   /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
   readonly edits: string;
+  readonly editCount: number;
   /** True if there are edits, and the result in the given order has none of them. */
   readonly isAllLost: boolean;
   /** What changes with the arguments swapped, as a clause. Undefined if nothing does. */
@@ -37,25 +51,45 @@ export interface OwnConflict {
   readonly divergence: string | undefined;
 }
 
-export type MergeOutcome =
+export type MergeOutcome = (
   | { readonly value: OptionalJson; readonly flaw?: string | undefined }
-  | { readonly error: string };
+  | { readonly error: string }
+) &
+  Pick<CallOutput, 'unsupported' | 'ignored'>;
 
-function findingsAt({ at, base, edits, merged, kind }: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+/** What became of an edit that the result does not have. */
+export function fateOfDropped({ kind, edits }: EditedPlace, { value }: SiblingEdit): OwnFinding['fate'] {
+  if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
+  if (value === undefined) return 'brought back';
+  return kind === 'order' ? 'reordered' : 'lost';
+}
+
+export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+  const { at, base, edits, merged, kind } = edited;
   const place = kind === 'order' ? `the ${at}` : locationText(at);
   if (kind === 'duplicated' && isArray(merged))
     return [{ fate: 'duplicated', at, text: `${place} appears ${merged.length} times` }];
+  if (kind === 'retyped') {
+    const before = typeName([base, ...edits.map(({ value }) => value)].find(isPresent) ?? null);
+    const change = `was ${before}, and has become ${typeName(merged ?? null)}`;
+    const text = at === ROOT ? `the result does not look like the data, which ${change}` : `${place} ${change}`;
+    return [{ fate: 'corrupted', at, text }];
+  }
   if (edits.length === 0 && merged === undefined)
     return [{ fate: 'lost', at, text: `${place} is missing, although no side removed it` }];
-  const isContested = edits.some(({ outcome }) => outcome === 'kept');
-  return edits.flatMap(({ sibling, value, outcome }) => {
+  if (edits.length === 0 || edits.some(({ outcome }) => outcome === 'unknown'))
+    return [{ fate: 'unexplained', at, text: `${place} is ${valueText(merged, base)}, which no side wrote` }];
+
+  return edits.flatMap((edit) => {
+    const { sibling, value, outcome } = edit;
     if (outcome !== 'dropped') return [];
-    const isAdded = base === undefined && !isContested && merged === undefined;
-    const edit = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
+
+    const fate = fateOfDropped(edited, edit);
+    const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
+    const change = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
     const result = merged === undefined ? 'it is missing' : `the result has ${valueText(merged, value)}`;
-    const text = `${sideName(sibling)} ${value === undefined ? `removed ${place}` : edit}, but ${result}`;
-    const fate = value === undefined ? 'brought back' : kind === 'order' ? 'reordered' : 'lost';
-    return { fate: isContested && fate === 'lost' ? 'overruled' : fate, at, text };
+    const text = `${sideName(sibling)} ${value === undefined ? `removed ${place}` : change}, but ${result}`;
+    return { fate, at, text };
   });
 }
 
@@ -69,8 +103,10 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
 function findingsOf(conflict: Conflict, result: MergeOutcome): readonly Omit<OwnFinding, 'order'>[] {
   if ('error' in result) return [{ fate: 'no result', at: '', text: result.error }];
 
-  const findings = editedPlaces(conflict, result).flatMap(findingsAt);
-  const damage = result.flaw ?? findChangedType(result.value, [conflict.base, ...conflict.siblings]);
+  const lostType = findChangedType(result.value, [conflict.base, ...conflict.siblings]);
+  const places = editedPlaces(conflict, result).filter(({ kind }) => kind !== 'retyped' || lostType === undefined);
+  const findings = places.flatMap(findingsAt);
+  const damage = result.flaw ?? lostType;
   return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
 }
 
@@ -105,6 +141,7 @@ export function describeOwnConflict(
   return {
     summary: results.length < 2 ? edits : `${edits} ${devices}`,
     edits,
+    editCount: made.length,
     isAllLost: made.length > 0 && made.every(({ outcome }) => outcome === 'dropped'),
     swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
     findings,

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../base/collections';
 import { countOf } from '../../../base/text/count-of';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { CallOutput } from '../../../sandbox/modules/load-modules';
 import { locationText, valueText } from '../model/diff';
 import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
@@ -59,8 +60,12 @@ export interface MergeReport {
   readonly omitted: readonly string[];
   /** The errors of the source's top-level statements that failed in the sandbox, and were skipped. */
   readonly skippedStatements: readonly string[];
+  /** The calls of ignored imports while merging the user's own conflict. */
+  readonly ignored: NonNullable<CallOutput['ignored']>;
   /** What happened to each edit of the user's own conflict, in both argument orders. */
   readonly own: OwnConflict;
+  /** True if that result depends on the argument order, and nothing declares that the arguments have fixed roles. */
+  readonly diverges: boolean;
   /** The user's own conflict, as given in the input. */
   readonly conflict: MergedConflict;
   /** What the function did with small changes to the user's data, losses first. Empty if the model has its own edits. */
@@ -108,7 +113,10 @@ export function tableRows({ table }: Pick<Findings, 'table'>, isFull = false): r
   });
 }
 
-export function verdictHeadline(findings: Findings): string {
+export const verdictHeadline = (findings: Findings): string =>
+  verdictText(findings) + (findings.diverges ? ' Two devices would end up different.' : '');
+
+function verdictText(findings: Findings): string {
   const { verdict, conflicts, counterexample, call, expected } = findings;
   if (expected?.isDecisive) return expected.headline;
 
@@ -167,7 +175,12 @@ export function excusedLines(findings: Findings, shown: readonly ShownRow[]): re
   return own.findings.length > 0 && (isPass || (suggestion && !suggestion.signature)) ? [yours, ...lines] : lines;
 }
 
-export function noteLines({ table, selfSet, model, skippedStatements }: Findings): readonly string[] {
+export function ignoredCallsText(ignored: NonNullable<CallOutput['ignored']>): string {
+  const calls = ignored.map(({ path, name }) => `${name === '' ? 'the default export' : `${name}()`} of ${path}`);
+  return `Ignored imports were called, and did nothing: ${calls.join(', ')}.`;
+}
+
+export function noteLines({ table, selfSet, model, skippedStatements, ignored }: Findings): readonly string[] {
   // A type that the user gave to such a field is still checked.
   const skipped = model.flatMap(({ path, spec }) =>
     selfSet.includes(path) && /version|ignore/.test(spec.type) ? path : [],
@@ -176,6 +189,7 @@ export function noteLines({ table, selfSet, model, skippedStatements }: Findings
     ...new Set(table.flatMap(({ status, paths }) => (status === 'note' ? paths.map(locationText) : []))),
   ];
   return [
+    ...(ignored.length === 0 ? [] : [ignoredCallsText(ignored)]),
     ...(skippedStatements.length === 0 ? [] : [`Skipped while loading: ${skippedStatements.join('; ')}.`]),
     ...(records.length === 0
       ? []

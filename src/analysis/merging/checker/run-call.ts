@@ -1,7 +1,7 @@
 // The checker's and the debugger's only way to call a merge function, whether in the sandbox or in a module.
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import type { Json } from '../../../protocol/value';
-import { type PreparedCall, prepareCall, type Resolution } from '../../../sandbox/calling-conventions';
+import { type PreparedCall, prepareCall, type Resolution } from '../../../sandbox/calls/calling-conventions';
 import type { CallPlan } from '../../../sandbox/modules/call-line';
 import type { CallOutput, CodeFailure, Evaluated } from '../../../sandbox/modules/load-modules';
 import { type Conflict, isObject } from '../model/field';

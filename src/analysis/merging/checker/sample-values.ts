@@ -1,6 +1,8 @@
 // Generates values that have the type and format of the user's data.
+
+import { dateMs, isDate } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
-import { dateMs, isDate, isWallTime } from '../model/clock';
+import { isWallTime } from '../model/clock';
 import { isArray, isObject } from '../model/field';
 
 const MAX_DECIMALS = 6;

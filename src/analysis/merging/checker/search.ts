@@ -2,6 +2,7 @@
 import type { Steps } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Sandbox } from '../../../sandbox/sandbox';
+
 import { isWallTime } from '../model/clock';
 import { diff } from '../model/diff';
 import {

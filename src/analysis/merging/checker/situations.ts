@@ -1,9 +1,11 @@
 // Lists small conflicts for each path of the user's data: one edit on one side, or one on each.
 // Edits that the model rules out are included, so that the behaviour table can show what the model excuses.
 import type { RandomStream } from '../../../base/random';
+import { isDate } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isDate, isHlc, isWallTime } from '../model/clock';
+import { ACTIONS, type Action } from '../model/actions';
+import { isHlc, isWallTime } from '../model/clock';
 import { looksLikeMap } from '../model/designs';
 import { inSameOrder } from '../model/diff';
 import {
@@ -43,7 +45,7 @@ export interface Site {
 
 export interface Edit {
   /** A verb phrase, such as `adds an item`. */
-  readonly action: string;
+  readonly action: Action;
   readonly site: Site;
   readonly value: OptionalJson;
   /** The field whose type says that clients never make this edit. */
@@ -57,8 +59,6 @@ export interface Situation {
   /** The edits contradict each other, so that no result can keep both. */
   readonly isClash?: boolean;
 }
-
-export const ELSEWHERE = 'changes another field';
 
 /** Makes the edit generators take their `step`th smallest choice, so that a higher step gives a later timestamp. */
 function contextFor(client: number, step: number): EditContext {
@@ -141,7 +141,7 @@ function childSites(site: Site): readonly Site[] {
   });
 }
 
-function editOf(site: Site, action: string, value: OptionalJson, isRuledOut = false): Edit {
+function editOf(site: Site, action: Action, value: OptionalJson, isRuledOut = false): Edit {
   const { field, owner } = site;
   const isFixed =
     ['constant', 'ignore', 'custom', 'tombstones'].includes((owner ?? field).spec.type) || (!owner && isStamp(field));
@@ -170,32 +170,32 @@ function scalarSituations(given: Site): readonly Situation[] {
   const start = current || (samples.find(Boolean) ?? samples[0]);
   if (start === undefined) return [];
   const site = startingAt(given, start);
-  const edit = (action: string, value: Json, from = site) => {
+  const edit = (action: Action, value: Json, from = site) => {
     const order = compareFieldValues(spec, value, valueAt(from, from.document));
     const isBackwards = spec.type === 'min' ? order > 0 : order < 0 && (spec.growOnly || spec.type === 'max');
     const isUnlisted = spec.values?.every((one) => textOf(one) !== textOf(value));
     return editOf(from, action, value, isBackwards || isUnlisted || Number(value) < (spec.min ?? -Infinity));
   };
   if (given.parent !== undefined && given.parent.id === given.parent.site.field.spec.deletedFlag)
-    return current ? [] : [alone(edit('sets it', start || true, given))];
+    return current ? [] : [alone(edit(ACTIONS.set, start || true, given))];
   if (typeof start === 'boolean')
-    return [edit('sets it', true, startingAt(given, false)), edit('clears it', false, startingAt(given, true))].map(
+    return [edit(ACTIONS.set, true, startingAt(given, false)), edit(ACTIONS.clear, false, startingAt(given, true))].map(
       alone,
     );
-  const [first, second] = changedValues(site.field, start).map((value) => edit('changes it', value));
+  const [first, second] = changedValues(site.field, start).map((value) => edit(ACTIONS.change, value));
   const [lower] =
     (typeof start === 'number' || isDate(start)) && !spec.values ? changedValues(site.field, start, -1) : [];
   const empty = typeof start === 'number' ? 0 : typeof start === 'string' && !isDate(start) ? '' : start;
   const edits = [
     ...(first ? [first] : []),
-    ...(lower ? [edit('lowers it', lower)] : []),
-    ...(empty === start ? [] : [edit('clears it', empty)]),
-    ...(spec.nullable ? [editOf(site, 'sets it to null', null)] : []),
-    ...(spec.optional ? [editOf(site, 'removes it', undefined)] : []),
+    ...(lower ? [edit(ACTIONS.lower, lower)] : []),
+    ...(empty === start ? [] : [edit(ACTIONS.clear, empty)]),
+    ...(spec.nullable ? [editOf(site, ACTIONS.setNull, null)] : []),
+    ...(spec.optional ? [editOf(site, ACTIONS.unset, undefined)] : []),
   ];
   return [
     ...edits.map(alone),
-    ...(isPresent(current) ? [] : [alone(editOf(given, 'sets it', start))]),
+    ...(isPresent(current) ? [] : [alone(editOf(given, ACTIONS.set, start))]),
     ...(second ? edits.map((one): Situation => ({ site, edits: [one, second], isClash: true })) : []),
   ];
 }
@@ -224,32 +224,30 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
   if (entries.length === 0) return [];
 
   const site = startingAt(given, fromEntries(field, entries));
-  const [word, noun] = isList(field.spec) ? ['item', 'an item'] : ['key', 'a key'];
-  const edit = (action: string, next: typeof entries) =>
+  const noun = isList(field.spec) ? 'Item' : 'Key';
+  const edit = (action: Action, next: typeof entries) =>
     editOf(site, action, fromEntries(field, next), field.spec.growOnly && next.length < entries.length);
 
   const spare = spareEntries(site, 2);
-  const [add, addOther] = spare.map((entry) => edit(`adds ${noun}`, [...entries, entry]));
+  const [add, addOther] = spare.map((entry) => edit(ACTIONS[`add${noun}`], [...entries, entry]));
   const vacant = startingAt(site, fromEntries(field, []));
-  const [addFirst, addOtherFirst] = spare.map((entry) =>
-    editOf(vacant, 'adds to it when empty', fromEntries(field, [entry])),
-  );
+  const [addFirst, addOtherFirst] = spare.map((entry) => editOf(vacant, ACTIONS.addFirst, fromEntries(field, [entry])));
 
   const items = hasItems ? childSites(site) : [];
-  const [update, updateOther] = items.slice(0, 2).map((item) => simplestEdit(item, 'edits an item'));
+  const [update, updateOther] = items.slice(0, 2).map((item) => simplestEdit(item, ACTIONS.editItem));
   const removed = items[0]?.parent?.id ?? entries[0]?.[0];
   const without = (gone: string | undefined) => entries.filter(([id]) => id !== gone);
-  const remove = edit(`removes ${noun}`, without(removed));
+  const remove = edit(ACTIONS[`remove${noun}`], without(removed));
   const removeOther = edit(remove.action, without(without(removed).at(-1)?.[0]));
-  const empty = edit('empties it', []);
+  const empty = edit(ACTIONS.empty, []);
 
   const isMoved =
     isList(field.spec) && field.samples.some((one) => !inSameOrder(new Map(own), entriesOf(field.spec, one)));
   const rotated = fromEntries(field, [...entries.slice(1), ...entries.slice(0, 1)]);
-  const move = field.spec.moves || isMoved ? editOf(site, 'moves an item', rotated, !field.spec.moves) : undefined;
+  const move = field.spec.moves || isMoved ? editOf(site, ACTIONS.move, rotated, !field.spec.moves) : undefined;
 
-  /** `actions` renames the edits. A single name applies to both. */
-  const pair = (a: Edit | undefined, b: Edit | undefined, ...actions: string[]): Situation[] => {
+  /** `actions` renames the edits. A single one applies to both. */
+  const pair = (a: Edit | undefined, b: Edit | undefined, ...actions: Action[]): Situation[] => {
     if (a === undefined || b === undefined) return [];
     const edits = [
       { ...a, action: actions[0] ?? a.action },
@@ -260,20 +258,20 @@ function collectionSituations(given: Site, hasItems = true): readonly Situation[
 
   return [
     ...[add, remove, empty, move].flatMap((one) => (one ? alone(one) : [])),
-    ...pair(add, addOther, `adds a different ${word}`),
+    ...pair(add, addOther, ACTIONS[`addDifferent${noun}`]),
     ...[remove, empty, update, move].flatMap((one) => pair(one, add)),
-    ...pair(add, add, `adds the same ${word}`),
+    ...pair(add, add, ACTIONS[`addSame${noun}`]),
     ...pair(addFirst, addOtherFirst),
-    ...pair(remove, removeOther, `removes a different ${word}`),
-    ...pair(update, updateOther, 'edits a different item'),
-    ...pair(remove, updateOther, remove.action, 'edits another item'),
-    ...pair(remove, update, 'removes the first item', 'edits the first item'),
+    ...pair(remove, removeOther, ACTIONS[`removeDifferent${noun}`]),
+    ...pair(update, updateOther, ACTIONS.editDifferentItem),
+    ...pair(remove, updateOther, remove.action, ACTIONS.editAnotherItem),
+    ...pair(remove, update, ACTIONS.removeFirstItem, ACTIONS.editFirstItem),
     ...(items[0] ? situationsAt(items[0]) : []),
   ];
 }
 
 /** Returns an edit inside the site that the model allows and that needs no change to the base. */
-function simplestEdit(site: Site, action: string): Edit | undefined {
+function simplestEdit(site: Site, action: Action): Edit | undefined {
   const { field, document } = site;
   const value = valueAt(site, document);
   if (!isPresent(value)) return undefined;
@@ -289,7 +287,7 @@ function simplestEdit(site: Site, action: string): Edit | undefined {
   return edit && { ...edit, action };
 }
 
-function firstEditAmong(sites: readonly Site[], action: string): Edit | undefined {
+function firstEditAmong(sites: readonly Site[], action: Action): Edit | undefined {
   for (const site of sites) {
     const edit = simplestEdit(site, action);
     if (edit !== undefined) return edit;
@@ -315,7 +313,7 @@ function keySituations(site: Site, value: Readonly<Record<string, Json>>): reado
   const [item] = field.children.values();
   if (item === undefined || !mayBeMap(field)) {
     const added = { ...value, extraKey: Object.values(value).at(-1) ?? '' };
-    return [alone(editOf(site, 'adds a key', added, true))];
+    return [alone(editOf(site, ACTIONS.addKey, added, true))];
   }
   const asMap: Field = { ...field, spec: { type: 'map' }, item: { ...item, spec: { type: 'constant' } } };
   return collectionSituations({ ...site, field: asMap }, false).map(({ site: at, edits: [a, b] }) => {
@@ -331,13 +329,13 @@ function editElsewhere({ parent }: Site, document: Json): Edit | undefined {
   const others = (isRecord(spec) ? childSites({ ...parent.site, document }) : []).filter(
     (one) => one.parent?.id !== parent.id && one.parent?.id !== spec.deletedFlag,
   );
-  return firstEditAmong(others, ELSEWHERE) ?? editElsewhere(parent.site, document);
+  return firstEditAmong(others, ACTIONS.elsewhere) ?? editElsewhere(parent.site, document);
 }
 
 /** A one-sided edit is tried against the unchanged base, and against an edit of another field. */
 export function* listSituations(root: Field, document: Json, deletes: boolean): Generator<Situation> {
   const top = opened({ field: root, path: ROOT, document });
-  if (deletes) yield alone({ action: 'removes it', site: top, value: undefined });
+  if (deletes) yield alone({ action: ACTIONS.unset, site: top, value: undefined });
   for (const situation of situationsAt(top)) {
     yield situation;
     const { site, edits } = situation;

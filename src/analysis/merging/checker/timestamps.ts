@@ -1,7 +1,8 @@
 // Advances timestamps in the format of the user's data.
 import { pick, type RandomStream } from '../../../base/random';
+import { dateMs, isDate, offsetMinutes, zoneOf } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
-import { clockParts, dateMs, HLC_TEXT, hlcFields, isDate, offsetMinutes, radixOf, zoneOf } from '../model/clock';
+import { clockParts, HLC_TEXT, hlcFields, radixOf } from '../model/clock';
 import { distinct, type Field, isObject } from '../model/field';
 import { isoText, shiftDate } from './sample-values';
 

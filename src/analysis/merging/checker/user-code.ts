@@ -3,27 +3,29 @@
 import { getOrInsert } from '../../../base/collections';
 import { LabError } from '../../../base/lab-error';
 import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '../../../base/maybe-promise';
-import { describeReason, reasonFor } from '../../../base/reasons';
-import { parseParameters } from '../../../base/text/main-function';
+import { parseParameters } from '../../../base/text/parameters';
 import { formatMergeError } from '../../../protocol/versions/custom-merge';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { callUserFunction, toJavaScript, validateMergeSource } from '../../../sandbox/merge-function';
+import { callWithJson, type JsonResult } from '../../../sandbox/calls/json-call';
+import { fixedTimeFor, latestTimeIn } from '../../../sandbox/fixed-time';
 import { type CallPlan, callFromSignature, parseCall } from '../../../sandbox/modules/call-line';
+import { findDefaultCall } from '../../../sandbox/modules/default-call';
 import {
+  type CallOutput,
   type CodeFailure,
   type Evaluated,
   type LoadedModules,
   loadModules,
+  NO_FUNCTION,
 } from '../../../sandbox/modules/load-modules';
+import { findMainFunction } from '../../../sandbox/modules/main-function';
 import { type BatchingSandbox, type Sandbox, sandbox } from '../../../sandbox/sandbox';
 import { encodeValue } from '../../../sandbox/value-codec';
-import { dateMs, isDate } from '../model/clock';
 import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';
 import type { MergeCheck } from './check-input';
 import type { ModuleFunction } from './module-function';
 import { type PlainData, plainDataOf } from './plain-data';
-import { findMainFunction, rankFunctions } from './rank-functions';
 import { asPassed, type Evaluator, type MergeResult, type ObservedConflict, observeConflict } from './run-call';
 
 interface EditArguments {
@@ -43,6 +45,8 @@ export interface LoadedCode {
   readonly functionSource: string;
   readonly isDirect: boolean;
   readonly isHandler: boolean;
+  /** How a node calls the function. Undefined if it is called directly, or if the user wrote the call. */
+  readonly signatureOnNodes: string | undefined;
   readonly sandbox: BatchingSandbox;
   /** Undefined for a function that is called directly. */
   readonly modules: LoadedModules | undefined;
@@ -73,63 +77,57 @@ export interface UserCode {
 
 // Wraps a user's edit operation and gives it a seeded `random` (Park-Miller). The operation may mutate its argument
 // instead of returning a value.
-const EDIT_ADAPTER = `(edit) => (value, [{ seed, ...context }]) => {
+const EDIT_ADAPTER = `(edit) => (value, { seed, ...context }) => {
   let state = seed + 1;
   const random = () => (state = (state * 48271) % 2147483647) / 2147483647;
   const edited = edit(value, { ...context, random, pick: (items) => items[Math.floor(random() * items.length)] });
   return edited === undefined ? value : edited;
 }`;
 
-const INVARIANT_ADAPTER = `(invariant) => (base, [merged, ...siblings]) => {
-  const result = invariant(merged, base, siblings);
-  return result ?? true;
-}`;
+const INVARIANT_ADAPTER = '(invariant) => (...args) => invariant(...args) ?? true';
 
 const USE_MODULE = 'To call the function directly, name its file: check-merge FILE --module PATH.';
 
-async function compileUserSource(name: string, source: string): Promise<string> {
-  const error = await validateMergeSource(source);
-  if (error === undefined) return toJavaScript(source);
-  throw new LabError('bad-arguments', `Cannot compile ${name}: ${formatMergeError(error)}.`);
+type ModelFunction = (run: Sandbox, ...args: readonly unknown[]) => JsonResult;
+
+/** Loads an edit or the invariant. `adapter` is sandbox code that wraps the function. */
+function loadModelFunction(isolated: Sandbox, name: string, source: string, adapter: string): ModelFunction {
+  const reject = ({ error }: CodeFailure) => new LabError('bad-arguments', `Cannot compile ${name}: ${error}.`);
+  const modules = loadModules(isolated, source, { isSloppy: true });
+  if ('error' in modules) throw reject(modules);
+
+  const main = findMainFunction(source, modules.functions);
+  if (main === undefined) throw reject(modules.skipped[0] ?? NO_FUNCTION);
+  return (run, ...args) => callWithJson(run, modules, source, { caller: `(${adapter})(${main.callee})`, args });
 }
-
-/** The greatest number or date in a value that is below `limit`. */
-function latestTimeIn(value: unknown, limit = Infinity): number {
-  if (typeof value === 'object' && value !== null)
-    return Math.max(0, ...Object.values(value).map((part) => latestTimeIn(part, limit)));
-
-  const time = isDate(value) ? dateMs(value) : value;
-  return typeof time === 'number' && time < limit ? Math.ceil(time) : 0;
-}
-
-const MINUTE_MS = 60_000;
-
-/** The time of the sandbox's clock: just after the data's latest time, so that nothing in it has expired. */
-export function fixedTimeFor({ base, siblings }: Conflict): number {
-  const latest = latestTimeIn([base, siblings], dateMs('2100-01-01'));
-  return latest > dateMs('2000-01-01') ? latest + MINUTE_MS : dateMs('2030-01-01');
-}
-
-export const NO_FUNCTION: CodeFailure = { error: describeReason(reasonFor('merge-not-a-function')) };
 
 /** A longer source takes too long to compile for every call. */
 const MAX_ISOLATED_LENGTH = 5000;
 const MAX_CACHED_CALLS = 5000;
 
-/** Says how to get around a failure that only the sandbox causes. */
-function sandboxAdvice({ name, missingImport }: CodeFailure): string | undefined {
+/** Describes a result that only the sandbox causes, and says how to get around it. */
+function findSandboxProblem(result: Partial<CodeFailure> & CallOutput): string | undefined {
+  const { error, name, missingImport, unsupported } = result;
+  if (error === undefined) return unsupported && `The sandbox cannot reproduce ${unsupported}. ${USE_MODULE}`;
+
+  const advice = sandboxAdvice({ error, name, missingImport, unsupported });
+  return advice && `The function cannot run in the sandbox (${error}). ${advice}`;
+}
+
+function sandboxAdvice({ name, missingImport, unsupported }: CodeFailure): string | undefined {
   if (missingImport !== undefined) return `Add its source to "imports". ${USE_MODULE}`;
   if (name === 'Refused') return `With a "call", it gets a fixed clock and seed. ${USE_MODULE}`;
-  return name === 'ReferenceError' ? USE_MODULE : undefined;
+  return name === 'ReferenceError' || unsupported !== undefined ? USE_MODULE : undefined;
 }
 
 interface Target extends Omit<ModuleFunction, 'evaluate'> {
   readonly modules?: LoadedModules;
+  readonly signature?: string | undefined;
   evaluatorFor(run: Sandbox): Evaluator;
 }
 
-async function loadInSandbox(check: MergeCheck, isolated: Sandbox): Promise<Target> {
-  const { mergeFunction, imports, call } = check;
+function loadInSandbox(check: MergeCheck, isolated: Sandbox): Target {
+  const { mergeFunction, imports, call, base, siblings } = check;
   if (mergeFunction === undefined)
     throw new LabError(
       'bad-arguments',
@@ -141,13 +139,12 @@ async function loadInSandbox(check: MergeCheck, isolated: Sandbox): Promise<Targ
       `Cannot compile mergeFunction: ${failure.error}. ${sandboxAdvice(failure) ?? ''}`.trim(),
     );
 
-  const modules = loadModules(isolated, mergeFunction, imports, call === undefined ? undefined : fixedTimeFor(check));
+  const nowMs = call === undefined ? undefined : fixedTimeFor([base, siblings]);
+  const modules = loadModules(isolated, mergeFunction, { imports, nowMs });
   if ('error' in modules) throw rejection(modules);
 
-  const main =
-    call === undefined
-      ? await findMainFunction(mergeFunction, rankFunctions(modules.functions))
-      : { callee: '', source: '', isHandler: false };
+  const found = call === undefined ? findDefaultCall(isolated, modules, mergeFunction) : undefined;
+  const main = call === undefined ? found?.main : { callee: '', source: '', isHandler: false };
   if (main === undefined) throw rejection(modules.skipped[0] ?? NO_FUNCTION);
 
   const cache = new Map<string, Evaluated>();
@@ -155,6 +152,7 @@ async function loadInSandbox(check: MergeCheck, isolated: Sandbox): Promise<Targ
     ...main,
     name: mergeFunction.includes(main.callee.replace(/^.*\./, '')) ? main.callee : '',
     modules,
+    signature: found?.signature,
     evaluatorFor: (run) => (caller, args) => {
       if (run !== isolated) return modules.evaluate(run, caller, args);
       if (cache.size >= MAX_CACHED_CALLS) cache.clear();
@@ -164,26 +162,28 @@ async function loadInSandbox(check: MergeCheck, isolated: Sandbox): Promise<Targ
 }
 
 /** Compiles the model's edits and invariant. */
-async function loadModelCode({ model, base, siblings }: MergeCheck) {
+function loadModelCode({ model, base, siblings }: MergeCheck, isolated: Sandbox) {
   const invariant =
-    model.invariant === undefined ? undefined : await compileUserSource('the invariant', model.invariant);
-  const edits = new Map<string, string>();
+    model.invariant === undefined
+      ? undefined
+      : loadModelFunction(isolated, 'the invariant', model.invariant, INVARIANT_ADAPTER);
+  const edits = new Map<string, ModelFunction>();
   for (const [name, source] of Object.entries(model.edits ?? {}))
-    edits.set(name, await compileUserSource(`the edit "${name}"`, source));
+    edits.set(name, loadModelFunction(isolated, `the edit "${name}"`, source, EDIT_ADAPTER));
   const startTime = latestTimeIn([base, siblings]);
 
   return (run: Sandbox): Omit<UserCode, 'merge' | 'isEqual'> => ({
     editNames: [...edits.keys()],
     edit(name, value, { tick, ...args }) {
       const context = { ...args, time: startTime + tick };
-      const result = callUserFunction(run, edits.get(name) ?? '', value, [context], EDIT_ADAPTER);
-      if (result.ok) return result.value;
-      const reason = formatMergeError(result.error);
+      const result = edits.get(name)?.(run, value, context);
+      if (result?.ok && result.value !== undefined) return result.value;
+      const reason = result?.ok === false ? formatMergeError(result.error) : 'it returns nothing';
       throw new LabError('bad-config', `The edit "${name}" failed on ${valueText(value)}: ${reason}.`);
     },
     checkInvariant(merged, { base, siblings }) {
       if (invariant === undefined || merged === undefined) return undefined;
-      const result = callUserFunction(run, invariant, base, [merged, ...siblings], INVARIANT_ADAPTER);
+      const result = invariant(run, merged, base, siblings);
       if (!result.ok) return formatMergeError(result.error);
       if (result.value === true) return undefined;
       return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
@@ -195,10 +195,8 @@ async function loadModelCode({ model, base, siblings }: MergeCheck) {
 export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | undefined): Promise<LoadedCode> {
   const isolated = await sandbox();
   const isDirect = direct !== undefined;
-  const target: Target = isDirect
-    ? { ...direct, evaluatorFor: () => direct.evaluate }
-    : await loadInSandbox(check, isolated);
-  const modelCodeIn = await loadModelCode(check);
+  const target: Target = isDirect ? { ...direct, evaluatorFor: () => direct.evaluate } : loadInSandbox(check, isolated);
+  const modelCodeIn = loadModelCode(check, isolated);
   const source = direct?.source ?? check.mergeFunction ?? '';
 
   // A module may parse JSON text in a helper, but a function in the sandbox has all of its source here.
@@ -218,8 +216,7 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
     merge(conflict) {
       const result = data.merge(target.evaluatorFor(run), plan, conflict);
       if (isPromise(result)) isAsync = true;
-      else if (!isDirect && 'error' in result && sandboxAdvice(result) !== undefined)
-        missingFeature ??= `The function cannot run in the sandbox (${result.error}). ${sandboxAdvice(result)}`;
+      else if (!isDirect) missingFeature ??= findSandboxProblem(result);
       return result;
     },
     isEqual(...values) {
@@ -252,6 +249,7 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
     functionSource: target.source,
     isDirect,
     isHandler: target.isHandler,
+    signatureOnNodes: target.signature,
     sandbox: isolated,
     modules: target.modules,
     data,

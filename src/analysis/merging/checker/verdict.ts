@@ -216,14 +216,14 @@ const isRestrictiveType = (spec: FieldSpec, { candidates: [first = spec] }: Fiel
 
 /** True if the type rules out edits of the field that the function was evidently written to handle. */
 function isContradicted(observations: readonly Observation[], { path, spec }: Field, other: FieldSpec): boolean {
-  if (other.type === 'constant') return honoursMost(observations, path, /./);
+  if (other.type === 'constant') return honoursMost(observations, path);
   // A record has fixed keys. It is a fair alternative to a map, unless it would hide a loss among the keys.
   const hidesLoss =
     spec.type === 'map' &&
     isRecord(other) &&
     observations.some((one) => one.paths[0] === path && one.status === 'lost');
   const sides = other.growOnly ? [0, 1] : hidesLoss ? [undefined] : [];
-  return sides.some((side) => honoursMost(observations, path, /^(removes a|empties|lowers|clears)/, side));
+  return sides.some((side) => honoursMost(observations, path, ['remove', 'empty', 'lower', 'clear'], side));
 }
 
 /** Returns a cache key for the resolved model, or undefined if an assumed type contradicts the user's model. */

@@ -1,31 +1,12 @@
 // Recognises and orders timestamps: numbers, ISO 8601 and Postgres times, and hybrid logical clocks (HLC).
+import { dateMs, isDate } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
 
-const DATE = /^\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d(\.\d+)?)? ?(Z|[+-]\d\d(:?\d\d)?)?)?$/;
 /** A hybrid logical clock as text (wall time, counter, optional node): `2026-04-02T06:00:00.000Z-0001-phone`. */
 export const HLC_TEXT = /^(\d{4}-\d\d-\d\dT[\d:.]+Z|[\da-f]{11,16})([-:_.|])([\da-z]{1,10})(?:([-:_.|@])(.+))?$/i;
 const HLC_COUNTER = /^(c|ctr|counter|logical|seq)$/;
 /** September 2001 in Unix seconds. Any larger number is treated as a possible Unix time, in any unit. */
 const MIN_EPOCH = 1e9;
-
-/** Returns the time zone suffix of a date, such as `Z`, `+02` or `-05:00`. Empty if it has none. */
-export const zoneOf = (date: string): string => /(?<=:\d\d(\.\d+)? ?)(Z|[+-]\d\d(:?\d\d)?)$/.exec(date)?.[0] ?? '';
-
-export function offsetMinutes(zone: string): number {
-  const [, sign, hours = '0', minutes = '0'] = /([+-])(\d\d):?(\d\d)?/.exec(zone) ?? [];
-  return (sign === '-' ? -1 : 1) * (60 * Number(hours) + Number(minutes));
-}
-
-/** Parses a date to epoch milliseconds. A time without a zone is UTC, as in the sandbox. */
-export function dateMs(text: string): number {
-  const zone = zoneOf(text);
-  const local = text.slice(0, text.length - zone.length).trimEnd();
-  // biome-ignore lint/style/noRestrictedGlobals: parses a given time and does not read the clock
-  return Date.parse(local.length > 10 ? `${local.replace(' ', 'T')}Z` : local) - offsetMinutes(zone) * 60_000;
-}
-
-export const isDate = (value: unknown): value is string =>
-  typeof value === 'string' && DATE.test(value) && !Number.isNaN(dateMs(value));
 
 const isEpochNumber = (value: unknown): boolean => typeof value === 'number' && value >= MIN_EPOCH;
 export const isWallTime = (value: unknown): boolean => isEpochNumber(value) || isDate(value);

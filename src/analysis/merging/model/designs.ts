@@ -1,6 +1,7 @@
 // Recognises conventions that span several fields of a record: timestamps, tombstone lists and soft deletion.
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+
 import { isHlc, isTimestampValue, isWallTime } from './clock';
 import { entriesOf, isArray, isObject, isPresent, keyFields, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';

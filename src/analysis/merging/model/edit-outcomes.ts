@@ -1,7 +1,9 @@
 // Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
+// An edit counts as kept or combined only if the result shows it.
 
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+
 import { isTimestampValue } from './clock';
 import { findClocks } from './designs';
 import { inSameOrder } from './diff';
@@ -23,9 +25,21 @@ import { findItemKeyFields } from './infer-type';
 import type { FieldSpec } from './model-spec';
 import { NAMES } from './occurrences';
 import { contentOf, literalText, plainConflict, tagOf, toPlain } from './tagged';
-import { containsEdit, isInterleaving } from './text-edits';
+import { combinesEdits, containsEdit, isInterleaving, joinsTexts } from './text-edits';
 
-export type EditOutcome = 'kept' | 'combined' | 'dropped';
+/**
+ * `kept`: the result has the edit. `combined`: the result follows from all edits of that place. `dropped`: the result
+ * has nothing, the base or another side's value there. `unknown`: it has something else.
+ */
+export type EditOutcome = 'kept' | 'combined' | 'dropped' | 'unknown';
+
+/** One step from a container to one of its parts. `id` is a property's name, or the JSON text of an item's id. */
+export interface PlaceStep {
+  readonly spec: FieldSpec;
+  /** Set for a Map or a Set. */
+  readonly tag: string | undefined;
+  readonly id: string;
+}
 
 export interface SiblingEdit {
   /** An index into the conflict's siblings. */
@@ -40,88 +54,164 @@ export interface SiblingEdit {
 export interface EditedPlace {
   /** The location, such as `items["tea"].qty`. */
   readonly at: string;
+  readonly steps: readonly PlaceStep[];
   readonly base: OptionalJson;
   /** Empty if the merge changed this location but no sibling did. */
   readonly edits: readonly SiblingEdit[];
   readonly merged: OptionalJson;
-  /** `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. */
-  readonly kind?: 'duplicated' | 'order';
+  /**
+   * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
+   * `merged` has a type that no input has.
+   */
+  readonly kind?: 'duplicated' | 'order' | 'retyped';
+  /** For `order`: how the list's items are identified. */
+  readonly list?: FieldSpec;
+}
+
+/** The values that the base, each sibling and the result have at one location. */
+interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
+  /** True for the timestamp of a record. */
+  readonly isClock?: boolean;
+}
+
+interface Comparison {
+  readonly hasBase: boolean;
+  readonly hasResult: boolean;
 }
 
 /** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
 export function editedPlaces(conflict: Conflict, result?: { readonly value: OptionalJson }): readonly EditedPlace[] {
-  const collectEditedPlaces = (
-    at: string,
-    base: OptionalJson,
-    siblings: readonly OptionalJson[],
-    returned: OptionalJson,
-    isRecordClock = false,
-  ): EditedPlace[] => {
-    const merged = comparableWith([base, ...siblings], returned);
-    const isUnknown = conflict.base === undefined;
-    const given = isUnknown ? siblings : [base, ...siblings];
-    if (distinct([...given, ...(result ? [merged] : [])]).length === 1) return [];
+  const { base, siblings } = conflict;
+  const comparison = { hasBase: base !== undefined, hasResult: result !== undefined };
+  return placesIn({ at: ROOT, steps: [], base, siblings, merged: result?.value }, comparison);
+}
 
-    const present = [base, ...siblings, merged].filter((value) => value !== undefined);
-    const holders = siblings.filter((value) => value !== undefined).length;
-    // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
-    const isAddition = holders < 2 && (at === ROOT || distinct(present).length < 2);
-    const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (result && merged === undefined);
-    const spec = isWhole ? undefined : inferContainerSpec(present, merged);
+function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] {
+  const { at, base, siblings } = given;
+  const { hasBase, hasResult } = comparison;
+  const merged = comparableWith([base, ...siblings], given.merged);
+  const parts = { ...given, merged };
+  const inputs = hasBase ? [base, ...siblings] : siblings;
+  if (distinct([...inputs, ...(hasResult ? [merged] : [])]).length === 1) return [];
 
-    if (spec === undefined) {
-      const isEdit = (value: OptionalJson) =>
-        isUnknown
-          ? distinct(siblings).length > 1 && (value !== undefined || at === ROOT)
-          : textOf(value) !== textOf(base);
-      const edited = [...siblings.entries()].filter(([, value]) => isEdit(value));
-      const values = edited.map(([, value]) => value);
-      const edits = edited.map(([sibling, value]) => ({
-        sibling,
-        value,
-        // If the merge keeps a later timestamp than this sibling's, the edit counts as combined, not dropped.
-        outcome:
-          result &&
-          (isRecordClock && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged)),
-      }));
-      return [{ at, base: edits.length === 0 ? siblings[0] : base, edits, merged }];
-    }
+  const present = [base, ...siblings, merged].filter((value) => value !== undefined);
+  const holders = siblings.filter((value) => value !== undefined).length;
+  // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
+  const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
+  const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
+  const spec = isWhole ? undefined : inferContainerSpec(present, merged);
+  if (spec === undefined) return [wholePlace(parts, comparison)];
 
-    const entriesOfValue = (value: OptionalJson) => entriesOf(spec, contentOf(value));
-    const old = entriesOfValue(base);
-    const sides = siblings.map(entriesOfValue);
-    const now = entriesOfValue(merged);
-    const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
-    const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+  return [...entryPlaces(parts, spec, comparison), ...orderPlace(parts, spec, comparison)];
+}
 
-    const places = [...ids].flatMap((id): EditedPlace[] => {
-      const place = spec.type === 'record' ? childPath(at, id) : itemPath(at, itemLabel(id));
-      const before = old.get(id);
-      const values = sides.map((side) => side.get(id));
-      const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
-      if (copies.length < 2)
-        return collectEditedPlaces(place, before, values, now.get(id), clock?.isLikely === true && clock.path === id);
-      const edits = values.flatMap((value, sibling): SiblingEdit[] => {
-        const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
-        return textOf(value) === textOf(before) ? [] : [{ sibling, value, outcome }];
-      });
-      return [{ at: place, base: before, edits, merged: copies, kind: 'duplicated' }];
-    });
+/** A word for a value's type, with its article. */
+export function typeName(value: Json): string {
+  const tag = tagOf(value);
+  if (tag !== undefined) return tag === 'Number' ? 'a number' : `a ${tag}`;
+  if (value === null) return 'null';
+  if (isArray(value)) return 'a list';
+  return isObject(value) ? 'an object' : `a ${typeof value}`;
+}
 
-    const itemOrder = (one: ReadonlyMap<string, Json>): Json => [...one.keys()].map((id) => JSON.parse(id));
-    const moves = [...sides.entries()]
-      .filter(([, side]) => isArray(base) && !inSameOrder(old, side))
-      .map(([sibling, side]): SiblingEdit => {
-        const outcome = inSameOrder(side, now) ? 'kept' : inSameOrder(old, now) ? 'dropped' : 'combined';
-        return { sibling, value: itemOrder(side), outcome: result && outcome };
-      });
-    if (moves.length === 0) return places;
-    const order = at === ROOT ? 'order' : `order of ${at}`;
-    return [...places, { at: order, base: itemOrder(old), edits: moves, merged: itemOrder(now), kind: 'order' }];
+/** Compares the values at a location as wholes. */
+function wholePlace(
+  { at, steps, base, siblings, merged, isClock }: Parts,
+  { hasBase, hasResult }: Comparison,
+): EditedPlace {
+  const isEdit = (value: OptionalJson) =>
+    hasBase ? textOf(value) !== textOf(base) : distinct(siblings).length > 1 && (value !== undefined || at === ROOT);
+  const edited = [...siblings.entries()].filter(([, value]) => isEdit(value));
+  const values = edited.map(([, value]) => value);
+
+  const types = [base, ...siblings].flatMap((value) => (value === undefined ? [] : typeName(value)));
+  const isRetyped = isPresent(merged) && types.length > 0 && !types.includes(typeName(merged));
+  // A record's timestamp covers all of its edits, so the later one stands for both.
+  const hasLatestTime = isClock && values.some((value) => textOf(value) === textOf(merged));
+  const outcomeOf = (value: OptionalJson): EditOutcome => {
+    if (isRetyped) return 'dropped';
+    return hasLatestTime && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged);
   };
 
-  return collectEditedPlaces(ROOT, conflict.base, conflict.siblings, result?.value);
+  const edits = edited.map(([sibling, value]) => ({
+    sibling,
+    value,
+    outcome: hasResult ? outcomeOf(value) : undefined,
+  }));
+  return {
+    at,
+    steps,
+    base: edits.length === 0 ? siblings[0] : base,
+    edits,
+    merged,
+    ...(isRetyped && { kind: 'retyped' }),
+  };
 }
+
+function entryPlaces({ at, steps, base, siblings, merged }: Parts, spec: FieldSpec, comparison: Comparison) {
+  const old = entriesOf(spec, contentOf(base));
+  const sides = siblings.map((side) => entriesOf(spec, contentOf(side)));
+  const now = entriesOf(spec, contentOf(merged));
+  const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
+  const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+  const tag = tagOf(siblings.find(isPresent));
+
+  return [...ids].flatMap((id): readonly EditedPlace[] => {
+    const place = {
+      at: spec.type === 'record' ? childPath(at, id) : itemPath(at, itemLabel(id)),
+      steps: [...steps, { spec, tag, id }],
+      base: old.get(id),
+    };
+    const values = sides.map((side) => side.get(id));
+    const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
+    const isClock = clock?.isLikely === true && clock.path === id;
+    if (copies.length < 2) return placesIn({ ...place, siblings: values, merged: now.get(id), isClock }, comparison);
+
+    const edits = values.flatMap((value, sibling): SiblingEdit[] => {
+      const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
+      return textOf(value) === textOf(place.base) ? [] : [{ sibling, value, outcome }];
+    });
+    return [{ ...place, edits, merged: copies, kind: 'duplicated' }];
+  });
+}
+
+/** Reports the order of a list's items if a sibling moved one, or if the result contradicts a sibling's order. */
+function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpec, { hasResult }: Comparison) {
+  if (!siblings.some(isArray)) return [];
+
+  const old = entriesOf(spec, base);
+  const sides = siblings.map((side) => entriesOf(spec, side));
+  const now = entriesOf(spec, merged);
+  const itemOrder = (one: ReadonlyMap<string, Json> = old): Json => [...one.keys()].map((id) => JSON.parse(id));
+
+  const movers = sides.filter((side) => !inSameOrder(old, side));
+  const edits = movers.map((side): SiblingEdit => {
+    const isReplaced = [old, ...movers].some((other) => inSameOrder(other, now));
+    const outcome = inSameOrder(side, now) ? 'kept' : isReplaced ? 'dropped' : 'unknown';
+    return { sibling: sides.indexOf(side), value: itemOrder(side), outcome: hasResult ? outcome : undefined };
+  });
+  const contradicted = sides.find((side) => !inSameOrder(side, now));
+  // Sorting is the usual way to give a set the same order on every device.
+  if (edits.length === 0 && (contradicted === undefined || isAscending([...now.keys()]))) return [];
+
+  const before = itemOrder(edits.length === 0 ? contradicted : old);
+  const place = at === ROOT ? 'order' : `order of ${at}`;
+  return [{ at: place, steps, base: before, edits, merged: itemOrder(now), kind: 'order', list: spec } as const];
+}
+
+/** `ids` are JSON texts. */
+function isAscending(ids: readonly string[]): boolean {
+  const isSorted = (keys: readonly (string | number)[]) => keys.every((key, i) => (keys[i - 1] ?? key) <= key);
+  return isSorted(ids) || isSorted(ids.map((id) => id.toLowerCase())) || isSorted(ids.map(Number));
+}
+
+/** True if the result has nothing of some edit at this place, or changes a value that no side edited. */
+export const showsLoss = ({ base, edits, merged, kind }: EditedPlace): boolean =>
+  (edits.length === 0 && kind !== 'order') ||
+  edits.some(({ value = null, outcome }) => {
+    const values = edits.map((edit) => edit.value);
+    return outcome === 'dropped' || (outcome === 'unknown' && !hasTraceOf(value, merged ?? null, base, values));
+  });
 
 /** An item's id is tagged JSON text, and users know a Date, Map or Set only by its literal. */
 const itemLabel = (id: string): string => (id.includes('"$js"') ? literalText(JSON.parse(id)) : id);
@@ -161,19 +251,33 @@ export function editOutcomeOf(
   merged: OptionalJson,
 ): EditOutcome {
   if (textOf(merged) === textOf(value)) return 'kept';
-  if (!isPresent(merged) || value === undefined) return 'dropped';
-  const sum = edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
-  if (typeof merged === 'number' && edits.length > 1 && Math.abs(merged - sum) < 1e-9) return 'combined';
+  if (!isPresent(merged) || value === undefined || merged === '') return 'dropped';
+  if (edits.length > 1 && isSumOf(base, edits, merged)) return 'combined';
   if ([base, ...edits].some((one) => textOf(one) === textOf(merged))) return 'dropped';
-  if (tagOf(merged) || tagOf(value)) return edits.length > 1 && isLaterTime(merged, value) ? 'combined' : 'dropped';
-  return hasTraceOf(value, merged, base, edits, sum) ? 'combined' : 'dropped';
+
+  const texts = edits.filter((edit) => typeof edit === 'string');
+  if (typeof merged !== 'string' || texts.length < Math.max(2, edits.length)) return 'unknown';
+  const before = typeof base === 'string' ? base : '';
+  return combinesEdits(before, texts, merged) || joinsTexts(texts, merged) ? 'combined' : 'unknown';
 }
 
-/** Tells a combination of the edits from a value that replaces them all, such as 0, "" or "conflict". */
-function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[], sum: number) {
+const SUM_TOLERANCE = 1e-9;
+
+/** The value of a counter after all of the edits. A missing base is 0. */
+export const sumOfEdits = (base: OptionalJson, edits: readonly OptionalJson[]): number =>
+  edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
+
+const isSumOf = (base: OptionalJson, edits: readonly OptionalJson[], merged: Json): boolean =>
+  [base ?? 0, ...edits, merged].every((one) => typeof one === 'number') &&
+  Math.abs(Number(merged) - sumOfEdits(base, edits)) < SUM_TOLERANCE;
+
+/** For an `unknown` outcome: tells a value that may include the edit from one that replaces it, such as 0 or "conflict". */
+export function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[]): boolean {
+  if (tagOf(merged) || tagOf(value)) return edits.length > 1 && isLaterTime(merged, value);
   if (typeof merged === 'object')
     return typeof value === 'object' ? Object.keys(merged ?? {}).length > 0 : textOf(merged).includes(textOf(value));
-  if (typeof merged === 'number') return edits.length > 1 && merged >= Math.min(sum, ...edits.map(Number));
+  if (typeof merged === 'number')
+    return edits.length > 1 && merged >= Math.min(sumOfEdits(base, edits), ...edits.map(Number));
   if (isTimestampValue(merged)) return edits.length > 1;
   if (typeof merged !== 'string' || typeof value !== 'string' || merged === '') return false;
   if (/\s/.test(merged)) return containsEdit(String(base ?? ''), value, merged);

@@ -1,6 +1,7 @@
 // A resolved data model is a tree of fields. These helpers access records, maps, sets and lists in the same way.
 import type { Json } from '../../../protocol/value';
 import { canonicalText, type OptionalJson } from '../../../protocol/versions/three-way';
+
 import { clockParts } from './clock';
 import type { FieldSpec, ModelSpec } from './model-spec';
 

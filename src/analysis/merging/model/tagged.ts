@@ -1,9 +1,9 @@
 // Reads and prints tagged JSON (see src/sandbox/value-codec.ts), which holds Date, Map, Set, undefined, NaN and BigInt.
 
+import { dateMs, isDateTime } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { encodeValue } from '../../../sandbox/value-codec';
-import { dateMs, isDate } from './clock';
 import { type Conflict, isArray, isObject, textOf } from './field';
 import { mapConflict } from './json-strings';
 
@@ -66,7 +66,7 @@ export const plainConflict = <T extends Conflict>(conflict: T): T => mapConflict
 /** Turns every string that holds a time into a Date, and records its text in `dateTexts`. */
 export function tagDates(value: OptionalJson, dateTexts?: Map<Json, string>): OptionalJson {
   if (value === undefined || tagOf(value) === 'Date') return value;
-  if (!isDate(value) || !value.includes(':')) return mapParts(value, (part) => tagDates(part, dateTexts));
+  if (!isDateTime(value)) return mapParts(value, (part) => tagDates(part, dateTexts));
 
   const date = taggedDate(value);
   dateTexts?.set(toPlain(date) ?? '', value);

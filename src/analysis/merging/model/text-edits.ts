@@ -34,6 +34,46 @@ export function containsEdit(base: string, edited: string, merged: string): bool
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }
 
+const wordsOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
+const countIn = (words: readonly string[], word: string): number => words.filter((one) => one === word).length;
+
+function isSubsequence(part: readonly string[], whole: readonly string[]): boolean {
+  return whole.reduce((found, word) => found + Number(word === part[found]), 0) === part.length;
+}
+
+/** True if `merged` has exactly the words that remain after all of the edits, in each side's order. */
+export function combinesEdits(base: string, edits: readonly string[], merged: string): boolean {
+  const before = wordsOf(base);
+  const sides = [...new Set(edits)].map(wordsOf);
+  const result = wordsOf(merged);
+
+  const hasRightCount = (word: string) => {
+    const changes = sides.map((side) => countIn(side, word) - countIn(before, word));
+    // Sides that make the same change may mean it once, or once each.
+    const once = Math.max(0, ...changes) + Math.min(0, ...changes);
+    const each = changes.reduce((sum, change) => sum + change);
+    return [once, each].includes(countIn(result, word) - countIn(before, word));
+  };
+  const isInOrder = (side: readonly string[]) => {
+    const surviving = side.filter((word) => countIn(result, word) >= countIn(side, word));
+    return isSubsequence(surviving, result);
+  };
+  // An edit of whitespace or of the order alone leaves no trace in the counts.
+  const changesWords = (side: readonly string[]) => side.toSorted().join() !== before.toSorted().join();
+  const words = new Set([before, ...sides, result].flat());
+  return sides.every(changesWords) && [...words].every(hasRightCount) && sides.every(isInOrder);
+}
+
+/** True if `merged` is the whole texts joined by punctuation or conflict markers. */
+export function joinsTexts(texts: readonly string[], merged: string): boolean {
+  let rest = merged;
+  for (const text of [...new Set(texts)].sort((a, b) => b.length - a.length)) {
+    if (text === '' || !rest.includes(text)) return false;
+    rest = rest.replace(text, '\n');
+  }
+  return !/[\p{L}\p{N}]/u.test(rest.replace(/^[<=>|]{7}.*$/gm, ''));
+}
+
 /** True if `merged` could be a character-level merge of `texts`. */
 export const isInterleaving = (merged: string, texts: string): boolean =>
   merged !== '' && [...merged].every((character) => texts.includes(character));

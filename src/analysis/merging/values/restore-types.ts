@@ -1,8 +1,9 @@
 // The checker edits plain JSON. These functions give its values the Date, Map and Set types that the user's data has in
 // the same places, and find where a result has lost one.
+
+import { isDate } from '../../../base/text/date-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { isDate } from '../model/clock';
 import { locationText, valueText } from '../model/diff';
 import { childPath, isArray, isObject, isPresent, itemPath, propertyOf, ROOT } from '../model/field';
 import { asTagged, contentOf, keyName, mapParts, taggedDate, tagOf, untagUndefined } from '../model/tagged';

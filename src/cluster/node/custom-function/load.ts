@@ -9,6 +9,6 @@ export const loadOverrides = lazyLoad(async () => {
 });
 
 export const loadMergeCompiler = lazyLoad(async () => {
-  const [{ compileCustomMerge }] = await Promise.all([import('../../../sandbox/merge-function'), sandbox()]);
+  const [{ compileCustomMerge }] = await Promise.all([import('../../../sandbox/calls/merge-function'), sandbox()]);
   return compileCustomMerge;
 });

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { NodeId } from '../../../base/ids';
 import { messageFields, type ReasonArgs, type ReasonCode, reasonFor } from '../../../base/reasons';
 import type { CustomFunctionName } from '../../../protocol/settings';
-import { type CallResult, compileNamedFunction } from '../../../sandbox/named-function';
+import { type CallResult, compileNamedFunction } from '../../../sandbox/calls/named-function';
 import type { Sandbox } from '../../../sandbox/sandbox';
 
 export type PlainClock = Readonly<Record<string, number>>;

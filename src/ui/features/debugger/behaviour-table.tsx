@@ -1,9 +1,14 @@
 // The merge checker's behaviour table: what the function did with each small change to the user's data.
 import { useState } from 'react';
-import { type BehaviourRow, MARKED } from '../../../analysis/merging/checker/behaviour-table';
+import { type BehaviourRow, isProblem } from '../../../analysis/merging/checker/behaviour-table';
+import { findingsAt } from '../../../analysis/merging/checker/own-conflict';
+import { isDefect } from '../../../analysis/merging/checker/own-verdict';
 import { outcomeText, rowRemark, type ShownRow } from '../../../analysis/merging/checker/report';
+import { isSimilarAction } from '../../../analysis/merging/model/actions';
+import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
 import { namesPath, parseTitle, SIDES } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import type { TestRequest } from '../../../analysis/merging/test-source';
 import { countOf } from '../../../base/text/count-of';
 import { Button } from '../../components/button';
 import { CopyTestButton } from './copy-test-button';
@@ -16,6 +21,7 @@ const COLUMNS = 'grid grid-cols-[minmax(0,1fr)_5.5rem_5.5rem] items-center gap-x
 interface BehaviourTableProps {
   readonly rows: readonly ShownRow[];
   readonly input: Checked['request']['input'];
+  readonly bindings: TestRequest['bindings'];
   /** The `rowKey` of the row that the diagram shows. */
   readonly selected: string;
   readonly onSelect: (key: string) => void;
@@ -61,9 +67,9 @@ interface SituationRowProps extends Omit<BehaviourTableProps, 'rows'> {
   readonly row: ShownRow;
 }
 
-function SituationRow({ row, input, selected, onSelect, onChange }: SituationRowProps) {
+function SituationRow({ row, input, bindings, selected, onSelect, onChange }: SituationRowProps) {
   const { model } = input;
-  const { title, status, excuse, outcomes } = row;
+  const { title, status, outcomes } = row;
   const isSelected = selected === rowKey(row);
 
   const { intended = [] } = model;
@@ -73,6 +79,7 @@ function SituationRow({ row, input, selected, onSelect, onChange }: SituationRow
     onChange?.({ ...model, intended: kept.length === 0 ? undefined : kept });
   };
   const remark = rowRemark(row);
+  const test = isSelected && input.call !== undefined ? testOf(row, input.call, bindings) : undefined;
 
   return (
     <li className={`rounded-md border px-2.5 py-1 ${isSelected ? 'border-accent' : 'border-line'}`}>
@@ -110,16 +117,24 @@ function SituationRow({ row, input, selected, onSelect, onChange }: SituationRow
               Mark as intended
             </Button>
           )}
-          {excuse === MARKED && (
+          {row.isMarked && (
             <Button size="tiny" disabled={!onChange} onClick={unmark}>
               Unmark
             </Button>
           )}
-          <CopyTestButton title={row.situation} work={{ ...input, ...row.conflict }} />
+          {test && <CopyTestButton request={test} />}
         </div>
       )}
     </li>
   );
+}
+
+/** Undefined if only the data model says that the row is wrong or right, because a test has no model. */
+function testOf(row: ShownRow, call: string, bindings: TestRequest['bindings']) {
+  const { situation, conflict, outcomes, problem = '' } = row;
+  const result = outcomes.length === 0 ? { error: problem } : { value: conflict.merged };
+  const fails = 'error' in result || editedPlaces(conflict, result).flatMap(findingsAt).some(isDefect);
+  return fails === isProblem(row) ? { title: situation, conflict, result, call, bindings } : undefined;
 }
 
 const sharesSituation = (a: string, b: string): boolean =>
@@ -127,7 +142,7 @@ const sharesSituation = (a: string, b: string): boolean =>
     parseTitle(b).some(
       ({ paths, actions }) =>
         paths.some((path) => namesPath(one, path)) &&
-        one.actions.every((action, i) => action === undefined || action.split(' ')[0] === actions[i]?.split(' ')[0]),
+        one.actions.every((action, i) => action === undefined || isSimilarAction(action, actions[i])),
     ),
   );
 

@@ -3,16 +3,20 @@ import { useId } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import { Button } from '../../components/button';
 import { Select, TextArea } from '../../components/fields';
-import { editForm, useConflictForm } from './conflict-form';
 import { fitToContent } from './fit-to-content';
 
-export function CallField({ run }: { readonly run: DebugRun }) {
+interface CallFieldProps {
+  readonly run: Pick<DebugRun, 'call' | 'offers' | 'targetCall'>;
+  /** Undefined while the call is guessed. */
+  readonly typed: string | undefined;
+  readonly onChange: (call: string | undefined) => void;
+}
+
+export function CallField({ run, typed, onChange: setCall }: CallFieldProps) {
   const id = useId();
-  const typed = useConflictForm((form) => form.call);
   const { offers = [], targetCall } = run;
   const text = typed ?? run.call ?? '';
   const others = offers.filter((offer) => offer !== text);
-  const setCall = (call: string | undefined) => editForm({ call });
 
   return (
     <div className="space-y-1 text-xs">

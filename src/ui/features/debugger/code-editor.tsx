@@ -50,6 +50,7 @@ const TALL = 'relative min-h-[23.25rem] flex-1 *:absolute! *:inset-0 *:max-h-non
 export function CodeEditor({ label, isTall = false, text, mark, onChange }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
+  const isTyping = useRef(false);
   const change = useRef(onChange);
   change.current = onChange;
 
@@ -66,7 +67,10 @@ export function CodeEditor({ label, isTall = false, text, mark, onChange }: Code
         EDITOR_THEME,
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) change.current(update.state.doc.toString());
+          if (!update.docChanged) return;
+          isTyping.current =
+            Math.abs(update.state.doc.lines - update.startState.doc.lines) <= 1 && update.view.hasFocus;
+          change.current(update.state.doc.toString());
         }),
       ],
     });
@@ -100,6 +104,10 @@ export function CodeEditor({ label, isTall = false, text, mark, onChange }: Code
     const { from = 0, to = 0 } = line ?? {};
     const found = line === undefined ? [] : [{ from, to, severity: 'error' as const, message: mark?.message ?? '' }];
     view.current?.dispatch(setDiagnostics(state, found));
+
+    // While the user types, the cursor must stay in view. A paste leaves it at the end of the file.
+    if (line !== undefined && !(isTyping.current && view.current?.hasFocus))
+      view.current?.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
   }, [mark]);
 
   return (

@@ -23,12 +23,13 @@ function outputLines({ observed, skipped = [] }: DebugRun): readonly string[] {
 
 export function CodePane({ state }: { readonly state: DebuggerState }) {
   const { run, template, mergeFunction, retry } = state;
-  const { imports, shownFile } = useConflictForm();
+  const { imports, shownFile, call } = useConflictForm();
   const paths = Object.keys(imports);
   const file = paths.includes(shownFile) ? shownFile : '';
   const text = imports[file] ?? mergeFunction;
 
-  const { failure } = run;
+  // An error is not the code's if the call was guessed wrongly.
+  const failure = run.doubt === undefined ? run.failure : undefined;
   const mark = useMemo(
     () => (failure?.file === file ? { line: failure.line, message: failure.error } : undefined),
     [failure, file],
@@ -48,7 +49,7 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
 
   return (
     <div className="relative flex flex-col gap-1.5 border-line px-3 py-2 max-lg:border-y lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-x">
-      <CallField run={run} />
+      <CallField run={run} typed={call} onChange={(typed) => editForm({ call: typed })} />
       <div className="flex items-center justify-between gap-2">
         {paths.length === 0 ? (
           <h2 className="font-semibold">{MAIN_FILE}</h2>

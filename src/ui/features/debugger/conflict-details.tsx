@@ -1,13 +1,11 @@
 // Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
 import { isProblem } from '../../../analysis/merging/checker/behaviour-table';
-import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import { findingsAsGiven } from '../../../analysis/merging/checker/own-conflict';
 import { tableRows, verdictHeadline } from '../../../analysis/merging/checker/report';
 import { valueText } from '../../../analysis/merging/model/diff';
 import { isModelGiven } from '../../../analysis/merging/model/model-spec';
-import { UNDEFINED } from '../../../analysis/merging/model/tagged';
 import { countOf } from '../../../base/text/count-of';
-import { headlineOf, type ResultProps } from './conflict-diagram';
+import type { ResultProps } from './conflict-diagram';
 import { CopyTestButton } from './copy-test-button';
 import { MergeVerdict } from './merge-verdict';
 import { ReplayButton } from './replay-button';
@@ -32,12 +30,16 @@ function checkSummary({ report, request }: Checked): { readonly text: string; re
   };
 }
 
-/** If the user expects nothing, a test expects the present result, provided that it loses no edit needlessly. */
-function testOf(work: SharedConflict, own: OwnResult): SharedConflict {
-  const [result] = own.results;
-  const isSound = findingsAsGiven(own).every(({ fate }) => fate === 'overruled');
-  if (work.expected !== undefined || !isSound || 'error' in result) return work;
-  return { ...work, expected: result.value === undefined ? UNDEFINED : result.value };
+/** Undefined if the verdict is neutral, because a test would then have nothing to assert. */
+function testOf({ work, run, isStale }: DebuggerState, { verdict, results }: OwnResult) {
+  const { call, bindings = [] } = run;
+  if (isStale || work === undefined || call === undefined) return undefined;
+
+  const { expected } = work;
+  if (expected === undefined && verdict.tone === 'neutral') return undefined;
+  // A fix may depend on the argument order in another way, so only a test of a result without defects compares both.
+  const isSymmetric = expected === undefined && verdict.tone !== 'bad' && verdict.diverges;
+  return { title: 'merges the conflict', conflict: work, result: results[0], expected, isSymmetric, call, bindings };
 }
 
 function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; readonly own: OwnResult }) {
@@ -45,7 +47,10 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
   const [result] = own.results;
   const outcome = 'value' in result ? `The merged value is ${valueText(result.value)}.` : 'The siblings stay.';
   // The headline has the first finding, or else the comparison with the expected value.
-  const findings = own.expectation ? [] : findingsAsGiven(own).slice(1, MAX_FINDINGS);
+  const findings =
+    own.expectation || own.verdict.isDoubtful
+      ? []
+      : findingsAsGiven(own).slice(own.verdict.diverges && own.verdict.tone !== 'bad' ? 0 : 1, MAX_FINDINGS);
 
   return (
     <section aria-label="Your conflict" className={`space-y-1 text-xs wrap-anywhere ${isStale ? 'text-ink-2' : ''}`}>
@@ -59,8 +64,13 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
       </p>
       {work?.observed === undefined && (
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <CopyTestButton title="merges the conflict" work={isStale ? undefined : work && testOf(work, own)} />
-          <ReplayButton replay={isStale ? undefined : run.replay} conclusion={`${outcome} ${headlineOf(own).text}`} />
+          <CopyTestButton request={testOf(state, own)} />
+          <ReplayButton
+            replay={isStale ? undefined : run.replay}
+            conclusion={`${outcome} ${own.verdict.text}`}
+            conflict={own.conflict}
+            result={result}
+          />
         </div>
       )}
     </section>
@@ -74,7 +84,7 @@ export function ConflictDetails({ state, selected, onSelect }: ResultProps) {
   return (
     <div className="relative space-y-3 px-3 py-2 lg:col-start-3 lg:row-start-2 lg:overflow-y-auto">
       {state.own && <OwnConflictDetails state={state} own={state.own} />}
-      {(checked ?? error ?? progress) !== undefined && (
+      {(checked ?? error ?? progress) !== undefined && state.run.doubt === undefined && (
         <section aria-label="Also tried" className="space-y-1 text-xs break-words">
           <div className="flex items-center gap-x-3">
             <h2 className="text-sm font-semibold">Also tried</h2>
@@ -97,7 +107,15 @@ export function ConflictDetails({ state, selected, onSelect }: ResultProps) {
                 <span className="rounded-full bg-raised px-2 py-0.5 whitespace-nowrap">{checked.change}</span>
               )}
             </p>
-            {checked && <MergeVerdict checked={checked} isStale={isStale} selected={selected} onSelect={onSelect} />}
+            {checked && (
+              <MergeVerdict
+                checked={checked}
+                bindings={state.run.bindings ?? []}
+                isStale={isStale}
+                selected={selected}
+                onSelect={onSelect}
+              />
+            )}
           </div>
         </section>
       )}

@@ -1,13 +1,14 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
-import { findingsAsGiven, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
-import { tableRows } from '../../../analysis/merging/checker/report';
+import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
+import { ignoredCallsText, tableRows } from '../../../analysis/merging/checker/report';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { Button } from '../../components/button';
 import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
+import { editForm, modelText, showFile } from './conflict-form';
 import { ConflictGraph } from './conflict-graph';
 import { SandboxHelp } from './sandbox-help';
-import type { DebuggerState, OwnResult } from './use-debugger';
+import type { DebuggerState } from './use-debugger';
 import type { Checked } from './use-merge-check';
 
 const ORDERS = [
@@ -44,22 +45,50 @@ function findSituation({ report }: Checked, selected: string): Situation | undef
   return { title: row.members[0]?.title ?? row.title, conflict: row.conflict, result };
 }
 
-/** Says whether the result in the given order is as expected, or else what became of the edits. */
-export function headlineOf(own: OwnResult): { readonly text: string; readonly colour: string } {
-  const { expectation, edits } = own;
-  if (expectation) return { text: expectation.headline, colour: expectation.isMet ? 'text-ok' : 'text-bad' };
+const TONE_COLOURS = { good: 'text-ok', warning: 'text-warn', neutral: 'text-ink', bad: 'text-bad' } as const;
+const MAX_OFFERED_CALLS = 3;
 
-  const [worst] = findingsAsGiven(own);
-  if (worst === undefined) return { text: edits, colour: 'text-ok' };
-  return {
-    text: `${edits.slice(0, -1)}: ${worst.text}.`,
-    colour: worst.fate === 'overruled' ? 'text-warn' : 'text-bad',
+/** What the user should know about the verdict, or can do about it. */
+function VerdictNotes({ state: { own, run, modelState } }: Pick<ResultProps, 'state'>) {
+  const { ignored = [] } = own?.results[0] ?? {};
+  const { model } = modelState;
+  const { file, line } = run.failure ?? {};
+  const offers = run.doubt ? (run.offers ?? []).filter((call) => call !== run.call).slice(0, MAX_OFFERED_CALLS) : [];
+  const declareRoles = () => {
+    const waive = [...new Set([...(model.waive ?? []), 'commutativity', 'associativity'] as const)];
+    editForm({ model: modelText({ ...model, waive }) });
   };
+
+  return (
+    <div className="shrink-0 space-y-1 text-xs wrap-anywhere empty:hidden">
+      {ignored.length > 0 && <p className="text-warn">{ignoredCallsText(ignored)}</p>}
+      {offers.map((call) => (
+        <Button key={call} size="tiny" className="mr-1.5 max-w-full" onClick={() => editForm({ call })}>
+          <span className="truncate">
+            Call <code>{call}</code>
+          </span>
+        </Button>
+      ))}
+      {file && (
+        <Button look="link" onClick={() => showFile(file)}>
+          Show line {line} of {file}
+        </Button>
+      )}
+      {own?.verdict.diverges && own.verdict.tone !== 'bad' && (
+        <p className="text-ink-2">
+          Is there one server, which always merges in this order?{' '}
+          <Button look="link" disabled={modelState.error !== undefined} onClick={declareRoles}>
+            Declare fixed roles
+          </Button>
+        </p>
+      )}
+    </div>
+  );
 }
 
 export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
   const { own, problem, isStale, check } = state;
-  const headline = own && headlineOf(own);
+  const headline = own?.verdict;
 
   const other = check.checked && findSituation(check.checked, selected);
   const isSwapped = selected === 'swapped';
@@ -69,7 +98,9 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
   return (
     <section
       aria-label="Diagram"
-      className="flex min-h-0 shrink-0 flex-col gap-1 overflow-y-auto border-b border-line bg-stage px-3 py-2 max-lg:max-h-[52%] lg:col-start-3"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
+      tabIndex={0}
+      className="@container flex min-h-0 shrink-0 flex-col gap-1 overflow-auto border-b border-line bg-stage px-3 py-2 max-lg:max-h-[56%] lg:col-start-3"
     >
       {problem !== undefined && (
         <p role="alert" className="shrink-0 font-semibold wrap-anywhere text-bad">
@@ -82,15 +113,18 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
         aria-label="Verdict"
         aria-busy={isStale && problem === undefined}
         title={headline?.text}
-        className={`line-clamp-3 shrink-0 font-semibold wrap-anywhere ${isStale ? 'text-ink-2' : headline?.colour}`}
+        data-tone={headline?.tone}
+        className={`line-clamp-4 shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
       >
         {headline && problem !== undefined && 'Out of date: '}
         {headline?.text ?? (problem === undefined && 'Running…')}
       </p>
+      {problem === undefined && <VerdictNotes state={state} />}
       {drawn && (
         <ConflictGraph
           {...drawn}
           isStale={other ? check.isStale : isStale}
+          isDoubtful={!other && own?.verdict.isDoubtful === true}
           differences={other || isSwapped ? undefined : own?.expectation?.differences}
         >
           {other ? (

@@ -7,10 +7,12 @@ import { type Conflict, isObject } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { indentedLiteral, UNDEFINED, untagUndefined } from '../../../analysis/merging/model/tagged';
+import type { ProjectFolder } from '../../../analysis/merging/project-folder';
 import { readLiteral } from '../../../analysis/merging/values/read-literal';
-import { LabError } from '../../../base/lab-error';
+import { LabError, thrownMessage } from '../../../base/lab-error';
 import { detectDatabaseExport } from '../../../interop/data/database-export';
 import { readStored, writeStored } from '../../browser/local-storage';
+import { importsFromFolder } from './dropped-folder';
 
 const STORAGE_KEY = 'ringside.conflict';
 const REPLACED_KEY = 'ringside.conflict-replaced';
@@ -22,6 +24,8 @@ const formSchema = z.object({
   model: z.string(),
   /** The merge function's source. Undefined means that the function generated from the data model is used. */
   code: z.string().optional(),
+  /** The name of the file that `code` came from. A copied test imports it. */
+  fileName: z.string().optional(),
   /** The sources of imported files, by path. */
   imports: z.record(z.string(), z.string()).default({}),
   /** Undefined means that the call is guessed. */
@@ -56,6 +60,8 @@ interface FormState extends ConflictForm {
   readonly replaced: readonly ConflictForm[];
   /** The imported file in the editor. Empty for the main source. */
   readonly shownFile: string;
+  /** The project that the user dropped. The browser allows reading it only until the page closes. */
+  readonly folder?: ProjectFolder | undefined;
 }
 
 export const useConflictForm = create<FormState>()(() => ({
@@ -87,6 +93,21 @@ export function editImport(path: string, source: string | undefined): void {
   if (source === undefined) showFile('');
 }
 
+/** Reads the files that the code imports. `keepsEdits` leaves the files that the form already has as they are. */
+export async function openFolder(folder: ProjectFolder, keepsEdits = false): Promise<void> {
+  const { code = '', imports, fileName, generation } = useConflictForm.getState();
+  useConflictForm.setState({ folder });
+  try {
+    const read = await importsFromFolder(folder, code, imports, fileName);
+    const now = useConflictForm.getState();
+    const isNews = Object.keys(read.imports).some((path) => !(path in now.imports));
+    if (now.generation !== generation || (keepsEdits && !isNews)) return;
+    editForm(keepsEdits ? { ...read, imports: { ...read.imports, ...now.imports } } : read);
+  } catch (thrown) {
+    editForm({ note: `Cannot read ${folder.name}: ${thrownMessage(thrown)}` });
+  }
+}
+
 const workToKeep = (now: FormState): readonly ConflictForm[] => (now.isEdited ? [formSchema.parse(now)] : []);
 
 /** Loads other work, and keeps the user's edits for `restoreForm`. The starter's function goes with its data. */
@@ -95,6 +116,7 @@ export function replaceForm(next: Partial<ConflictForm>): void {
     code: now.code === STARTER.code ? undefined : now.code,
     expected: '',
     observed: undefined,
+    ...('code' in next && { fileName: undefined, folder: undefined }),
     ...next,
     generation: now.generation + 1,
     replaced: [...workToKeep(now), ...now.replaced].slice(0, MAX_REPLACED),
@@ -109,6 +131,8 @@ export function restoreForm(): void {
     code: undefined,
     call: undefined,
     observed: undefined,
+    fileName: undefined,
+    folder: undefined,
     ...now.replaced[0],
     generation: now.generation + 1,
     replaced: [...now.replaced.slice(1), ...workToKeep(now)],

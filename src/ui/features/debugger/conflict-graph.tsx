@@ -1,7 +1,8 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 
 import { type ReactNode, useMemo } from 'react';
-import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
+import { fateOfDropped, findingsAt, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
+import { isDefect } from '../../../analysis/merging/checker/own-verdict';
 import { excerptAroundDifference, locationText, valueText } from '../../../analysis/merging/model/diff';
 import {
   type EditedPlace,
@@ -15,6 +16,11 @@ import { literalText } from '../../../analysis/merging/model/tagged';
 import type { Difference } from '../../../analysis/merging/values/differences';
 
 const MAX_PLACES = 12;
+/** The base and the result list only the most serious places, so that the siblings get the room. */
+const MAX_SUMMARY_ROWS = 4;
+/** With more changes than this, the text stays small so that they fit. */
+const MAX_ROOMY_PLACES = 5;
+const NEUTRAL_MARK = 'bg-ink/10';
 
 const OUTCOMES: Readonly<
   Record<EditOutcome, { readonly symbol: string; readonly colour: string; readonly mark: string }>
@@ -22,8 +28,8 @@ const OUTCOMES: Readonly<
   kept: { symbol: '✓', colour: 'text-ok', mark: 'bg-ok/20' },
   combined: { symbol: '+', colour: 'text-ok', mark: 'bg-ok/20' },
   dropped: { symbol: '✗', colour: 'text-bad', mark: 'bg-bad/20' },
+  unknown: { symbol: '?', colour: 'text-ink-2', mark: NEUTRAL_MARK },
 };
-const NEUTRAL_MARK = 'bg-ink/10';
 
 interface ConflictGraphProps {
   readonly title: string;
@@ -32,35 +38,43 @@ interface ConflictGraphProps {
   /** How the result differs from the expected value. Undefined if none is given. */
   readonly differences: readonly Difference[] | undefined;
   readonly isStale: boolean;
+  /** True if the result may not be the function's fault, so that no edit is marked. */
+  readonly isDoubtful: boolean;
   /** Controls beside the title. */
   readonly children: ReactNode;
 }
 
-/** Orders the places: a needless loss, then a change that no side made, then a clash. 0 if every edit is kept. */
-function severity({ kind, edits }: EditedPlace): number {
-  const dropped = edits.filter(({ outcome }) => outcome === 'dropped').length;
-  if (kind === 'duplicated' || (dropped > 0 && dropped === edits.length)) return 3;
-  if (edits.length === 0) return 2;
-  return dropped > 0 ? 1 : 0;
+const SEVERITY = { none: 0, overruled: 1, unexplained: 2, defect: 3 } as const;
+
+function severity(place: EditedPlace): number {
+  const findings = findingsAt(place);
+  if (findings.some(isDefect)) return SEVERITY.defect;
+  return Math.max(
+    SEVERITY.none,
+    ...findings.map(({ fate }) => (fate === 'overruled' ? SEVERITY.overruled : SEVERITY.unexplained)),
+  );
 }
 
-function outcomeWord({ kind, value, outcome, edits }: EditedPlace & SiblingEdit): string | undefined {
-  if (outcome !== 'dropped') return outcome;
-  if (value === undefined) return 'brought back';
-  if (kind === 'order') return 'reordered';
-  return edits.some((edit) => edit.outcome === 'kept') ? 'overruled' : 'lost';
+function outcomeWord(edit: EditedPlace & SiblingEdit): string | undefined {
+  if (edit.outcome === 'unknown') return 'cannot judge';
+  return edit.outcome === 'dropped' ? fateOfDropped(edit, edit) : edit.outcome;
 }
 
-export function ConflictGraph({ title, conflict, result, differences, isStale, children }: ConflictGraphProps) {
+export function ConflictGraph(props: ConflictGraphProps) {
+  const { title, conflict, result, differences, isStale, isDoubtful, children } = props;
   const { base, siblings } = conflict;
-  const places = useMemo(() => editedPlaces(conflict, 'value' in result ? result : undefined), [conflict, result]);
+  const places = useMemo(
+    () => editedPlaces(conflict, 'value' in result && !isDoubtful ? result : undefined),
+    [conflict, result, isDoubtful],
+  );
   const shown = places.toSorted((a, b) => severity(b) - severity(a)).slice(0, MAX_PLACES);
+  const isCompact = shown.length > MAX_ROOMY_PLACES;
   const edits = places.flatMap((place) => place.edits);
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
   const names = siblings.map((_, i) => sideName(i));
 
   const renderEdges = (isFork: boolean) => (
-    <svg aria-hidden="true" className="block h-4 w-full shrink-0">
+    <svg aria-hidden="true" className="block max-h-28 min-h-4 w-full flex-[1_0_1rem] basis-4">
       {names.map((name, i) => (
         <line
           key={name}
@@ -69,7 +83,7 @@ export function ConflictGraph({ title, conflict, result, differences, isStale, c
           y1={isFork ? 0 : '100%'}
           y2={isFork ? '100%' : 0}
           stroke={!isFork && losers[i] ? 'var(--bad)' : 'var(--ink-2)'}
-          strokeWidth={1.5}
+          strokeWidth={2}
           strokeDasharray={!isFork && losers[i] ? '4 4' : undefined}
         />
       ))}
@@ -77,19 +91,22 @@ export function ConflictGraph({ title, conflict, result, differences, isStale, c
   );
 
   return (
-    <figure aria-label="Version graph" className={`flex min-h-0 flex-col text-xs ${isStale ? 'grayscale' : ''}`}>
+    <figure
+      aria-label="Version graph"
+      className={`flex flex-1 shrink-0 flex-col text-xs ${isCompact ? '' : '@lg:text-sm @3xl:text-lg'} ${isStale ? 'grayscale' : ''}`}
+    >
       <figcaption className="mb-1 flex min-h-7 shrink-0 flex-wrap items-center justify-between gap-x-3 text-sm font-semibold wrap-anywhere">
         {title}
         {children}
       </figcaption>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-      <div tabIndex={0} className="min-h-0 overflow-auto">
-        <div style={{ minWidth: `${8 * names.length}rem` }}>
-          <div className="mx-auto w-5/6">
-            <VersionBox name="base" whole={base} look="max-h-[max(4.5rem,11vh)] border-line bg-panel">
-              {base === undefined
-                ? 'Unknown. Every difference between the siblings counts as an edit.'
-                : shown.map(({ at, base: value, edits: [edit], merged }) => (
+      <div className="flex flex-1 flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
+        <div className="mx-auto w-5/6">
+          <VersionBox name="base" whole={base} look="border-line bg-panel">
+            {base === undefined
+              ? 'Unknown. Every difference between the siblings counts as an edit.'
+              : shown
+                  .slice(0, MAX_SUMMARY_ROWS)
+                  .map(({ at, base: value, edits: [edit], merged }) => (
                     <FieldValueDiff
                       key={at}
                       at={at}
@@ -99,92 +116,103 @@ export function ConflictGraph({ title, conflict, result, differences, isStale, c
                       mark={NEUTRAL_MARK}
                     />
                   ))}
-            </VersionBox>
-          </div>
-          {renderEdges(true)}
-          <div className="grid auto-cols-fr grid-flow-col gap-2">
-            {names.map((name, i) => {
-              const own = shown.flatMap((place) =>
-                place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
-              );
-              const words = own.map(outcomeWord);
-              return (
-                <VersionBox key={name} name={name} whole={siblings[i]} look="border-warn bg-warn-soft">
-                  {own.length === 0 && (
-                    <p className="text-ink-2">No edits{shown.length < places.length && ' in these places'}.</p>
-                  )}
-                  {own.map(({ at, base: before, value, outcome }, row) => (
-                    <FieldValueDiff
-                      key={at}
-                      at={at}
-                      value={value}
-                      other={before}
-                      absent="removed"
-                      mark={outcome ? OUTCOMES[outcome].mark : NEUTRAL_MARK}
-                    >
-                      {outcome && (
-                        <span className={`ml-auto font-medium whitespace-nowrap ${OUTCOMES[outcome].colour}`}>
-                          <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {words[row]}
-                        </span>
-                      )}
-                    </FieldValueDiff>
-                  ))}
-                </VersionBox>
-              );
-            })}
-          </div>
-          {places.length > MAX_PLACES && (
-            <p className="mt-1 text-ink-2">
-              Showing {MAX_PLACES} of {places.length} changes, with lost edits first.
-            </p>
-          )}
+          </VersionBox>
         </div>
-      </div>
-      {renderEdges(false)}
-      <div className="mx-auto w-5/6 shrink-0">
-        <ResultBox result={result} places={shown} differences={differences} />
+        {renderEdges(true)}
+        <div className="grid auto-cols-fr grid-flow-col gap-2">
+          {names.map((name, i) => {
+            const own = shown.flatMap((place) =>
+              place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
+            );
+            const words = own.map(outcomeWord);
+            return (
+              <VersionBox key={name} name={name} whole={siblings[i]} look="border-warn bg-warn-soft">
+                {own.length === 0 && (
+                  <p className="text-ink-2">No edits{shown.length < places.length && ' in these places'}.</p>
+                )}
+                {own.map(({ at, base: before, value, outcome }, row) => (
+                  <FieldValueDiff
+                    key={at}
+                    at={at}
+                    value={value}
+                    other={before}
+                    absent="removed"
+                    mark={outcome ? OUTCOMES[outcome].mark : NEUTRAL_MARK}
+                  >
+                    {outcome && (
+                      <span className={`ml-auto font-medium whitespace-nowrap ${OUTCOMES[outcome].colour}`}>
+                        <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {words[row]}
+                      </span>
+                    )}
+                  </FieldValueDiff>
+                ))}
+              </VersionBox>
+            );
+          })}
+        </div>
+        {places.length > MAX_PLACES && (
+          <p className="mt-1 text-ink-2">
+            Showing {MAX_PLACES} of {places.length} changes, with lost edits first.
+          </p>
+        )}
+        {renderEdges(false)}
+        <div className="sticky bottom-0 mx-auto w-5/6">
+          <ResultBox
+            result={result}
+            places={isDoubtful ? [] : shown}
+            differences={isDoubtful ? undefined : differences}
+            isDoubtful={isDoubtful}
+          />
+        </div>
       </div>
     </figure>
   );
 }
 
-interface ResultBoxProps extends Pick<ConflictGraphProps, 'result' | 'differences'> {
+interface ResultBoxProps extends Pick<ConflictGraphProps, 'result' | 'differences' | 'isDoubtful'> {
   readonly places: readonly EditedPlace[];
 }
 
 /** Lists the wrong paths first. An expected value alone decides which those are. */
-function ResultBox({ result, places, differences }: ResultBoxProps) {
+function ResultBox({ result, places, differences, isDoubtful }: ResultBoxProps) {
   const renderPlace = (place: EditedPlace) => {
     const { at, base, edits, merged, kind } = place;
     const lost = edits.find(({ outcome }) => outcome === 'dropped');
     const other = lost && textOf(base) === textOf(merged) ? lost.value : base;
-    const { mark } = OUTCOMES[severity(place) > 0 && differences === undefined ? 'dropped' : 'kept'];
+    const level = differences === undefined ? severity(place) : SEVERITY.none;
+    const mark =
+      level === SEVERITY.unexplained ? NEUTRAL_MARK : OUTCOMES[level === SEVERITY.none ? 'kept' : 'dropped'].mark;
     return (
       <FieldValueDiff key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
-        {kind === 'duplicated' && isArray(merged) ? (
+        {kind === 'duplicated' && isArray(merged) && (
           <span className="ml-auto font-medium text-bad">duplicated: {merged.length} copies</span>
-        ) : (
-          edits.length === 0 && <span className="ml-auto text-warn">no side changed this</span>
+        )}
+        {kind === 'retyped' && <span className="ml-auto font-medium text-bad">wrong type</span>}
+        {kind !== 'duplicated' && kind !== 'retyped' && edits.length === 0 && (
+          <span className="ml-auto text-ink-2">no side changed this</span>
         )}
       </FieldValueDiff>
     );
   };
 
+  const hidden = 'value' in result ? (differences?.length || places.length) - MAX_SUMMARY_ROWS : 0;
   return (
     <VersionBox
       name="result"
+      showsScalar={places.length === 0}
       whole={'value' in result ? result.value : undefined}
-      look="max-h-[18vh] border-line bg-panel"
+      look="border-line bg-panel"
     >
-      {'error' in result && <p className="text-bad">No result: {result.error}.</p>}
-      {differences?.slice(0, MAX_PLACES).map(({ at, actual, expected }) => (
+      {'error' in result && <p className={isDoubtful ? 'text-ink-2' : 'text-bad'}>No result: {result.error}.</p>}
+      {differences?.slice(0, MAX_SUMMARY_ROWS).map(({ at, actual, expected }) => (
         <FieldValueDiff key={at} at={at} value={actual} other={expected} absent="absent" mark={OUTCOMES.dropped.mark}>
           <span className="ml-auto font-medium wrap-anywhere text-bad">
             <span aria-hidden>✗</span> expected {expected === undefined ? 'nothing' : valueText(expected, actual)}
           </span>
         </FieldValueDiff>
       ))}
-      {'value' in result && !differences?.length && places.map(renderPlace)}
+      {'value' in result && !differences?.length && places.slice(0, MAX_SUMMARY_ROWS).map(renderPlace)}
+      {hidden > 0 && <p className="text-ink-2">and {hidden} more</p>}
     </VersionBox>
   );
 }
@@ -193,20 +221,18 @@ interface VersionProps {
   readonly name: string;
   /** The whole value, shown beside the name. */
   readonly whole: Conflict['base'];
+  /** The rows normally show a scalar. */
+  readonly showsScalar?: boolean;
   readonly look: string;
   readonly children: ReactNode;
 }
 
-function VersionBox({ name, whole, look, children }: VersionProps) {
+function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) {
   return (
-    <div
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-      tabIndex={0}
-      className={`min-w-0 space-y-0.5 overflow-y-auto rounded-lg border-2 px-2 py-1 break-words ${look}`}
-    >
+    <div className={`min-w-0 space-y-[0.15em] rounded-lg border-2 px-[0.7em] py-[0.35em] break-words ${look}`}>
       <p className="flex gap-2">
         <span className="shrink-0 font-semibold first-letter:uppercase">{name}</span>{' '}
-        {typeof whole === 'object' && (
+        {(typeof whole === 'object' || (whole !== undefined && showsScalar)) && (
           <span className="truncate font-mono text-ink-2" title={literalText(whole)}>
             {valueText(whole)}
           </span>

@@ -14,14 +14,15 @@ import {
   fieldText,
   formFromExample,
   importConflict,
+  openFolder,
   replaceForm,
   restoreForm,
   useConflictForm,
 } from './conflict-form';
+import { droppedDirectory, droppedFolder, SOURCE_FILE } from './dropped-folder';
 import { fitToContent } from './fit-to-content';
 
 const MAX_FILE_MIB = 4;
-const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 
 /** Field 0 is the base; the siblings follow. */
 function setField(index: number, text: string): void {
@@ -40,7 +41,7 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
     if (SOURCE_FILE.test(file.name) && target === undefined) {
       const { shownFile } = useConflictForm.getState();
-      if (shownFile === '') editForm({ code: text });
+      if (shownFile === '') editForm({ code: text, fileName: file.name });
       else editImport(shownFile, text);
       continue;
     }
@@ -86,9 +87,9 @@ function ExpectedField({ result }: ConflictInputsProps) {
 export function ConflictInputs({ result }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
   const [importError, setImportError] = useState<string>();
-  const load = useCallback((files: Iterable<File>, target?: number) => {
+  const reportFailure = useCallback((loading: Promise<void>) => {
     setImportError(undefined);
-    loadFiles([...files], target).catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
+    loading.catch((thrown: unknown) => setImportError(`Import failed: ${thrownMessage(thrown)}`));
   }, []);
 
   // Intercept all file drops, so that the laboratory's drop handler does not get them.
@@ -97,14 +98,18 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
       event.stopImmediatePropagation();
+      if (event.type !== 'drop') return;
+
       const field = event.target instanceof HTMLElement ? event.target.dataset.field : undefined;
-      if (event.type === 'drop') load(event.dataTransfer.files, field === undefined ? undefined : Number(field));
+      const directory = droppedDirectory(event.dataTransfer);
+      if (directory !== undefined) reportFailure(droppedFolder(directory).then(openFolder));
+      else reportFailure(loadFiles([...event.dataTransfer.files], field === undefined ? undefined : Number(field)));
     };
     const listening = new AbortController();
     for (const type of ['dragover', 'drop'] as const)
       window.addEventListener(type, onDrag, { capture: true, signal: listening.signal });
     return () => listening.abort();
-  }, [load]);
+  }, [reportFailure]);
 
   const onInput = (index: number, text: string) => {
     setImportError(undefined);
@@ -166,7 +171,7 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
         <Button size="tiny" onClick={() => setField(fields.length, '')}>
           Add a sibling
         </Button>
-        <FileButton size="tiny" label="Open files" multiple onFiles={load} />
+        <FileButton size="tiny" label="Open files" multiple onFiles={(files) => reportFailure(loadFiles(files))} />
         <div className="min-w-40 flex-1">
           <Select
             aria-label="Load an example"

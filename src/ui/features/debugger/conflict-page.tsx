@@ -55,7 +55,7 @@ export function ConflictPage() {
           Back to the cluster
         </a>
       </header>
-      <main className="flex min-h-0 flex-1 flex-col lg:grid lg:grid-cols-[minmax(0,3fr)_minmax(0,5.5fr)_minmax(0,5fr)] lg:grid-rows-[minmax(0,auto)_minmax(30%,1fr)]">
+      <main className="flex min-h-0 flex-1 flex-col lg:grid lg:grid-cols-[minmax(0,2.7fr)_minmax(0,4.8fr)_minmax(0,6.5fr)] lg:grid-rows-[minmax(0,68fr)_minmax(0,32fr)]">
         <ConflictDiagram state={state} selected={selected} onSelect={select} />
         <div className="min-h-0 overflow-y-auto lg:contents">
           <div className="relative space-y-2 p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto">

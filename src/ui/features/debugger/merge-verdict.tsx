@@ -11,6 +11,7 @@ import {
   tableRows,
 } from '../../../analysis/merging/checker/report';
 import { isModelGiven, type ModelSpec } from '../../../analysis/merging/model/model-spec';
+import type { TestRequest } from '../../../analysis/merging/test-source';
 import { parseRun } from '../../../lab/runs/run-file';
 import { Button } from '../../components/button';
 import { BehaviourTable } from './behaviour-table';
@@ -20,13 +21,20 @@ import type { Checked } from './use-merge-check';
 
 interface MergeVerdictProps {
   readonly checked: Checked;
+  readonly bindings: TestRequest['bindings'];
   /** The user has edited the input since, so a suggestion would overwrite that edit. */
   readonly isStale: boolean;
   readonly selected: string;
   readonly onSelect: (key: string) => void;
 }
 
-export function MergeVerdict({ checked: { report, request }, isStale, selected, onSelect }: MergeVerdictProps) {
+export function MergeVerdict({
+  checked: { report, request },
+  bindings,
+  isStale,
+  selected,
+  onSelect,
+}: MergeVerdictProps) {
   const { verdict, questions, counterexample, suggestion } = report;
   const rows = tableRows(report);
   const isTest = isModelGiven(request.input.model);
@@ -55,6 +63,7 @@ export function MergeVerdict({ checked: { report, request }, isStale, selected, 
         <BehaviourTable
           rows={rows}
           input={request.input}
+          bindings={bindings}
           selected={selected}
           onSelect={onSelect}
           onChange={isStale ? undefined : accept}
@@ -71,7 +80,14 @@ export function MergeVerdict({ checked: { report, request }, isStale, selected, 
             <Button size="tiny" aria-pressed={selected === 'counterexample'} onClick={() => onSelect('counterexample')}>
               Draw {isTest && verdict === 'counterexample' ? 'the counterexample' : 'an example'}
             </Button>
-            <ReplayButton replay={isStale ? undefined : replay} conclusion={`${counterexample.message}.`} />
+            <ReplayButton
+              replay={isStale ? undefined : replay}
+              conclusion={`${counterexample.message}.`}
+              conflict={counterexample}
+              result={
+                counterexample.error === undefined ? { value: counterexample.merged } : { error: counterexample.error }
+              }
+            />
           </div>
         </section>
       )}

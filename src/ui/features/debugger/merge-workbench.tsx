@@ -4,6 +4,7 @@ import { useMemo, useState } from 'react';
 import type { SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import { ordersWithBase } from '../../../analysis/merging/model/merge-order';
 import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
+import type { PreviewRequest } from '../../../analysis/merging/preview';
 import { NODE_JOB } from '../../../analysis/merging/previewer';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { Button } from '../../components/button';
@@ -27,7 +28,7 @@ interface MergeWorkbenchProps {
 }
 
 export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchProps) {
-  const { text: draft, write } = useMergeFunctionDraft();
+  const { text: draft, options, write } = useMergeFunctionDraft();
   const conflict = useMemo(() => conflictFromRead(siblings, ancestry), [siblings, ancestry]);
   const [modelText, setModelText] = useState('');
   const state = useDataModel(conflict, modelText, setModelText);
@@ -35,9 +36,17 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
   const template = useMemo(() => mergeFunctionSourceFor(root, conflict, model), [root, conflict, model]);
   const text = draft ?? template;
   const orders = useMemo(() => ancestry?.orders ?? ordersWithBase(conflict), [ancestry, conflict]);
+  const code = useMemo(
+    () => ({
+      mergeFunction: text,
+      mergeCall: options.mergeCall?.trim() || undefined,
+      mergeImports: options.mergeImports,
+    }),
+    [text, options],
+  );
   const { previewed, retry } = usePreview(
     NODE_JOB,
-    useMemo(() => ({ text, orders, root }), [text, orders, root]),
+    useMemo(() => ({ code, orders, root }), [code, orders, root]),
   );
   const preview = previewed?.preview;
   const result = preview?.result;
@@ -49,7 +58,7 @@ export function MergeWorkbench({ siblings, ancestry, onTake }: MergeWorkbenchPro
       <MergeEditor text={text} template={template} preview={preview} onChange={write} onRetry={retry} />
       <MergeResults results={[custom, ...builtInMergeResults(siblings, ancestry)]} onTake={onTake} />
       <ModelEditor state={state} />
-      <ReplayWithMergeButton text={text} works={result?.ok === true} />
+      <ReplayWithMergeButton code={code} works={result?.ok === true} />
     </section>
   );
 }
@@ -81,19 +90,19 @@ function builtInMergeResults(
 }
 
 interface ReplayWithMergeProps {
-  readonly text: string;
+  readonly code: PreviewRequest['code'];
   /** Whether the user's merge function succeeds on the current siblings. */
   readonly works: boolean;
 }
 
-function ReplayWithMergeButton({ text, works }: ReplayWithMergeProps) {
+function ReplayWithMergeButton({ code, works }: ReplayWithMergeProps) {
   const { branchWith } = useActions();
   const choose = useUiStore((ui) => ui.choose);
   const write = useMergeFunctionDraft((draft) => draft.write);
   const replayWithMerge = () => {
-    write(text);
+    write(code.mergeFunction);
     choose({ dialog: undefined });
-    void branchWith({ conflicts: 'merge', versioning: 'dotted', mergeFunction: text }, 'with your merge function');
+    void branchWith({ conflicts: 'merge', versioning: 'dotted', ...code }, 'with your merge function');
   };
   return (
     <div className="flex flex-wrap items-center gap-2">

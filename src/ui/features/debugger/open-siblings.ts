@@ -15,9 +15,11 @@ export function conflictFromRead(values: readonly PlainValue[], ancestry: Siblin
 }
 
 export function debugConflict(lab: ObservableLab, key: string, conflict: Conflict): void {
-  const mergeFunction = lab.config.mergeFunction || useMergeFunctionDraft.getState().text;
+  const draft = useMergeFunctionDraft.getState();
+  const code = lab.config.mergeFunction ? lab.config : { mergeFunction: draft.text, ...draft.options };
+  const { mergeFunction, mergeCall: call, mergeImports: imports } = code;
   const note = `These are the siblings of "${key}" on the cluster.`;
-  replaceForm({ ...formFromExample({ ...conflict, model: {}, mergeFunction }), note });
+  replaceForm({ ...formFromExample({ ...conflict, model: {}, mergeFunction, call, imports }), note });
   useUiStore.getState().choose({ dialog: undefined });
   navigate(DEBUG_CONFLICT_ROUTE);
 }

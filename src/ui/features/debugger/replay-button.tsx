@@ -1,5 +1,9 @@
-// Replays a conflict on a cluster. The run's strip shows the conclusion and leads back to the debugger.
+// Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
+import { findingsAt, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import type { Replay } from '../../../analysis/merging/checker/replay';
+import { locationText } from '../../../analysis/merging/model/diff';
+import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
+import type { Conflict } from '../../../analysis/merging/model/field';
 import { thrownMessage } from '../../../base/lab-error';
 import type { Run } from '../../../lab/runs/run-file';
 import { navigate } from '../../browser/address';
@@ -14,9 +18,18 @@ interface ReplayButtonProps {
   /** Undefined disables the button. */
   readonly replay: Replay | undefined;
   readonly conclusion: string;
+  readonly conflict: Conflict;
+  readonly result: MergeOutcome;
 }
 
-export function ReplayButton({ replay, conclusion }: ReplayButtonProps) {
+/** Labels for the merged value in the version graph, such as `items["tea"] brought back`. */
+function marksOf(conflict: Conflict, result: MergeOutcome): readonly string[] {
+  const findings = 'value' in result ? editedPlaces(conflict, result).flatMap(findingsAt) : [];
+  const marks = findings.flatMap(({ at, fate }) => (fate === 'unexplained' ? [] : `${locationText(at)} ${fate}`));
+  return [...new Set(marks)];
+}
+
+export function ReplayButton({ replay, conclusion, conflict, result }: ReplayButtonProps) {
   const { openRun } = usePage();
 
   const open = async (run: Run) => {
@@ -24,8 +37,11 @@ export function ReplayButton({ replay, conclusion }: ReplayButtonProps) {
     closeRun(...useRuns.getState().runs.flatMap(({ id, mergeConclusion }) => (mergeConclusion ? id : [])));
     navigate('#'); // unlike the cluster's own address, this one does not switch to the main cluster
     try {
-      if (await openRun(run, { mergeConclusion: conclusion }))
-        useUiStore.getState().select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
+      if (!(await openRun(run, { mergeConclusion: conclusion, mergeMarks: marksOf(conflict, result) }))) return;
+
+      const { select, choose } = useUiStore.getState();
+      select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });
+      choose({ stage: 'versions', phoneTab: 'ring' });
     } catch (thrown) {
       toast.error(thrownMessage(thrown));
       navigate(DEBUG_CONFLICT_ROUTE);

@@ -1,11 +1,14 @@
 // Shares the debugger's work as a link, or as a file if a link would be too long.
+import { useState } from 'react';
 import { conflictFile, conflictLink, type SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import { tryIgnoringLabError } from '../../../base/lab-error';
+import { countOf } from '../../../base/text/count-of';
 import { pageUrl } from '../../browser/address';
 import { copyText } from '../../browser/clipboard';
 import { saveJson } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { DialogFrame } from '../../components/dialog-frame';
 
 export const FILE_NAME = 'conflict.json';
 
@@ -23,8 +26,39 @@ async function share(work: SharedConflict): Promise<void> {
   toast(`${reason}, so it was saved as ${FILE_NAME}. Drop the file on this page to open it.`);
 }
 
-export const ShareButton = ({ work }: { readonly work: SharedConflict | undefined }) => (
-  <Button size="small" disabled={work === undefined} onClick={() => work && void share(work)}>
-    Share
-  </Button>
-);
+/** Imported files may come from a dropped folder, so the user sees their names before sharing them. */
+export function ShareButton({ work }: { readonly work: SharedConflict | undefined }) {
+  const [isAsking, setAsking] = useState(false);
+  const paths = Object.keys(work?.imports ?? {});
+  const confirm = () => {
+    setAsking(false);
+    if (work !== undefined) void share(work);
+  };
+
+  return (
+    <>
+      <Button size="small" disabled={work === undefined} onClick={paths.length > 0 ? () => setAsking(true) : confirm}>
+        Share
+      </Button>
+      {isAsking && (
+        <DialogFrame
+          title="Share this conflict"
+          description={`The link will contain your data, your merge function and ${countOf(paths.length, 'imported file')}. If it is too long, the same content is saved as a file.`}
+          readOnly
+          onClose={() => setAsking(false)}
+          footer={
+            <Button look="primary" onClick={confirm}>
+              Copy the link
+            </Button>
+          }
+        >
+          <ul aria-label="Imported files" className="font-mono text-xs wrap-anywhere">
+            {paths.map((path) => (
+              <li key={path}>{path}</li>
+            ))}
+          </ul>
+        </DialogFrame>
+      )}
+    </>
+  );
+}

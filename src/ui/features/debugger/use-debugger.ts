@@ -7,7 +7,9 @@ import {
   describeOwnConflict,
   type MergeOutcome,
 } from '../../../analysis/merging/checker/own-conflict';
+import { type CallDoubt, ownVerdict } from '../../../analysis/merging/checker/own-verdict';
 import type { Conflict, Field } from '../../../analysis/merging/model/field';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { plainConflict } from '../../../analysis/merging/model/tagged';
 import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { DEBUG_JOB } from '../../../analysis/merging/previewer';
@@ -24,13 +26,15 @@ interface Observed {
   readonly conflict: Conflict;
   readonly results: readonly [MergeOutcome, MergeOutcome];
   readonly withDates?: boolean;
+  readonly call?: string | undefined;
+  readonly doubt?: CallDoubt | undefined;
 }
 
-/** Returns `value`, or the last one that was defined. */
-function useLastDefined<T>(value: T | undefined): T | undefined {
-  const [last, setLast] = useState(value);
-  if (value !== undefined && value !== last) setLast(value);
-  return value ?? last;
+/** Returns `value`, or the last one that was defined. A new `generation` forgets that one. */
+function useLastDefined<T>(value: T | undefined, generation = 0): T | undefined {
+  const [last, setLast] = useState({ value, generation });
+  if (value !== undefined && (value !== last.value || generation !== last.generation)) setLast({ value, generation });
+  return value ?? (last.generation === generation ? last.value : undefined);
 }
 
 function attempt<T>(read: () => T): { readonly value?: T; readonly error?: string } {
@@ -41,9 +45,11 @@ function attempt<T>(read: () => T): { readonly value?: T; readonly error?: strin
   }
 }
 
-function describeResult({ conflict, results, withDates = false }: Observed, root: Field, expected: Conflict['base']) {
+function describeResult(observed: Observed, root: Field, model: ModelSpec, expected: Conflict['base']) {
+  const { conflict, results, withDates = false } = observed;
   const expectation = expected === undefined ? undefined : compareWithExpected(expected, results[0], withDates);
-  return { conflict, results, expectation, ...describeOwnConflict(conflict, root, results) };
+  const own = describeOwnConflict(conflict, root, results);
+  return { conflict, results, expectation, ...own, verdict: ownVerdict({ ...observed, own, model, expectation }) };
 }
 
 export type OwnResult = ReturnType<typeof describeResult>;
@@ -80,11 +86,19 @@ export function useDebugger() {
   const { previewed, retry } = usePreview(DEBUG_JOB, request);
   const run: DebugRun = (recorded ? { call: recorded.call } : previewed?.preview) ?? {};
 
-  const observed = useLastDefined<Observed>(recorded ?? run.observed);
-  const own = useMemo(() => observed && describeResult(observed, root, expected.value), [observed, root, expected]);
+  const ran = useMemo(
+    () => run.observed && { ...run.observed, call: run.call, doubt: run.doubt },
+    [run.observed, run.call, run.doubt],
+  );
   const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
+  const observed = useLastDefined<Observed>(isCurrent ? (recorded ?? ran) : undefined, generation);
+  const own = useMemo(
+    () => observed && describeResult(observed, root, model, expected.value),
+    [observed, root, model, expected],
+  );
 
-  const canCheck = isCurrent && modelState.error === undefined;
+  // The checker would blame the function for a call that we guessed wrongly.
+  const canCheck = isCurrent && modelState.error === undefined && run.doubt === undefined;
   const checkRequest = useMemo(
     () => (canCheck && request ? { input: { ...request, call: run.call, model }, generation } : undefined),
     [canCheck, request, run.call, model, generation],

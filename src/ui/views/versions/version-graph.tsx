@@ -12,6 +12,7 @@ import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { findMergeNote } from '../../selectors/key-notes';
 import { MainDiagram, useHiddenParts } from '../../session/use-screen';
+import { shownRun, useRuns } from '../../state/runs';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
 import { ClockText } from './clock-text';
 import type { FollowedKey } from './use-key-model';
@@ -316,6 +317,7 @@ interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters'> {
 
 /** The box after a key's siblings. Shows their merged value, or the context that a put needs to replace them. */
 function MergeBox({ place, characters, values, siblings, merge }: MergeBoxProps) {
+  const run = useRuns(shownRun);
   const frame = 'absolute flex flex-col justify-center rounded-lg border border-dashed px-1 text-center text-xs';
   if (merge === undefined)
     return (
@@ -326,16 +328,26 @@ function MergeBox({ place, characters, values, siblings, merge }: MergeBoxProps)
       </div>
     );
   const isMerged = merge.outcome === 'merged';
-  const result = mergeResultText(merge, values, 2 * characters);
+  // A replay from the debugger shows the whole merged value, and marks what it gets wrong.
+  const marks = merge.at < (run?.source.until ?? 0) ? run?.mergeMarks : undefined;
+  const result = mergeResultText(merge, marks ? [] : values, 2 * characters);
+  const isWrong = marks !== undefined && marks.length > 0;
   return (
     <div
       data-merge={merge.outcome}
       data-part="merge"
       title={result}
       style={place}
-      className={`${frame} ${isMerged ? 'border-accent' : 'border-line-strong'}`}
+      className={`${frame} ${isWrong ? 'border-bad bg-bad/10' : isMerged ? 'border-accent' : 'border-line-strong'}`}
     >
-      <p className="truncate font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
+      {isWrong ? (
+        <p title={marks.join('\n')} className="line-clamp-2 font-semibold wrap-anywhere text-bad">
+          ✗ {marks[0]}
+          {marks.length > 1 && ` +${marks.length - 1}`}
+        </p>
+      ) : (
+        <p className="truncate font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
+      )}
       <p className={`line-clamp-2 ${isMerged ? 'font-mono break-all' : 'text-warn'}`}>{result}</p>
     </div>
   );

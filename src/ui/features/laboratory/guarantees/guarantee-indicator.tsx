@@ -8,6 +8,7 @@ import { shortKey } from '../../../../trace/text/short-value';
 import { Popover } from '../../../components/popover';
 import { useGuarantees, useLab, useViewSelector, useViewSource } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
+import { shownRun, useRuns } from '../../../state/runs';
 import { showTab, useUiStore } from '../../../state/ui-store';
 import { sendingLoads } from '../../../state/workload';
 import { guaranteeHeadline } from './guarantee-headline';
@@ -52,6 +53,10 @@ export function GuaranteeIndicator() {
   // With nothing to report there is no indicator, or only a tick that opens what was checked.
   const isAbsent = state === 'not-checked' && without === undefined;
   const isQuiet = state === 'holds' && !hasTraffic;
+
+  // The guarantees concern the store, and say nothing about the merge that such a replay shows.
+  const isMergeReplay = useRuns((runs) => shownRun(runs)?.mergeConclusion !== undefined);
+  if (isMergeReplay && state === 'holds') return null;
 
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">

@@ -34,12 +34,21 @@ const settingsForDatacenters = (datacenters: readonly string[]) =>
 export const datacentersInForm = (values: FormValues): readonly string[] =>
   Object.keys(values).flatMap((name) => (name.startsWith(REPLICAS_PREFIX) ? name.slice(REPLICAS_PREFIX.length) : []));
 
+type MergeCode = Pick<Settings, 'mergeFunction' | 'mergeCall' | 'mergeImports'>;
+
+/** The form has no field for the imports. It carries them as JSON text, so that a new cluster keeps them. */
+export const mergeCodeFormValues = ({ mergeFunction = '', mergeCall = '', mergeImports }: MergeCode) => ({
+  mergeFunction,
+  mergeCall,
+  mergeImports: JSON.stringify(mergeImports) ?? '',
+});
+
 export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],
     ['tokenRange', settings.tokenRange?.join(' to ') ?? ''],
     ['keyTokens', keyTokensText(settings)],
-    ['mergeFunction', settings.mergeFunction ?? ''],
+    ...Object.entries(mergeCodeFormValues(settings)),
     // The form has no field for these, but must not lose them.
     ...(settings.dcLinks === undefined ? [] : [['dcLinks', JSON.stringify(settings.dcLinks)]]),
     ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
@@ -107,7 +116,7 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     const value = values[setting.name];
     if (value !== undefined) setPath(config, setting.name.split('.'), parseField(setting, value));
   }
-  config.mergeFunction = mergeFunctionFromForm(values);
+  Object.assign(config, mergeCodeFromForm(values));
   if (isFilled(values.dcLinks)) config.dcLinks = JSON.parse(values.dcLinks);
   if (isFilled(values.tokenRange)) config.tokenRange = parseNumbers(values.tokenRange);
   if (isFilled(values.keyTokens)) config.keyTokens = parseKeyTokens(values.keyTokens);
@@ -132,9 +141,15 @@ function parseField(setting: Setting, typed: string | boolean): unknown {
   return setting.whenEmpty !== undefined && !isFilled(typed) ? null : parseNumberField(typed);
 }
 
-/** Returns the merge function's source, or undefined if it is blank or `conflicts` is not `merge`. */
-const mergeFunctionFromForm = ({ conflicts, mergeFunction }: FormValues): string | undefined =>
-  conflicts === 'merge' && typeof mergeFunction === 'string' && mergeFunction.trim() !== '' ? mergeFunction : undefined;
+/** There is no function if the source is blank or `conflicts` is not `merge`. */
+function mergeCodeFromForm({ conflicts, mergeFunction, mergeCall, mergeImports }: FormValues): MergeCode {
+  if (conflicts !== 'merge' || !isFilled(mergeFunction)) return { mergeFunction: undefined };
+  return {
+    mergeFunction,
+    ...(isFilled(mergeCall) && { mergeCall }),
+    ...(isFilled(mergeImports) && { mergeImports: JSON.parse(mergeImports) }),
+  };
+}
 
 /** Parses a numeric field. An empty field becomes NaN so that validation rejects it. */
 export const parseNumberField = (typed: string | boolean | undefined): number =>

@@ -68,7 +68,10 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
       <div className={`${GRID} grid-cols-2`}>
         {groups.flatMap(({ settings }) => settings.filter(isMain)).map(fieldOf)}
         {fieldOf(NODE_COUNT)}
-        <MergeFunctionField values={values} onChange={(text) => setValue('mergeFunction', text)} />
+        <MergeFunctionField
+          values={values}
+          onChange={(changed) => onChange({ values: { ...values, ...changed }, nodes })}
+        />
         {children}
       </div>
       <details className="mt-3">

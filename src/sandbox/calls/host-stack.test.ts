@@ -32,7 +32,7 @@ const WORKER = `
   import('tsx/esm/api').then(async ({ tsImport }) => {
     const { compileCustomMerge } = await tsImport('./merge-function.ts', url);
     const results = [];
-    for (const body of bodies) results.push((await compileCustomMerge('(b, s) => {\\n' + body + '\\n}'))(1, [2, 3]));
+    for (const body of bodies) results.push((await compileCustomMerge({ mergeFunction: '(b, s) => {\\n' + body + '\\n}' }))(1, [2, 3]));
     parentPort.postMessage(results);
   });`;
 

@@ -1,9 +1,9 @@
 // Adapts a merge to the user's function signature: builds the arguments and interprets the result. The calling
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
 // (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2.
-import { type Argument, parseSignature, type Signature } from '../base/text/merge-signature';
-import type { Json } from '../protocol/value';
-import type { OptionalJson } from '../protocol/versions/three-way';
+import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';
+import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
 
 type Fields = Readonly<Record<string, Json>>;
 
@@ -105,6 +105,13 @@ function signalsConflict(name: string, value: Json): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
 }
 
+/** The metadata that each framework keeps in a document. */
+export const FRAMEWORK_FIELDS = {
+  rxdb: ['_deleted', '_meta', '_rev', '_attachments'],
+  watermelondb: ['id', '_status', '_changed'],
+  pouchdb: ['_id', '_rev', '_conflicts'],
+};
+
 /** Strips a framework's metadata fields (`names`) from the result, except those that the user's own data also has. */
 function stripMetadataFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
   if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
@@ -131,7 +138,7 @@ const FRAMEWORKS = {
         // Before RxDB 16, a conflict handler returned { isEqual, documentData }.
         const { isEqual, documentData } = fieldsOf(result);
         const document = isEqual === true ? documentState(remote) : isEqual === false ? documentData : result;
-        return stripMetadataFields(['_deleted', '_meta', '_rev', '_attachments'], document, inputs);
+        return stripMetadataFields(FRAMEWORK_FIELDS.rxdb, document, inputs);
       },
     };
   },
@@ -161,7 +168,7 @@ const FRAMEWORKS = {
             : _status === 'synced' && isPushNeeded
               ? 'the result’s _status is "synced", so WatermelonDB never pushes it to the server'
               : undefined;
-        return { ...stripMetadataFields(['id', '_status', '_changed'], result, inputs), flaw };
+        return { ...stripMetadataFields(FRAMEWORK_FIELDS.watermelondb, result, inputs), flaw };
       },
     };
   },
@@ -185,7 +192,7 @@ const FRAMEWORKS = {
         const flaw = leaves.some((leaf) => leaf._id === _id && leaf._rev === _rev)
           ? undefined
           : 'the result lacks the _id and _rev of either revision, so pouch-resolve-conflicts cannot write it and deletes the other revisions';
-        return { ...stripMetadataFields(['_id', '_rev', '_conflicts'], result, inputs), flaw };
+        return { ...stripMetadataFields(FRAMEWORK_FIELDS.pouchdb, result, inputs), flaw };
       },
     };
   },

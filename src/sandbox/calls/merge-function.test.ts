@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { OptionalJson } from '../protocol/versions/three-way';
+import type { OptionalJson } from '../../protocol/versions/three-way';
 import { compileCustomMerge } from './merge-function';
 
 async function runMerge(
@@ -7,7 +7,7 @@ async function runMerge(
   base: OptionalJson = ['pen'],
   siblings: readonly OptionalJson[] = [['pen', 'ink'], []],
 ) {
-  const given = (await compileCustomMerge(text))(base, siblings);
+  const given = (await compileCustomMerge({ mergeFunction: text }))(base, siblings);
   if (given.ok) return given.value;
   const { line, message } = given.error;
   return line === undefined ? message : `line ${line}: ${message}`;
@@ -74,17 +74,13 @@ describe('a merge function', () => {
   it.each([
     ['empty source text', ' ', 'no function was found: write one such as (base, siblings) => …'],
     ['source text without a function', '42', 'no function was found: write one such as (base, siblings) => …'],
-    ['a syntax error', '(b, s) => {\n  const all = ;\n}', "line 2: syntax error: unexpected token in expression: ';'"],
+    ['a syntax error', '(b, s) => {\n  const all = ;\n}', 'line 2: syntax error: Unexpected token'],
     [
       'an exception',
       '(b, s) => {\n\n  return b.items.length;\n}',
       "line 3: TypeError: cannot read property 'length' of undefined",
     ],
-    [
-      'a syntax error in TypeScript',
-      '(b: B) => {\n  const all = ;\n}',
-      'line 2: syntax error: Unexpected token (2:15)',
-    ],
+    ['a syntax error in TypeScript', '(b: B) => {\n  const all = ;\n}', 'line 2: syntax error: Unexpected token'],
     ['a missing return statement', '(b, s) => {\n  s.flat();\n}', 'it returns nothing: is a “return” missing?'],
     [
       'a result that contains NaN',
@@ -177,9 +173,9 @@ describe('a merge function', () => {
   });
 
   it('keeps no state between calls', async () => {
-    const merge = await compileCustomMerge(
-      '() => { globalThis.calls = (globalThis.calls ?? 0) + 1; Array.prototype.x = 1; return calls; }',
-    );
+    const merge = await compileCustomMerge({
+      mergeFunction: '() => { globalThis.calls = (globalThis.calls ?? 0) + 1; Array.prototype.x = 1; return calls; }',
+    });
     expect([merge(1, [2, 3]), merge(2, [2, 3])]).toEqual([
       { ok: true, value: 1 },
       { ok: true, value: 1 },
@@ -193,11 +189,57 @@ describe('a merge function', () => {
   });
 
   it('parses dates independently of the host’s time zone', async () => {
-    const text = '(b, s) => s.map((time) => new Date(time).toISOString() + new Date(time).getHours())';
-    expect(await runMerge(text, undefined, ['2024-01-05T10:00', '2024-01-05', '2024-01-05T10:00+02:00'])).toEqual([
+    const text = '(b, s) => [b, ...s].map((time) => new Date(time).toISOString() + new Date(time).getHours())';
+    expect(await runMerge(text, '2024-01-05T10:00', ['2024-01-05', '2024-01-05T10:00+02:00'])).toEqual([
       '2024-01-05T10:00:00.000Z10',
       '2024-01-05T00:00:00.000Z0',
       '2024-01-05T08:00:00.000Z8',
     ]);
   });
+});
+
+describe('a function without a call', () => {
+  const RECORDS = [{ n: 1 }, { n: 1, x: 2 }, { n: 3 }];
+  const LISTS = [['a'], ['a', 'b'], ['a', 'c']];
+
+  it.each<[string, OptionalJson[], OptionalJson]>([
+    ['(local, remote) => ({ ...local, ...remote })', RECORDS, { n: 3, x: 2 }],
+    ['(p, q) => Object.assign({}, p, q)', RECORDS, { n: 3, x: 2 }],
+    ['(a, b) => (b.n > a.n ? b : a)', RECORDS, { n: 3 }],
+    ['(a, b) => (b.at > a.at ? b : a)', [{ at: 1 }, { at: 2 }, { at: 3 }], { at: 3 }],
+    ['async (mine, theirs) => ({ n: Math.max(mine.n, theirs.n) })', RECORDS, { n: 3 }],
+    ['(x, y) => Math.max(x, y)', [1, 2, 3], 3],
+    ['(a, b) => [...new Set([...a, ...b])]', LISTS, ['a', 'b', 'c']],
+    ['(ours, theirs) => ours.concat(theirs.filter((item) => !ours.includes(item)))', LISTS, ['a', 'b', 'c']],
+    ['(local, remote, base) => local + remote - base', [10, 7, 12], 9],
+    ['({ local, remote }) => local + remote', [10, 7, 12], 19],
+  ])('is called with two sides if it plainly takes them: %s', async (text, [base, ...siblings], merged) => {
+    expect(await runMerge(text, base, siblings)).toEqual(merged);
+  });
+
+  it.each<[string, OptionalJson[], OptionalJson]>([
+    ['(local, remote) => [...new Set(remote.flat())]', LISTS, ['a', 'b', 'c']],
+    ['(a, b) => [...new Set(a.concat(...b))]', LISTS, ['a', 'b', 'c']],
+    ['(a, b) => Object.assign({}, a, ...b)', RECORDS, { n: 3, x: 2 }],
+    ['(x, y) => y[0] + y[1] - x', [10, 7, 12], 9],
+    ['(x, y) => Math.max(x, ...y)', [10, 7, 12], 12],
+    ['(a, b) => b', [10, 7, 12], [7, 12]],
+    ['(a, b) => a', [10, 7, 12], 10],
+    ['(ours, theirs, base) => theirs.at(-1)', [10, 7, 12], 12],
+    ['const pick = (o, [, last]) => last;\nexport default (a, b) => pick(a, b);', [10, 7, 12], 12],
+    ['export default (base, [a, b]) => { total = a + b; return total; }', [10, 7, 12], 19],
+  ])('still gets (base, siblings) if it works that way: %s', async (text, [base, ...siblings], merged) => {
+    expect(await runMerge(text, base, siblings)).toEqual(merged);
+  });
+});
+
+it('with mergeCall, the clock and Math.random depend only on the data', async () => {
+  const code = { mergeFunction: 'const f = () => [new Date(), Math.random()];', mergeCall: 'f()' };
+  const results = await Promise.all(
+    [code, { ...code, mergeCall: 'f( )' }].map(async (one) =>
+      (await compileCustomMerge(one))(1, ['2026-03-01 11:00+02', 3]),
+    ),
+  );
+  expect(results[0]).toEqual({ ok: true, value: ['2026-03-01T09:01:00.000Z', expect.any(Number)] });
+  expect(results[1]).toEqual(results[0]);
 });

@@ -1,0 +1,131 @@
+// Tests that the debugger's verdict is green only for a result that shows every edit.
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { Json } from '../../../protocol/value';
+import { type Conflict, isArray, isObject, textOf } from '../model/field';
+import type { ModelSpec } from '../model/model-spec';
+import { resolveModel } from '../model/resolve-model';
+import { describeOwnConflict } from './own-conflict';
+import { ownVerdict } from './own-verdict';
+
+function verdictOf(conflict: Conflict, value: Json, swapped = value, model: ModelSpec = {}) {
+  const results = [{ value }, { value: swapped }] as const;
+  return ownVerdict({ own: describeOwnConflict(conflict, resolveModel(conflict, model), results), results, model });
+}
+
+/** The base, local, remote and the correct result. */
+type Merge = readonly [Json, Json, Json, Json];
+
+/** In ascending order, because a merge may sort a list: a swap that happened to sort one would be no corruption. */
+const words = (count: number) =>
+  fc
+    .uniqueArray(fc.stringMatching(/^[a-z]{3,6}$/), { minLength: count, maxLength: count })
+    .map((all) => all.toSorted());
+const row = (id: string, qty: number) => ({ id, qty });
+
+const fieldMerges: fc.Arbitrary<Merge> = fc.oneof(
+  words(2).map(([a = '', b = '']): Merge => [a, b, a, b]),
+  words(1).map(([a = '']): Merge => [a, a, a, a]),
+  fc.boolean().map((flag): Merge => [flag, flag, !flag, !flag]),
+  fc.nat(99).map((n): Merge => [n, n + 2, n + 5, n + 7]),
+  words(5).map(
+    ([a, b, c, d, e]): Merge => [`${a} ${b} ${c}`, `${d} ${b} ${c}`, `${a} ${b} ${c} ${e}`, `${d} ${b} ${c} ${e}`],
+  ),
+  words(4).map(
+    ([a = '', b = '', c = '', d = '']): Merge => [
+      [a, b, c],
+      [b, c],
+      [a, b, c, d],
+      [b, c, d],
+    ],
+  ),
+  words(2).map(([a = '', b = '']): Merge => [[], [], [a, b], [a, b]]),
+  words(3).map(
+    ([a = '', b = '', c = '']): Merge => [
+      [row(a, 1), row(b, 2)],
+      [row(a, 3), row(b, 2)],
+      [row(a, 1), row(b, 2), row(c, 4)],
+      [row(a, 3), row(b, 2), row(c, 4)],
+    ],
+  ),
+);
+
+const recordOf = (fields: readonly Merge[]): Merge => {
+  const version = (i: number) => Object.fromEntries(fields.map((field, n) => [`f${n}`, field[i] ?? null]));
+  return [version(0), version(1), version(2), version(3)];
+};
+const records = (field: fc.Arbitrary<Merge>) => fc.array(field, { minLength: 1, maxLength: 3 }).map(recordOf);
+const merges = records(fc.oneof(fieldMerges, records(fieldMerges))).filter(
+  ([base, , , merged]) => textOf(base) !== textOf(merged),
+);
+
+function retyped(value: Json): readonly Json[] {
+  if (isArray(value)) return [{ ...value } as unknown as Json, value.join(), [value]];
+  if (isObject(value)) return [Object.values(value), JSON.stringify(value)];
+  return [typeof value === 'string' ? [value] : String(value), { value }, null];
+}
+
+/** Every way to drop, retype or swap one part of the value. */
+function corruptions(value: Json): readonly Json[] {
+  if (typeof value === 'string') {
+    const parts = value.split(' ');
+    return [...retyped(value), parts.slice(1).join(' '), parts.slice(0, -1).join(' '), parts.toReversed().join(' ')];
+  }
+  if (typeof value !== 'object' || value === null)
+    return [...retyped(value), typeof value === 'number' ? value + 1 : !value];
+
+  const entries = Object.entries(value);
+  const rebuild = (changed: typeof entries): Json =>
+    isArray(value) ? changed.map(([, part]) => part) : Object.fromEntries(changed);
+  const changes = entries.flatMap(([name, part], i) => [
+    entries.toSpliced(i, 1),
+    ...corruptions(part).map((corrupt) => entries.with(i, [name, corrupt])),
+    ...entries.slice(0, i).map(([otherName, other], j) => entries.with(i, [name, other]).with(j, [otherName, part])),
+  ]);
+  return [...retyped(value), ...changes.map(rebuild)];
+}
+
+it('a correct result is green, and no result with a dropped, retyped or swapped part is', { tags: 'long' }, () => {
+  const property = fc.property(merges, ([base, local, remote, merged]) => {
+    const conflict = { base, siblings: [local, remote] };
+    expect(verdictOf(conflict, merged).tone).toBe('good');
+
+    const wrong = corruptions(merged).filter((value) => textOf(value) !== textOf(merged));
+    expect(wrong.length).toBeGreaterThan(3);
+    expect(wrong.filter((value) => verdictOf(conflict, value).tone === 'good')).toEqual([]);
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
+});
+
+it.each<[Json, Json[], Json, string, string]>([
+  [
+    { n: 1, sum: 1 },
+    [
+      { n: 2, sum: 1 },
+      { n: 1, sum: 1 },
+    ],
+    { n: 2, sum: 2 },
+    'neutral',
+    'sum is 2, which no side wrote. Fill in Expected',
+  ],
+  ['a', ['b', 'c'], 'conflict', 'neutral', 'Cannot judge'],
+  [1, [1, 1], 1, 'neutral', 'neither side edited anything'],
+  ['a', ['b', 'c'], 'c', 'warning', '1 overruled'],
+  [{ n: 1 }, [{ n: 2 }, { n: 1 }], { n: '2' }, 'bad', 'n was a number, and has become a string'],
+])('base %j, siblings %j and result %j are %s', (base, siblings, merged, tone, text) => {
+  expect(verdictOf({ base, siblings }, merged)).toMatchObject({ tone, text: expect.stringContaining(text) });
+});
+
+it('a result that depends on the argument order is not green, unless the roles are declared', () => {
+  const conflict = { base: [], siblings: [['a'], ['b']] };
+  const results = [
+    ['a', 'b'],
+    ['b', 'a'],
+  ] as const;
+
+  expect(verdictOf(conflict, ...results)).toMatchObject({
+    tone: 'warning',
+    text: expect.stringMatching(/^Two devices would end up different/),
+  });
+  expect(verdictOf(conflict, ...results, { winner: 'local' }).tone).toBe('good');
+});

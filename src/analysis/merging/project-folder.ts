@@ -1,0 +1,119 @@
+// Collects the files that a source imports from the user's project folder. It reads no other source file.
+import { getOrInsert } from '../../base/collections';
+import { runSteps } from '../../base/maybe-promise';
+import { MERGE_CODE_LIMITS } from '../../protocol/versions/merge-function-source';
+import { parseFile, specifiersOf } from '../../sandbox/modules/parse-source';
+import { isRelative, joinPath, missingPath, resolveImport, trimConfig } from '../../sandbox/modules/resolve-import';
+
+/** Its paths start at the folder, as in `./src/sync.ts`. */
+export interface ProjectFolder {
+  readonly name: string;
+  /** The size in bytes of each source file outside `node_modules`. */
+  readonly sizes: ReadonlyMap<string, number>;
+  /** Resolves to undefined if there is no such file, or if it is too large. */
+  read(path: string): Promise<string | undefined>;
+}
+
+export interface ProjectImports {
+  /** Sources by their path from the main source's folder. */
+  readonly imports: Readonly<Record<string, string>>;
+  /** The imports that the folder lacks, or that are not JavaScript, TypeScript or JSON. */
+  readonly missing: readonly string[];
+  /** True if files were left out because of a size limit. */
+  readonly isTruncated: boolean;
+  /** The name of the main source's file, if the folder has it. */
+  readonly fileName: string | undefined;
+}
+
+/** Every call compiles all of the files, and the browser must store them. */
+const MAX_TOTAL_LENGTH = 2_000_000;
+/** Leaves room for the configuration files, which are added without a check. */
+const MAX_FILES = 0.9 * MERGE_CODE_LIMITS.imports;
+const READABLE = /\.([cm]?[jt]sx?|json)$/;
+const CONFIG = /(^|\/)(package|[jt]sconfig[\w.-]*)\.json$/;
+
+const specifiersIn = (path: string, text: string): readonly string[] | undefined => {
+  const parsed = parseFile(path, text);
+  return 'message' in parsed ? undefined : specifiersOf(parsed);
+};
+
+const parentOf = (path: string): string => joinPath(path, '..');
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Finds where the source belongs, by file names and sizes alone: where most of its relative imports exist. */
+async function locateSource({ sizes }: ProjectFolder, source: string, fileName: string | undefined) {
+  const bytes = new TextEncoder().encode(source).length;
+  const lineCount = source.split('\n').length;
+  // The editor drops carriage returns and a byte order mark.
+  const hasSize = (size: number) => [0, 3].some((mark) => [bytes, bytes + lineCount - 1].includes(size - mark));
+  const named = [...sizes.keys()].filter((path) => nameOf(path) === fileName);
+  const candidates = named.length > 0 ? named : [...sizes].flatMap(([path, size]) => (hasSize(size) ? path : []));
+
+  const relative = (specifiersIn('', source) ?? []).filter(isRelative);
+  const exists = (path: string) => (sizes.has(path) ? '' : undefined);
+  let best = { folder: '.', file: undefined as string | undefined, score: 0 };
+  for (const folder of new Set([...sizes.keys()].map(parentOf))) {
+    const file = candidates.find((path) => parentOf(path) === folder);
+    let score = file === undefined ? 0 : 0.5;
+    for (const specifier of relative) if (await runSteps(resolveImport(`${folder}/_.js`, specifier, exists))) score++;
+    if (score > best.score) best = { folder, file, score };
+  }
+  return best;
+}
+
+/** `fileName` is the name of the file that `source` came from, if that is known. */
+export async function readProjectImports(
+  project: ProjectFolder,
+  source: string,
+  fileName?: string,
+): Promise<ProjectImports> {
+  const { folder, file } = await locateSource(project, source, fileName);
+  const imports: Record<string, string> = {};
+  const texts = new Map<string, string | undefined>();
+
+  const read = async (path: string) => {
+    const inProject = joinPath(folder, path);
+    if (!isRelative(path) || !READABLE.test(path) || inProject.startsWith('..')) return undefined;
+
+    if (!texts.has(inProject)) texts.set(inProject, await project.read(inProject));
+    const text = texts.get(inProject);
+    // The sandbox resolves the imports again, and needs the same configuration for that.
+    if (text !== undefined && CONFIG.test(path)) imports[path] ??= trimConfig(text);
+    return text;
+  };
+
+  const missing = new Set<string>();
+  const firstPaths = new Map<string, string>();
+  const queue = [{ importer: '', specifiers: specifiersIn('', source) ?? [] }];
+  let length = 0;
+  let isTruncated = false;
+
+  for (const { importer, specifiers } of queue)
+    for (const specifier of specifiers) {
+      const path = await runSteps(resolveImport(importer, specifier, read));
+      if (path !== undefined && path in imports) continue;
+
+      const text = (path && (await read(path))) ?? '';
+      const isFull =
+        text.length > MERGE_CODE_LIMITS.sourceLength ||
+        length + text.length > MAX_TOTAL_LENGTH ||
+        Object.keys(imports).length >= MAX_FILES;
+      const inner = path === undefined || isFull ? undefined : specifiersIn(path, text);
+      isTruncated ||= isFull && path !== undefined;
+      if (path === undefined || inner === undefined) {
+        missing.add(missingPath(importer, specifier));
+        continue;
+      }
+
+      // `./a.ts` and `../sync/a.ts` can be one file, which must run only once. A computed path is not resolved again.
+      const first = getOrInsert(firstPaths, joinPath(folder, path), () => path);
+      if (first !== path) {
+        imports[path] = `const sameFile = ${JSON.stringify(first)};\nmodule.exports = require(sameFile);`;
+        continue;
+      }
+      imports[path] = text.trim() === '' ? '// This file is empty.' : text;
+      length += text.length;
+      queue.push({ importer: path, specifiers: inner });
+    }
+  return { imports, missing: [...missing], isTruncated, fileName: file && nameOf(file) };
+}

@@ -1,0 +1,120 @@
+// Runs copied tests with Node's test runner, in a folder without Ringside.
+// @module-tag long
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, it, onTestFinished } from 'vitest';
+import { runDebugCall } from './calls/debug-run';
+import { type MergeCheckInput, parseMergeCheck } from './checker/check-input';
+import { testSource } from './test-source';
+
+interface Case extends MergeCheckInput {
+  readonly bug: string;
+  readonly fix: string;
+  readonly isSymmetric?: boolean;
+}
+
+const TAGS = { base: { tags: ['a', 'b'] }, siblings: [{ tags: ['b'] }, { tags: ['a', 'b', 'c'] }] };
+const FIXED_TAGS = 'remote.tags.filter((tag) => local.tags.includes(tag) || !base.tags.includes(tag))';
+const exported = (body: string) => `export function merge(base, local, remote) { return ${body}; }`;
+const row = (id: string, qty: number) => ({ id, qty });
+const RECORDS = {
+  base: { a: 1, b: 1 },
+  siblings: [
+    { a: 2, b: 1 },
+    { a: 1, b: 2 },
+  ],
+};
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a lost field': {
+    ...RECORDS,
+    bug: 'export const merge = (local, remote) => ({ ...local, ...remote });',
+    fix: 'export const merge = (local, remote) => ({ a: Math.max(local.a, remote.a), b: Math.max(local.b, remote.b) });',
+  },
+  'a resurrected item': { ...TAGS, bug: exported('remote'), fix: exported(`{ tags: ${FIXED_TAGS} }`) },
+  'a list that becomes an object': {
+    ...TAGS,
+    bug: exported(`{ tags: { ...${FIXED_TAGS} } }`),
+    fix: exported(`{ tags: ${FIXED_TAGS} }`),
+  },
+  'a crash': { ...TAGS, bug: exported('local.list.concat()'), fix: exported(`{ tags: ${FIXED_TAGS} }`) },
+  'a duplicated row': {
+    base: [row('x', 1)],
+    siblings: [[row('x', 2)], [row('x', 1), row('y', 1)]],
+    bug: exported('[...local, ...remote]'),
+    fix: exported('[...local, ...remote.filter(({ id }) => !local.some((one) => one.id === id))]'),
+  },
+  'an undone move': {
+    base: ['a', 'b'],
+    siblings: [
+      ['b', 'a'],
+      ['a', 'b', 'c'],
+    ],
+    bug: exported('remote'),
+    fix: exported('[...new Set([...local, ...remote])]'),
+  },
+  'a Set that becomes a list, with three siblings and a class': {
+    base: new Set(),
+    siblings: [new Set([1]), new Set([2]), new Set([3])],
+    bug: 'export default class Sync { merge(local, remote) { return [...local, ...remote]; } }',
+    fix: 'export default class Sync { merge(local, remote) { return new Set([...local, ...remote]); } }',
+  },
+  'a tie': {
+    siblings: ['one', 'two'],
+    isSymmetric: true,
+    bug: 'function newest(a, b) { return a; }\nexport { newest as pick };',
+    fix: 'function newest(a, b) { return a > b ? a : b; }\nexport { newest as pick };',
+  },
+  'an unexpected date': {
+    siblings: [{ at: '2026-03-01T09:00:00Z' }, { at: '2026-03-01T10:00:00Z' }],
+    expected: { at: '2026-03-01T10:00:00Z' },
+    bug: 'export default (a, b) => (a.at.getTime() < b.at.getTime() ? a : b);',
+    fix: 'export default (a, b) => (a.at.getTime() > b.at.getTime() ? a : b);',
+  },
+  'an RxDB handler': {
+    ...RECORDS,
+    bug: 'export const handler = { isEqual: () => false, resolve: (i) => i.realMasterState };',
+    fix: 'export const handler = { isEqual: () => false, resolve: (i) => ({ ...i.realMasterState, a: i.newDocumentState.a }) };',
+  },
+};
+
+it('a test that is copied while the bug shows fails, and passes after the fix', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'ringside-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+
+  const imports: string[] = [];
+  for (const [i, [name, { bug, fix, isSymmetric = false, ...input }]] of Object.entries(CASES).entries()) {
+    const { call = '', bindings = [], observed } = await runDebugCall({ ...input, mergeFunction: bug });
+    const conflict = parseMergeCheck(input);
+    const result = observed?.results[0] ?? expect.unreachable();
+
+    for (const [version, source] of Object.entries({ bug, fix })) {
+      const request = {
+        title: `${version}: ${name}`,
+        conflict,
+        result,
+        expected: conflict.expected,
+        isSymmetric,
+        call,
+        bindings,
+        fileName: 'sync.mjs',
+      };
+      await mkdir(join(folder, version + i));
+      await writeFile(join(folder, version + i, 'sync.mjs'), source);
+      await writeFile(join(folder, version + i, 'sync.test.mjs'), testSource(request));
+      imports.push(`import './${version + i}/sync.test.mjs';`);
+    }
+  }
+
+  await writeFile(join(folder, 'all.mjs'), imports.join('\n'));
+  const { stdout, stderr } = await execa(process.execPath, ['--test-reporter=tap', 'all.mjs'], {
+    cwd: folder,
+    reject: false,
+  });
+  expect(
+    stdout.match(/^(not )?ok .*/gm)?.map((line) => line.replace(/\d+ - /, '')),
+    stderr + stdout,
+  ).toEqual(Object.keys(CASES).flatMap((name) => [`not ok bug: ${name}`, `ok fix: ${name}`]));
+});
