@@ -61,8 +61,11 @@ test('a merge function gives the same result everywhere', async ({ page }, testI
       )
       .then(() => inPage(page, mergeOn, CONFLICT));
 
-    // Ignoring every field keeps the search short. The report has the result of the given conflict all the same.
-    const model = { fields: { $: 'ignore' }, edits: { none: '(value) => value' } } as const;
+    // An edit that changes nothing keeps the search short. The report has the result of the given conflict all the same.
+    const model = {
+      edits: { none: '(value) => value' },
+      waive: ['commutativity', 'associativity', 'idempotence'],
+    } as const;
     const report = await checkMerge({ ...conflict, mergeFunction: source, call, imports, model, conflicts: 100 });
     const { result } = previewMerge(await sandbox(), { ...request, code });
     const lab = await create(config);
