@@ -127,6 +127,7 @@ test('a Merkle tree is built upwards from the hashes of the keys', async ({ page
     await expect(built).toHaveCount(count);
   }
 
+  await expect(page.getByText('This tree of hashes is')).toBeVisible();
   const root = await built.first().locator('strong').textContent();
   await button(page, 'Next').click();
   await expect(page.locator('[data-hash="1"]')).toContainText(`n1${root}n3${root}`);
