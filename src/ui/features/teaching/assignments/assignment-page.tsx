@@ -43,9 +43,7 @@ import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
 
-const DesignTaskPage = lazyComponent(
-  async () => (await import('../../course/designs/design-task-page')).DesignTaskPage,
-);
+const DesignTaskPage = lazyComponent(async () => (await import('./design-task-page')).DesignTaskPage);
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');

@@ -1,8 +1,8 @@
 // Passes a comparison, or a run with traffic, to the assignment builder as the start of a design task.
 import { create } from 'zustand';
-import type { Comparison } from '../../../../analysis/comparison/comparison';
-import { navigate } from '../../../browser/address';
-import { BUILDER_ROUTE } from '../../../state/routes';
+import type { Comparison } from '../../analysis/comparison/comparison';
+import { navigate } from '../browser/address';
+import { BUILDER_ROUTE } from './routes';
 
 export const useTaskSource = create<Comparison | undefined>()(() => undefined);
 

@@ -22,13 +22,13 @@ import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { markTitle } from '../../../format/traffic-marks';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
+import { type AssignedDesign, type DesignWork, readDesignWork } from '../../course/designs/design-work';
+import { LimitMark } from '../../course/designs/limit-mark';
+import { type DesignRun, useDesignRun } from '../../course/designs/use-design-run';
 import { DesignRows } from '../../laboratory/compare/design-rows';
 import { markFor, openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
 import type { Results } from '../../laboratory/compare/use-results';
-import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from '../../teaching/assignments/page-frame';
-import { type AssignedDesign, type DesignWork, readDesignWork } from './design-work';
-import { LimitMark } from './limit-mark';
-import { type DesignRun, useDesignRun } from './use-design-run';
+import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 
 export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign }) {
   const { assignment, item } = assigned;
