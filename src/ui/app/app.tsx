@@ -18,6 +18,7 @@ import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
 import { parseTeacherRoute, useRoute } from '../state/routes';
 import { useTeaching } from '../state/teaching';
+import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
 import { ReplayProgress } from './top-bar/run-strip';
@@ -50,6 +51,7 @@ export function App() {
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
   useRunRoute();
   useLiveClass();
+  useEffect(trackFocus, []);
 
   const route = useRoute();
   const starting = useScreen((screen) => screen.starting);

@@ -4,14 +4,20 @@ import { useEffect, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
+import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
+import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { PlainPlayer } from '../features/laboratory/playback/player';
+import { isLessonFinished } from '../session/active-lesson';
+import { shownExerciseOf, shownLessonOf } from '../session/session';
+import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
 import { parseDialogRoute } from '../state/routes';
+import { shownRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { useUiStore } from '../state/ui-store';
+import { STAGE_NAMES, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';
@@ -30,6 +36,7 @@ const ClassBar = lazyComponent(async () => (await import('../features/teaching/l
 
 export function LabPage() {
   useRemovePlaceholder();
+  usePageTitle(useLabTitle());
   useShortcuts();
   useDialogRoute();
   useEndFirstScreenOnAction();
@@ -50,7 +57,7 @@ export function LabPage() {
       {shows['run-strip'] && <RunStrip />}
       <StatusBanner />
       {isTeaching && <ClassBar />}
-      <main className="min-h-0 flex-1 outline-none" tabIndex={-1}>
+      <main className="min-h-0 flex-1" tabIndex={-1}>
         {layout === 'ring-only' && <StagePanel only="ring" />}
         {guide !== undefined && <LessonLayout lesson={guide} />}
         {layout === 'practice' && <PracticeLayout />}
@@ -63,6 +70,23 @@ export function LabPage() {
       {shows.announcer && <Announcer since={shownSince} />}
     </div>
   );
+}
+
+/** Undefined for the ring of the user's own cluster, which is the home page. */
+function useLabTitle(): string | undefined {
+  const lesson = useSession(shownLessonOf);
+  const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise.title);
+  const run = useRuns((runs) => shownRun(runs)?.name);
+  const stage = useUiStore((ui) => ui.stage);
+
+  if (lesson !== undefined) {
+    const chapter = chapterOf(lesson);
+    const name = chapter === undefined ? lesson.story.title : `Chapter ${chapter.number}: ${chapter.problem}`;
+    return isLessonFinished(lesson) ? name : `${name} (step ${lesson.step + 1})`;
+  }
+  if (exercise !== undefined) return `Exercise: ${exercise}`;
+  if (run !== undefined) return `${STAGE_NAMES[stage]}: ${run}`;
+  return stage === 'ring' ? undefined : STAGE_NAMES[stage];
 }
 
 /** While enabled, sets `data-presents` on the document, which switches the CSS to larger type. */

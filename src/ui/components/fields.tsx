@@ -3,7 +3,7 @@ import { type ChangeEvent, type ComponentProps, type ReactNode, useRef } from 'r
 import { Button } from './button';
 
 const INPUT_CLASS =
-  'w-full rounded-md border border-line bg-panel px-2.5 font-mono text-xs text-ink placeholder:text-ink-2 focus:border-accent aria-invalid:border-bad';
+  'w-full rounded-md border border-field-line bg-panel px-2.5 font-mono text-xs text-ink placeholder:text-ink-2 focus:border-accent aria-invalid:border-bad';
 
 type ControlProps<Tag extends 'input' | 'select' | 'textarea', Value = string> = Omit<
   ComponentProps<Tag>,

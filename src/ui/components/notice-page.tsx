@@ -1,5 +1,7 @@
 // A full-page message with action buttons.
+
 import type { ReactNode } from 'react';
+import { usePageTitle } from '../browser/use-page-title';
 import { Logo } from './logo';
 
 interface NoticePageProps {
@@ -9,6 +11,7 @@ interface NoticePageProps {
 }
 
 export function NoticePage({ title, children, actions }: NoticePageProps) {
+  usePageTitle(title);
   return (
     <main className="relative z-10 grid h-full place-items-center overflow-auto bg-stage p-4">
       <section className="w-full max-w-lg rounded-xl border border-line bg-panel p-6 shadow-raised">

@@ -4,6 +4,7 @@
 import { EllipsisVertical, Eye } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { Announcer } from '../app/announcer';
+import { trackFocus } from '../app/keyboard/focus';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import { CourseCard } from '../app/layout/course-card';
 import { LessonLayout } from '../app/layout/lesson-layout';
@@ -44,6 +45,7 @@ const showPanel = (phoneTab: PhoneTab): void => useUiStore.getState().choose({ p
 
 export function EmbedPage({ link }: { readonly link: ReactNode }) {
   useShortcuts();
+  useEffect(trackFocus, []);
   usePauseOffScreen();
 
   const [frame, size] = useSize<HTMLDivElement>();
@@ -60,7 +62,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
     <div ref={frame} className="embed">
       <AccessibleNodeList />
       <StatusBanner />
-      <main className="flex min-h-0 flex-1 flex-col outline-none" tabIndex={-1}>
+      <main className="flex min-h-0 flex-1 flex-col" tabIndex={-1}>
         {lesson !== undefined ? (
           <LessonLayout lesson={lesson} captionClass="embed-caption" />
         ) : (

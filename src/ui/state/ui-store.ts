@@ -83,6 +83,8 @@ export type Dialog =
 interface Preferences {
   readonly theme: Theme;
   readonly projector: boolean;
+  /** Letters, digits and Space act as shortcuts without a modifier key. */
+  readonly hasCharacterShortcuts: boolean;
   readonly sideTab: SideTab;
   readonly hiddenEvents: readonly EventClass[];
   /** The user has closed the welcome card that appears on the first visit. */
@@ -124,6 +126,7 @@ const preferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
     projector: z.boolean(),
+    hasCharacterShortcuts: z.boolean(),
     sideTab: z.enum(SIDE_TABS).catch('story'), // earlier releases also had `load`
     /** Earlier releases had one row of tabs for the side tabs and the views. */
     inspectorTab: z.string(),
@@ -144,6 +147,7 @@ function areValidClientNames(clients: readonly string[]): boolean {
 const DEFAULTS: Preferences = {
   theme: 'system',
   projector: false,
+  hasCharacterShortcuts: true,
   sideTab: 'story',
   hiddenEvents: ['gossip', 'network', 'storage'],
   promptDismissed: false,

@@ -48,7 +48,8 @@ export function trackFocus(): () => void {
     if (!isFocusLost()) return; // other code has already restored focus
     if (!mayMoveFocus()) return;
     const { path, byPointer } = lastLocation ?? NO_LOCATION;
-    findFocusTarget(path)?.focus({ preventScroll: byPointer });
+    const target = findFocusTarget(path);
+    target?.focus({ preventScroll: byPointer || target.matches('main') });
     focusedByPointer = byPointer;
   };
   const changes = new MutationObserver(() => {
@@ -86,12 +87,18 @@ function ancestorPath(element: Element): readonly Element[] {
   return path;
 }
 
-/** Returns the element focused last, or else its container. Never another button, which a key press could trigger. */
-function findFocusTarget(path: readonly Element[]): HTMLElement | null {
+/**
+ * Returns the element focused last, or else the start of a lesson's step, or else the element's container. Never another
+ * button, which a key press could trigger.
+ */
+function findFocusTarget(path: readonly Element[]): HTMLElement | SVGElement | null {
   const [own] = path;
   const isFocusable = own?.isConnected === true && !own.matches(':disabled') && own.getClientRects().length > 0;
-  const found = isFocusable ? own : path.find((element) => element.isConnected && element.matches(CONTAINER));
-  if (!(found instanceof HTMLElement)) return document.querySelector('main');
-  if (!isFocusable) found.tabIndex = -1;
+  if (isFocusable && (own instanceof HTMLElement || own instanceof SVGElement)) return own;
+
+  const container = path.find((element) => element.isConnected && element.matches(CONTAINER));
+  const found = document.querySelector('[data-step-start]') ?? container ?? document.querySelector('main');
+  if (!(found instanceof HTMLElement)) return null;
+  if (!found.hasAttribute('tabindex')) found.tabIndex = -1;
   return found;
 }

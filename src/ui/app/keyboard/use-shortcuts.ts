@@ -11,7 +11,7 @@ import { isLessonFinished } from '../../session/active-lesson';
 import { shownLesson } from '../../session/commands';
 import { focusClientForm } from '../../state/clients';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { leaveField, shouldSpaceActivate, trackFocus } from './focus';
+import { leaveField, shouldSpaceActivate } from './focus';
 import { normalizedKey } from './pressed-key';
 
 const WIDGETS_WITH_ARROWS =
@@ -20,7 +20,6 @@ const WIDGETS_WITH_ARROWS =
 export function useShortcuts(): void {
   const lab = useLab();
   const actions = useActions();
-  useEffect(trackFocus, []);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || event.isComposing) return;
@@ -41,7 +40,7 @@ function allowsRepeat(key: string): boolean {
 }
 
 function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actions): (() => void) | undefined {
-  const { dialog, choose } = useUiStore.getState();
+  const { dialog, hasCharacterShortcuts, choose } = useUiStore.getState();
   const key = normalizedKey(event);
   if ((event.ctrlKey || event.metaKey) && key === 'k') {
     return () => choose({ dialog: dialog === 'palette' ? undefined : 'palette' });
@@ -52,6 +51,8 @@ function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actio
   if (event.ctrlKey || event.metaKey || event.altKey || dialog !== undefined) return undefined;
   if (key === 'Escape') return escapeAction(target, actions);
   if (isTyping(target) || target?.closest('[role=dialog],[role=menu]')) return undefined;
+  // Speech input and a slipping hand both type characters, so these shortcuts can be turned off (WCAG 2.1.4).
+  if (key.length === 1 && !hasCharacterShortcuts) return undefined;
   return plainKeyAction(key, target, lab, actions);
 }
 

@@ -1,6 +1,8 @@
 // Layout of a lesson step at any screen size: the text, the diagram and the panels that the step asks for. The text is
-// beside the diagram in a wide window and above it otherwise.
+// beside the diagram in a wide window and above it otherwise. In a low window, as at 200 % zoom, the controls join the
+// text in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
+import { useEffect } from 'react';
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { LessonCaption } from '../../features/course/lessons/lesson-caption';
@@ -23,6 +25,7 @@ import { CourseCard } from './course-card';
 
 const MIN_COLUMN_WIDTH_PX = 1000;
 const MIN_SPLIT_WIDTH_PX = 600;
+const MIN_STACKED_HEIGHT_PX = 440;
 const NODE_STAGES = ['ring', 'gossip', 'system'];
 
 interface LessonLayoutProps {
@@ -39,8 +42,17 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const { ask, task, problem, captions = [] } = steps[lesson.step] ?? {};
   const beside = visibleComparisonRuns(lesson);
   const isCompared = beside.length > 0;
-  const hasColumn =
-    problem === undefined && captionClass === undefined && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
+  const isNarrow = width < MIN_SPLIT_WIDTH_PX;
+  const mayMoveText = problem === undefined && captionClass === undefined;
+  const isLow = mayMoveText && (size?.height ?? window.innerHeight) < MIN_STACKED_HEIGHT_PX;
+  const hasColumn = isLow ? !isNarrow : mayMoveText && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
+  const scrollsWhole = isLow && isNarrow;
+
+  // Feedback makes the text longer, which must not push the focused control out of the window.
+  useEffect(() => {
+    if (isLow && lesson.phase === 'finished')
+      document.querySelector(':focus-visible')?.scrollIntoView({ block: 'nearest' });
+  }, [isLow, lesson.phase]);
 
   // A node must keep its place, so a diagram of nodes leaves room for the captions and controls of its other steps.
   const alike = steps.filter(
@@ -53,7 +65,6 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
     !lesson.autoplay &&
     alike.some((step) => step.captions?.length || (step.task && !step.show?.hide?.includes('caption')));
 
-  const isNarrow = width < MIN_SPLIT_WIDTH_PX;
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
     problem === undefined &&
@@ -68,30 +79,36 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
   const cardHeight = isFixed && isNarrow ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
-  const cardClass = captionClass ?? (hasColumn ? 'course-column' : `${cardHeight} border-b border-line`);
+  const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
+  const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
+  const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';
+  const controls = task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />;
+  const hasControlsInColumn = isLow && hasColumn;
   const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
 
   return (
-    <div ref={frame} className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'}`}>
+    <div
+      ref={frame}
+      className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'} ${scrollsWhole ? 'scroll-py-2 overflow-y-auto' : ''}`}
+    >
       <div
         className={
           hasColumn
-            ? 'flex w-[24rem] shrink-0 in-data-presents:w-[20rem] flex-col overflow-y-auto border-r border-line bg-panel'
+            ? `flex ${columnWidth} shrink-0 scroll-py-2 flex-col overflow-y-auto border-r border-line bg-panel`
             : 'contents'
         }
       >
         <CourseCard className={problem === undefined ? cardClass : 'h-full'} />
+        {hasControlsInColumn && controls}
         {isBelowText && panels}
       </div>
-      <div className="flex min-h-0 min-w-0 flex-1">
+      <div className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'}`}>
         {!showsDetails && problem === undefined && (
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
             {hasCaptions && <LessonCaption captions={captions} />}
-            {alike.some((step) => step.task) && (
-              <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>
-                {task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />}
-              </div>
+            {!hasControlsInColumn && alike.some((step) => step.task) && (
+              <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>{controls}</div>
             )}
             {scene.panels.includes('timeline') && (
               <div className="h-44 max-h-[35%] shrink-0 border-t border-line">

@@ -1,4 +1,4 @@
-// Menus for the theme and projector mode. In the laboratory, they share one with the help.
+// Menus for the theme, projector mode and single-key shortcuts. In the laboratory, they share one with the help.
 import { CircleHelp, SunMoon } from 'lucide-react';
 import { IconButton } from '../../components/icon-button';
 import { Menu } from '../../components/menu';
@@ -30,6 +30,7 @@ export const HelpMenu = () => (
 export function AppearanceItems() {
   const theme = useUiStore((ui) => ui.theme);
   const projector = useUiStore((ui) => ui.projector);
+  const hasShortcuts = useUiStore((ui) => ui.hasCharacterShortcuts);
   const choose = useUiStore((ui) => ui.choose);
   return (
     <>
@@ -41,6 +42,9 @@ export function AppearanceItems() {
       <hr className="my-1 border-line" />
       <MenuItem checked={projector} onSelect={() => choose({ projector: !projector })}>
         Projector: larger text and lines
+      </MenuItem>
+      <MenuItem checked={hasShortcuts} onSelect={() => choose({ hasCharacterShortcuts: !hasShortcuts })}>
+        Single-key shortcuts
       </MenuItem>
     </>
   );

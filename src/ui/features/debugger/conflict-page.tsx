@@ -1,10 +1,12 @@
 // "Debug a conflict", at `#debug-conflict`: the user's data and merge function beside what the function does with them.
+
 import { useEffect, useState } from 'react';
 import { CONFLICT_PARAMETER } from '../../../analysis/merging/checker/conflict-link';
 import { thrownMessage } from '../../../base/lab-error';
 import { decodeLinkParameter } from '../../../lab/runs/run-link';
 import { currentHash, onHashChange, replaceHash } from '../../browser/address';
 import { toast } from '../../browser/toast';
+import { usePageTitle } from '../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
 import { CLUSTER_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
@@ -33,6 +35,7 @@ function openLinkedConflict(): void {
 
 export function ConflictPage() {
   useRemovePlaceholder();
+  usePageTitle('Debug a conflict');
   useEffect(() => {
     openLinkedConflict();
     return onHashChange(openLinkedConflict);

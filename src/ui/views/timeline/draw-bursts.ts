@@ -15,7 +15,7 @@ export interface BurstDrawOptions {
 const BASELINE = 0.48;
 const MAX_HEIGHT = 0.62;
 /** Sent messages are translucent, so that lost ones stand out even if the node's colour is red. */
-const SENT_ALPHA = 0.45;
+const SENT_ALPHA = 0.8;
 
 export function drawBursts(
   context: CanvasRenderingContext2D,

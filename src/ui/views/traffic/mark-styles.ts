@@ -36,7 +36,7 @@ export function drawMark(
 
   switch (kind) {
     case 'ok':
-      context.globalAlpha = 0.45;
+      context.globalAlpha = 0.8; // at least 3:1 against the plot and its bands, in both themes
       context.arc(x, y, 1.8 * size, 0, 2 * Math.PI);
       context.fill();
       context.globalAlpha = 1;

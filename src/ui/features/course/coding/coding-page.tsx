@@ -1,7 +1,9 @@
 // The coding exercise page, at `#code=<name>`. The `hide` parameter (`hints` or `last-hint`) removes hints. If
 // `back=<fragment>` names an assignment, that assignment's hint policy overrides `hide`.
+
 import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../../course/content/coding/index';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Logo } from '../../../components/logo';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
@@ -21,6 +23,7 @@ export function CodingPage({ hash, dialogs }: CodingPageProps) {
   const back = fields.get('back');
   const hide = back === null ? fields.get('hide') : hiddenHintsFor(back);
   const exercise = findCodingExercise(name);
+  usePageTitle(`Coding exercise: ${exercise?.title ?? name}`);
   return (
     <div className="flex h-full flex-col bg-panel">
       <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">

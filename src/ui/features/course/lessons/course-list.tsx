@@ -27,7 +27,7 @@ export const HandoutLink = ({ lesson: { name, title } }: { readonly lesson: Less
     href={handoutRoute(name)}
     title={`Handout of “${title}”, to print`}
     aria-label={`Handout of “${title}”`}
-    className="rounded-sm p-1.5 text-ink-2 opacity-60 hover:opacity-100"
+    className="rounded-sm p-1.5 text-ink-2 hover:text-ink"
   >
     <Printer aria-hidden size="0.875rem" />
   </a>

@@ -1,14 +1,20 @@
 // The lesson card: step number, narration or question, and navigation.
 
 import { ChevronLeft, Presentation } from 'lucide-react';
-import { type ComponentProps, useState } from 'react';
+import { type ComponentProps, useEffect, useRef, useState } from 'react';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
-import { type ActiveLesson, hasOpenTask, isBuiltInLesson, isLessonFinished } from '../../../session/active-lesson';
+import {
+  type ActiveLesson,
+  displayedStep,
+  hasOpenTask,
+  isBuiltInLesson,
+  isLessonFinished,
+} from '../../../session/active-lesson';
 import {
   branchFromLesson,
   continueLesson,
@@ -56,12 +62,10 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`flex min-h-0 flex-col overflow-auto px-4 pt-3 outline-none max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
       <header className="flex items-center gap-x-3">
-        <span className="shrink-0 rounded-md bg-accent px-1.5 py-0.5 text-xs font-semibold text-accent-ink">
-          {isLessonFinished(lesson) ? 'done' : `${step + 1} / ${story.steps.length}`}
-        </span>
+        <StepNumber lesson={lesson} />
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
@@ -98,6 +102,32 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         />
       )}
     </section>
+  );
+}
+
+/** Takes the focus when a step needs the learner, because its answers come next in the tab order and Next is disabled. */
+function StepNumber({ lesson }: { readonly lesson: ActiveLesson }) {
+  const { story, step, hash, autoplay } = lesson;
+  const { ask, task, problem } = story.steps[step] ?? {};
+  const needsLearner = isLessonFinished(lesson) || (ask ?? task ?? problem) !== undefined;
+  const place = needsLearner && !autoplay ? `${hash}/${step}` : undefined;
+  const number = useRef<HTMLSpanElement>(null);
+
+  useEffect(() => {
+    const isBusyElsewhere = document.activeElement?.closest('[role=dialog],[role=menu]') != null;
+    // A lesson in a frame must not take the focus from the page around it.
+    if (place !== undefined && document.hasFocus() && !isBusyElsewhere) number.current?.focus();
+  }, [place]);
+
+  return (
+    <span
+      ref={number}
+      tabIndex={-1}
+      data-step-start={displayedStep(lesson) && ''}
+      className="shrink-0 scroll-mt-4 rounded-md bg-accent px-1.5 py-0.5 text-xs font-semibold text-accent-ink"
+    >
+      {isLessonFinished(lesson) ? 'done' : `${step + 1} / ${story.steps.length}`}
+    </span>
   );
 }
 

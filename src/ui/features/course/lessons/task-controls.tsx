@@ -1,11 +1,13 @@
 // The controls of a lesson's task, below its diagram. Nodes and links are tapped on the diagram itself.
 
+import { range } from 'd3';
 import { Loader, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
 import { Button } from '../../../components/button';
 import { Input, Select } from '../../../components/fields';
+import { useLab } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
 
@@ -142,9 +144,10 @@ function Control(props: ControlProps) {
     case 'text':
     case 'checkboxes':
       return <SubmittedControl {...props} />;
+    case 'token':
+      return <TokenPosition {...props} />;
     case 'crash':
     case 'cut':
-    case 'token':
     case 'node':
       return <span className={props.disabled && type !== 'node' ? 'hidden' : 'text-ink-2'}>{label}</span>;
   }
@@ -156,6 +159,29 @@ const positionOf = ({ control, value }: ControlProps): number =>
 function moveTo({ control, disabled, onMove }: ControlProps, position: number): void {
   const option = control.options[position];
   if (option !== undefined && !disabled) onMove({ [control.name]: option.value });
+}
+
+const MAX_LISTED_POSITIONS = 256;
+
+/** The token is dragged on the ring. This list moves it without dragging (WCAG 2.5.7). */
+function TokenPosition({ control: { name, label, options }, value, onMove }: ControlProps) {
+  const { nodes, tokenRange: [low, high] = [0, 0] } = useLab().config;
+  const taken = nodes.flatMap(({ id, tokens = [] }) => (id === options[0]?.value ? [] : tokens));
+  const gap = Math.ceil((high - low + 1) / MAX_LISTED_POSITIONS);
+  const positions = new Set([...range(low, high + 1, gap), Number(value)].sort((a, b) => a - b));
+
+  return (
+    <div className={ROW}>
+      <span className="text-ink-2">{label}</span>
+      <Select
+        aria-label="Position of the token"
+        className="h-9 w-auto!"
+        value={String(value)}
+        options={[...positions].filter((position) => !taken.includes(position)).map(String)}
+        onChange={(position) => onMove({ [name]: Number(position) })}
+      />
+    </div>
+  );
 }
 
 function Stepper(props: ControlProps) {

@@ -8,6 +8,7 @@ import { currentHash, onHashChange } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { withErrorToast } from '../../../browser/toast';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { FileButton } from '../../../components/fields';
@@ -38,6 +39,7 @@ import { CoursePath } from './course-path';
 
 export function CoursePage() {
   useRemovePlaceholder();
+  usePageTitle('Lessons');
   useEffect(syncProgressAcrossTabs, []);
   // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
   useEffect(() => {

@@ -6,6 +6,7 @@ import { answerLetter, solutionText } from '../../../../course/lessons/lesson-te
 import { type PreparedLesson, prepareLesson } from '../../../../course/lessons/narration-client';
 import { pageUrl } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { findTerm } from '../../../components/glossary/terms';
@@ -53,6 +54,7 @@ type Step = PreparedLesson['steps'][number];
 function Handout({ story }: { readonly story: PreparedLesson }) {
   const { title, about, steps } = story;
   const firstQuestion = steps.findIndex(({ ask }) => ask !== undefined);
+  usePageTitle(`Handout: ${title}`);
 
   return (
     <>

@@ -1,4 +1,5 @@
 // A problem's question, figure and answer fields, and its feedback once the student has committed.
+
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { demonstrationOf } from '../../../../course/lessons/problem-demonstration';
 import { readAnswer, unbroken } from '../../../../course/problems/answers';
@@ -8,6 +9,7 @@ import { textAfterTap } from '../../../../course/problems/taps';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { currentHash, navigate } from '../../../browser/address';
 import { withErrorToast } from '../../../browser/toast';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
 import { Logo } from '../../../components/logo';
 import { CLUSTER_ROUTE, withBackRoute } from '../../../state/routes';
@@ -45,6 +47,7 @@ interface ProblemSheetProps extends ProblemBodyProps {
 
 export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
   const { kind } = props;
+  usePageTitle(`Problem: ${kind.title}`);
   return (
     <div data-problem={kind.name} className="flex h-full flex-col bg-bg">
       <header className="flex min-h-12 shrink-0 items-center gap-x-4 border-b border-line px-4 py-1.5">
@@ -175,7 +178,7 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
   const watch = async (): Promise<void> =>
     navigate(withBackRoute(`#${encodeLessonLink(JSON.stringify(demonstrationOf(kind, problem)))}`, currentHash()));
   const verdictText = (text: string, className: string) => (
-    <p ref={verdict} role="status" tabIndex={-1} className={`scroll-my-16 text-[0.9375rem] outline-none ${className}`}>
+    <p ref={verdict} role="status" tabIndex={-1} className={`scroll-my-16 text-[0.9375rem] ${className}`}>
       {text}
     </p>
   );

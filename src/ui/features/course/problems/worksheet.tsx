@@ -1,7 +1,9 @@
 // Printable problems: one sheet for each variant, and the answer key on a page of its own.
+
 import { type CSSProperties, useMemo, useState } from 'react';
 import { answerKey } from '../../../../course/problems/marking';
 import type { Problem } from '../../../../course/problems/problem';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
 import { Select } from '../../../components/fields';
 import { CompactProblem } from './compact-problem';
@@ -39,6 +41,7 @@ interface WorksheetProps {
 }
 
 export function Worksheet({ title, varies, variantOf, origin, onBack }: WorksheetProps) {
+  usePageTitle(`Worksheet: ${title}`);
   const [count, setCount] = useState(varies ? 4 : 1);
   const [contents, setContents] = useState('both');
   const variants = useMemo(

@@ -1,4 +1,5 @@
 // "Compare designs", at `#compare`: the same run under other settings.
+
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Comparison } from '../../../../analysis/comparison/comparison';
@@ -7,6 +8,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { navigate } from '../../../browser/address';
 import { openTextFile } from '../../../browser/text-files';
 import { toast } from '../../../browser/toast';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { FileInput } from '../../../components/fields';
@@ -14,9 +16,9 @@ import { Logo } from '../../../components/logo';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
 import { autoPause, autoResume, isAutoPaused } from '../../../state/auto-pause';
+import { startDesignTask } from '../../../state/design-task-source';
 import { CLUSTER_ROUTE, experimentRoute } from '../../../state/routes';
 import { labOf, MAIN_RUN, useRuns } from '../../../state/runs';
-import { startDesignTask } from '../../teaching/design-tasks/task-source';
 import { compareFile, comparisonOfRun, openComparison, useComparison } from './comparison-source';
 import { ComparisonView } from './comparison-view';
 import { openInLaboratory } from './open-design';
@@ -28,6 +30,7 @@ const showError = (thrown: unknown): void => void toast.error(thrownMessage(thro
 /** `replayProgress` is shown while a design opens in the laboratory. */
 export function ComparePage({ replayProgress }: { readonly replayProgress: ReactNode }) {
   useRemovePlaceholder();
+  usePageTitle('Compare designs');
   const isOpening = useRuns(({ opening }) => opening !== undefined);
   usePausedRun();
   const [comparison, setComparison] = useComparison();

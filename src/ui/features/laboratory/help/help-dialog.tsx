@@ -80,6 +80,9 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           ? 'Ringside is saved in this browser and works offline.'
           : 'Ringside is not saved for offline use. Saving starts automatically, and needs https and browser storage.'}
       </p>
+      <p className="mt-3 text-ink-2">
+        To turn off the shortcuts that are one letter, digit or Space, untick “Single-key shortcuts” in the ? menu.
+      </p>
       <table className="mt-4 w-full">
         <caption className="sr-only">Keyboard shortcuts</caption>
         <tbody>

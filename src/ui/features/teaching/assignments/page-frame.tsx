@@ -1,5 +1,7 @@
 // The frame of the assignment and grading pages.
+
 import { type DragEvent, type ReactNode, useId } from 'react';
+import { usePageTitle } from '../../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Logo } from '../../../components/logo';
 import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
@@ -17,6 +19,7 @@ interface PageFrameProps {
 
 export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   useRemovePlaceholder();
+  usePageTitle(title);
   const interceptFileDrag = (event: DragEvent): void => {
     if (onDrop === undefined || !event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();

@@ -56,7 +56,7 @@ export function SurveyTable({ task: { settings, limits }, survey: { verdicts } }
               ))}
               {error !== undefined && <td colSpan={limits.length}>{error}</td>}
               {results.map(({ limit, isMet, text }) => (
-                <td key={limit.figure}>
+                <td key={limit.figure} className="whitespace-nowrap">
                   <LimitMark isMet={isMet} /> {text}
                 </td>
               ))}
