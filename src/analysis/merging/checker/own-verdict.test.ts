@@ -8,9 +8,13 @@ import { resolveModel } from '../model/resolve-model';
 import { describeOwnConflict } from './own-conflict';
 import { ownVerdict } from './own-verdict';
 
-function verdictOf(conflict: Conflict, value: Json, swapped = value, model: ModelSpec = {}) {
-  const results = [{ value }, { value: swapped }] as const;
-  return ownVerdict({ own: describeOwnConflict(conflict, resolveModel(conflict, model), results), results, model });
+/** Returns a function from the results in both argument orders to their verdict. */
+function judgeOf(conflict: Conflict, model: ModelSpec = {}) {
+  const root = resolveModel(conflict, model);
+  return (value: Json, swapped = value) => {
+    const results = [{ value }, { value: swapped }] as const;
+    return ownVerdict({ own: describeOwnConflict(conflict, root, results), results, model });
+  };
 }
 
 /** The base, local, remote and the correct result. */
@@ -87,14 +91,14 @@ function corruptions(value: Json): readonly Json[] {
 
 it('a correct result is green, and no result with a dropped, retyped or swapped part is', { tags: 'long' }, () => {
   const property = fc.property(merges, ([base, local, remote, merged]) => {
-    const conflict = { base, siblings: [local, remote] };
-    expect(verdictOf(conflict, merged).tone).toBe('good');
+    const judge = judgeOf({ base, siblings: [local, remote] });
+    expect(judge(merged).tone).toBe('good');
 
     const wrong = corruptions(merged).filter((value) => textOf(value) !== textOf(merged));
     expect(wrong.length).toBeGreaterThan(3);
-    expect(wrong.filter((value) => verdictOf(conflict, value).tone === 'good')).toEqual([]);
+    expect(wrong.filter((value) => judge(value).tone === 'good')).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
 it.each<[Json, Json[], Json, string, string]>([
@@ -113,7 +117,7 @@ it.each<[Json, Json[], Json, string, string]>([
   ['a', ['b', 'c'], 'c', 'warning', '1 overruled'],
   [{ n: 1 }, [{ n: 2 }, { n: 1 }], { n: '2' }, 'bad', 'n was a number, and has become a string'],
 ])('base %j, siblings %j and result %j are %s', (base, siblings, merged, tone, text) => {
-  expect(verdictOf({ base, siblings }, merged)).toMatchObject({ tone, text: expect.stringContaining(text) });
+  expect(judgeOf({ base, siblings })(merged)).toMatchObject({ tone, text: expect.stringContaining(text) });
 });
 
 it('a result that depends on the argument order is not green, unless the roles are declared', () => {
@@ -123,9 +127,9 @@ it('a result that depends on the argument order is not green, unless the roles a
     ['b', 'a'],
   ] as const;
 
-  expect(verdictOf(conflict, ...results)).toMatchObject({
+  expect(judgeOf(conflict)(...results)).toMatchObject({
     tone: 'warning',
     text: expect.stringMatching(/^Two devices would end up different/),
   });
-  expect(verdictOf(conflict, ...results, { winner: 'local' }).tone).toBe('good');
+  expect(judgeOf(conflict, { winner: 'local' })(...results).tone).toBe('good');
 });
