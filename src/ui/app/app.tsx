@@ -21,7 +21,7 @@ import { useTeaching } from '../state/teaching';
 import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
 import { LazyDialogs } from './lazy-dialogs';
-import { ReplayProgress } from './top-bar/run-strip';
+import { ReplayProgress } from './top-bar/replay-progress';
 import { useAppearance } from './use-appearance';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';

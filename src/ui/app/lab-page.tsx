@@ -23,10 +23,10 @@ import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';
 import { StagePanel } from './layout/stage-panel';
 import { LazyDialogs } from './lazy-dialogs';
-import { RunStrip } from './top-bar/run-strip';
 import { StatusBanner } from './top-bar/status-banner';
 import { TopBar } from './top-bar/top-bar';
 
+const RunStrip = prefetchedComponent(async () => (await import('./top-bar/run-strip')).RunStrip);
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
 const Narration = prefetchedComponent(async () => (await import('../features/laboratory/story/narration')).Narration);

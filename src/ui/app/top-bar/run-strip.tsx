@@ -1,6 +1,6 @@
 // Strip below the top bar that identifies the displayed run and shows replay progress.
 
-import { GitBranch, Loader, X } from 'lucide-react';
+import { GitBranch, X } from 'lucide-react';
 import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
@@ -16,6 +16,7 @@ import { useShows } from '../../session/use-screen';
 import { useIsPlayingRerun } from '../../state/rerun-playback';
 import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
 import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
+import { ReplayProgress } from './replay-progress';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
 
@@ -143,25 +144,4 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
 function runOriginText(fork: Fork | undefined): string {
   if (fork === undefined) return 'Replayed from the beginning.';
   return fork.at === 0 ? 'The same commands, rerun from the beginning.' : `A branch at ${clockText(fork.at)}.`;
-}
-
-export function ReplayProgress() {
-  const opening = useRuns((runs) => runs.opening);
-  if (opening === undefined) return null;
-  const label = `Replaying “${opening.name}”`;
-  return (
-    <div className="flex min-w-0 flex-1 items-center gap-3">
-      <Loader aria-hidden size="1rem" className="shrink-0 text-ink-2" />
-      <p className="min-w-0 truncate">{label}</p>
-      <div
-        role="progressbar"
-        aria-label={label}
-        aria-valuenow={Math.round(opening.done * 100)}
-        className="h-1.5 min-w-16 flex-1 overflow-hidden rounded-full bg-line"
-      >
-        <div className="h-full bg-accent" style={{ width: `${opening.done * 100}%` }} />
-      </div>
-      <Button onClick={opening.cancel}>Cancel</Button>
-    </div>
-  );
 }

@@ -3,31 +3,25 @@
 import { useCallback, useContext, useEffect, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
-import { shortKey } from '../../../trace/text/short-value';
-import type { ClusterView } from '../../../trace/views/views';
-import { frameClock } from '../../browser/frame-clock';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { type Size, useSize } from '../../browser/use-size';
-import { useActions, useStatus, useView } from '../../context/lab-context';
-import { countText } from '../../format/numbers';
+import { useActions, useView } from '../../context/lab-context';
 import { useScreen, useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
-import { describeMessage } from '../common/message-text';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
-import { fadeOutDurationUs, type MessageSprite, spritesAt } from './messages/message-sprites';
-import { GestureStroke, RingDrawing } from './ring-drawing';
+import { RingDrawing } from './ring-drawing';
 import { MovableTokenContext } from './scene/movable-token';
-import { nodeStatus } from './scene/node-status';
 import { useNetwork } from './scene/use-network';
 import { useRingFrame } from './scene/use-ring-frame';
 import { useRingScene } from './scene/use-ring-scene';
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
+const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
@@ -55,7 +49,6 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
   const { view, live } = useView();
   const theme = useTheme();
   const actions = useActions();
-  const { pace } = useStatus();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const hasMessages = useShows('ring-details');
   const lesson = useScreen(({ guide }) => guide);
@@ -101,9 +94,8 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
     if (meaning.kind === 'knife' && meaning.links.length > 0)
       void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
   };
-  const sprites = () => (hasMessages ? clickableMessages(view, pace) : []);
   const gestures = useRingGestures({
-    scene: { ...scene, ...network, layout, isPlacement, sprites, tokens: frame.ring.tokens },
+    scene: { ...scene, ...network, layout, isPlacement, tokens: frame.ring.tokens },
     canDraw: live,
     click,
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
@@ -116,7 +108,7 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
     meaning?.tooltip ??
     (target === undefined || menuNode !== undefined || (target.kind === 'link' && lesson !== undefined && !live)
       ? undefined
-      : ringTooltipText(target, view, live, hidden.includes('gossip')));
+      : target);
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
   return (
     <>
@@ -148,14 +140,13 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
           scene={scene}
           network={network}
           theme={theme}
-          lingerUs={fadeOutDurationUs(pace)}
           selected={selectedMessage}
           stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
           hovered={target?.kind === 'message' ? target.flight.id : undefined}
         />
       )}
       {tooltip !== undefined && tooltipAt !== undefined && (
-        <RingTooltip text={tooltip} at={tooltipAt} layout={layout} boxes={boxes} scale={theme.scale} />
+        <RingTooltip about={tooltip} at={tooltipAt} layout={layout} boxes={boxes} scale={theme.scale} />
       )}
       {menuNode !== undefined && live && (
         <NodeContextMenu
@@ -206,45 +197,5 @@ function selectTarget(target: Target | undefined): void {
     case 'ring':
     case 'link':
       return;
-  }
-}
-
-/** Above this playback speed, in lab seconds per real second, a click selects the link beneath a message instead. */
-const MAX_CLICKABLE_PACE = 0.15;
-
-function clickableMessages(view: ClusterView, pace: number): readonly MessageSprite[] {
-  if (pace > MAX_CLICKABLE_PACE) return [];
-  return spritesAt(view.messages, {
-    at: frameClock.now(),
-    lingerUs: fadeOutDurationUs(pace),
-    steps: false,
-    cutSince: (from, to) => view.links.cut.get(`${from}>${to}`)?.since,
-  }).filter((sprite) => sprite.phase !== 'arrived');
-}
-
-function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
-  switch (target.kind) {
-    case 'node':
-      return nodeStatus(target.node, view, [], hidesBeliefs).description;
-    case 'key':
-      return shortKey(target.key, view.versions.keys(), 40).text;
-    case 'ring':
-      return 'Click to enlarge the hash ring';
-    case 'badge':
-      return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
-    case 'range':
-      return `Range owned by ${target.node}. Click for details`;
-    case 'message':
-      return describeMessage(target.flight, view.versions.keys());
-    case 'link':
-      return live ? target.intent.tooltip : 'The past cannot be changed: go back to now';
-    case 'slice': {
-      const { keys, requests, hottest } = target.slice;
-      const hottestText =
-        hottest === undefined
-          ? ''
-          : ` · ${requests === 0 ? 'including' : 'most requested:'} ${shortKey(hottest, view.versions.keys()).text}`;
-      return `${countText(keys, 'key')}, ${countText(requests, 'request')} recently${hottestText}`;
-    }
   }
 }

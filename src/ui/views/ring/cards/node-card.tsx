@@ -16,8 +16,8 @@ import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
 import { type CardNote, notesText } from './card-notes';
 import { boxStyle, CARD_FRAME, SMALL_TEXT } from './card-text';
-import { LoadBar } from './load-bar';
 
+const LoadBar = prefetchedComponent(async () => (await import('./load-bar')).LoadBar);
 const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
 const NodeMenuItems = prefetchedComponent(async () => (await import('./node-menu-items')).NodeMenuItems);
 

@@ -3,10 +3,8 @@ import type { NodeId } from '../../../../base/ids';
 import type { MessageView } from '../../../../trace/views/views';
 import { distanceToBox } from '../geometry/label-placement';
 import { nearestItem, nearestLink } from '../geometry/link-hits';
-import { pointOnPath } from '../geometry/message-paths';
 import { distance, type Point, rangeAt, type Token, TURN } from '../geometry/ring-geometry';
 import { type LinkIntent, linkClickAction } from '../links/link-intent';
-import type { MessageSprite } from '../messages/message-sprites';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
 import type { Network } from '../scene/use-network';
@@ -30,7 +28,6 @@ export interface Scene
     Pick<Network, 'boxes' | 'paths' | 'links'>,
     Pick<RingScene, 'dots' | 'heat' | 'selectedKey'> {
   readonly tokens: readonly Token[];
-  readonly sprites: () => readonly MessageSprite[];
 }
 
 /** Half the minimum touch target size, in px. */
@@ -41,14 +38,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   const node = nearestItem([...scene.boxes], ([, box]) => distanceToBox(box, point), scene.heat ? HIT_RADIUS / 2 : 1);
   if (node !== undefined) return { kind: 'node', node: node[0] };
 
-  const distanceToSprite = ({ flight, along }: MessageSprite) => {
-    const label = scene.paths.labels.get(flight.id);
-    if (label !== undefined) return distanceToBox(label, point);
-
-    const at = pointOnPath(scene.paths, flight.from, flight.to, along);
-    return at === undefined ? Number.POSITIVE_INFINITY : distance(at, point);
-  };
-  const sprite = nearestItem(scene.sprites(), distanceToSprite, HIT_RADIUS);
+  const sprite = nearestItem([...scene.paths.drawn.values()], ({ box }) => distanceToBox(box, point), HIT_RADIUS);
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
 
   const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), scene.isPlacement ? HIT_RADIUS : HIT_RADIUS / 2);

@@ -1,18 +1,31 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../../base/ids';
+import { shortKey } from '../../../../trace/text/short-value';
+import type { ClusterView } from '../../../../trace/views/views';
+import { useView } from '../../../context/lab-context';
+import { countText } from '../../../format/numbers';
+import { useScreen } from '../../../session/use-screen';
+import { describeMessage } from '../../common/message-text';
 import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
+import { nodeStatus } from '../scene/node-status';
+import type { Target } from './ring-targets';
 
 interface RingTooltipProps {
-  readonly text: string;
+  /** The text, or the part of the picture to describe. */
+  readonly about: string | Target;
   readonly at: Point;
   readonly layout: RingLayout;
   readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly scale: number;
 }
 
-export function RingTooltip({ text, at, layout, boxes, scale }: RingTooltipProps) {
+export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProps) {
+  const { view, live } = useView();
+  const hidesBeliefs = useScreen(({ hidden }) => hidden.includes('gossip'));
+  const text = typeof about === 'string' ? about : ringTooltipText(about, view, live, hidesBeliefs);
+
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
   const candidates = candidateBoxesAround(at, { width: 32, height: 32 }, width, height);
@@ -26,4 +39,31 @@ export function RingTooltip({ text, at, layout, boxes, scale }: RingTooltipProps
       <span className="truncate">{text}</span>
     </div>
   );
+}
+
+function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
+  switch (target.kind) {
+    case 'node':
+      return nodeStatus(target.node, view, [], hidesBeliefs).description;
+    case 'key':
+      return shortKey(target.key, view.versions.keys(), 40).text;
+    case 'ring':
+      return 'Click to enlarge the hash ring';
+    case 'badge':
+      return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
+    case 'range':
+      return `Range owned by ${target.node}. Click for details`;
+    case 'message':
+      return describeMessage(target.flight, view.versions.keys());
+    case 'link':
+      return live ? target.intent.tooltip : 'The past cannot be changed: go back to now';
+    case 'slice': {
+      const { keys, requests, hottest } = target.slice;
+      const hottestText =
+        hottest === undefined
+          ? ''
+          : ` · ${requests === 0 ? 'including' : 'most requested:'} ${shortKey(hottest, view.versions.keys()).text}`;
+      return `${countText(keys, 'key')}, ${countText(requests, 'request')} recently${hottestText}`;
+    }
+  }
 }

@@ -1,5 +1,6 @@
 // The lines between nodes. A line that crosses the gap of a partition has its middle there, where messages are lost.
 import type { NodeId } from '../../../../base/ids';
+import type { MessageView } from '../../../../trace/views/views';
 import { type Box, centreOf } from './label-placement';
 import { distance, interpolatePoint, type Point } from './ring-geometry';
 
@@ -23,8 +24,8 @@ export interface MessagePaths {
   readonly gaps: readonly Gap[];
   /** Paths by `from>to`, computed on demand. */
   readonly cache: Map<string, Path | undefined>;
-  /** Where the canvas last drew each message's label, so that it can be clicked. */
-  readonly labels: Map<string, Box>;
+  /** Where the canvas last drew each message, or its label, so that it can be clicked. */
+  readonly drawn: Map<string, { readonly flight: MessageView; readonly box: Box }>;
 }
 
 const EDGE_PX = 2;
@@ -53,7 +54,7 @@ export const createMessagePaths = (boxes: ReadonlyMap<NodeId, Box>, gaps: readon
   boxes,
   gaps,
   cache: new Map(),
-  labels: new Map(),
+  drawn: new Map(),
 });
 
 /** Returns undefined if either node is not drawn. */

@@ -1,5 +1,4 @@
 // Arranges equal boxes in an area. Each function returns their centres, or undefined if they do not fit.
-import { sum } from 'd3';
 import type { Box } from '../geometry/label-placement';
 import { distance, type Point, TURN } from '../geometry/ring-geometry';
 import { type CardSize, MIN_FONT_PX } from './card-sizes';
@@ -107,6 +106,7 @@ export function onNearestOval(homes: readonly Point[], area: Box, size: CardSize
     return centres.map((_, turn) => [...centres.slice(turn), ...centres.slice(0, turn)]);
   });
 
-  const travel = (centres: readonly Point[]) => sum(centres, (centre, i) => distance(centre, homes[i] ?? centre) ** 2);
+  const travel = (centres: readonly Point[]) =>
+    centres.reduce((sum, centre, i) => sum + distance(centre, homes[i] ?? centre) ** 2, 0);
   return turns.toSorted((a, b) => travel(a) - travel(b))[0];
 }

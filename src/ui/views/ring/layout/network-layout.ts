@@ -1,5 +1,4 @@
 // The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
-import { sum } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import { type Box, boxAround, centreOf, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
@@ -149,14 +148,15 @@ function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: At
       ? top + padding + heightOfGroup(nodes, area.width - 2 * padding, attempt)
       : area.width / (groups.length + 1),
   );
-  const spare = room - sum(needs);
+  const spare = needs.reduce((left, need) => left - need, room);
   if (!(spare >= 0)) return undefined;
 
   // Three or more nodes need room to stand out of line.
   const weightOf = ({ nodes }: NodeGroup) => (nodes.length > 2 ? 2 : 1);
+  const weights = groups.reduce((sum, group) => sum + weightOf(group), 0);
   let start = area[axis];
   return groups.map((group, i) => {
-    const extent = (needs[i] ?? 0) + (spare * weightOf(group)) / sum(groups, weightOf);
+    const extent = (needs[i] ?? 0) + (spare * weightOf(group)) / weights;
     const box = axis === 'y' ? { ...area, y: start, height: extent } : { ...area, x: start, width: extent };
     start += extent + gap;
 

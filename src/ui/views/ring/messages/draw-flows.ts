@@ -74,7 +74,7 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
 
   for (const { flow, label, box } of placed) {
     label.draw(box, marked !== undefined && flow.message?.id === marked);
-    if (flow.message !== undefined) paths.labels.set(flow.message.id, box);
+    if (flow.message !== undefined && !flow.hasArrived) paths.drawn.set(flow.message.id, { flight: flow.message, box });
   }
 }
 

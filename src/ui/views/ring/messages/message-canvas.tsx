@@ -9,7 +9,7 @@ import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
-import { type Box, centreOf } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
 import type { Network } from '../scene/use-network';
@@ -17,7 +17,7 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
-import { type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
+import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
 
@@ -27,7 +27,6 @@ interface MessageCanvasProps {
   readonly scene: RingScene;
   readonly network: Network;
   readonly theme: ResolvedTheme;
-  readonly lingerUs: number;
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
   /** The start time of the current lesson step, whose messages are drawn as a still image. Undefined while it plays. */
@@ -36,18 +35,21 @@ interface MessageCanvasProps {
 
 /** The messages that a lesson step leaves out if it hides `gossip`. */
 const BACKGROUND = /Gossip|Suspicion|Merkle|Bucket/;
+/** Above this playback speed, in lab seconds per real second, only a message's label can be clicked. */
+const MAX_CLICKABLE_PACE = 0.15;
 const TRAIL = 0.3;
 const MAX_NODES_WITH_CLEAR_LINKS = 6;
 /** A flight shorter than two frames of wall time is too fast to animate, so it appears as a fading trail. */
 const MIN_ANIMATED_FLIGHT_US = 33_000;
 
 export function MessageCanvas(props: MessageCanvasProps) {
-  const { view, frame, scene, network, theme, lingerUs, selected, stepStart } = props;
+  const { view, frame, scene, network, theme, selected, stepStart } = props;
   const { paths, fontPx, characters } = network;
   const { beat, hidesUserText } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
   const { pace } = useStatus();
+  const lingerUs = fadeOutDurationUs(pace);
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
   const drawnAt = useRef(Number.NaN);
@@ -112,13 +114,18 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ...copies,
     ];
 
+    paths.drawn.clear();
+    for (const { flight, along, phase } of pace > MAX_CLICKABLE_PACE ? [] : sprites) {
+      const point = phase === 'arrived' ? undefined : pointOnPath(paths, flight.from, flight.to, along);
+      if (point !== undefined) paths.drawn.set(flight.id, { flight, box: boxAround(point, 0, 0) });
+    }
+
     const isBlank = sprites.length + flows.length === 0;
     if (isBlank && blank.current) return;
     const context = beginDrawing(canvas.current, area.width, area.height);
     blank.current = isBlank;
     if (context === undefined) return;
 
-    paths.labels.clear();
     const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
