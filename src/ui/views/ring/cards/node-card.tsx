@@ -1,6 +1,6 @@
 // Draws a node once: as a card with its role, state and values, or as a tile with only its name.
 
-import { Ellipsis, Heart, Mail, Pause, Play, Power } from 'lucide-react';
+import { Activity, Ellipsis, Mail, Pause, Play, Power } from 'lucide-react';
 import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { prefetchedComponent } from '../../../browser/lazy-component';
@@ -150,7 +150,7 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   );
 }
 
-/** The node's own heartbeat counter. The heart changes with each beat, which costs no animation frames. */
+/** The node's own heartbeat counter. Its mark changes with each beat, which costs no animation frames. */
 function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCount: boolean }) {
   const count = useViewSelector(({ view }) => view.membership.get(node)?.get(node)?.heartbeat ?? 0);
 
@@ -161,7 +161,7 @@ function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCoun
       title={`Heartbeat ${count}. ${node} raises it and gossips it to a random peer.`}
       className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] contain-paint text-ink-2 tabular-nums ${SMALL_TEXT}`}
     >
-      <Heart size="1em" className={count % 2 === 0 ? 'text-field-line' : 'fill-accent/60 text-accent'} />
+      <Activity size="1em" className={count % 2 === 0 ? 'text-field-line' : 'stroke-3 text-accent'} />
       {hasCount && count}
     </span>
   );

@@ -35,7 +35,7 @@ export const MAX_NODES_WITH_LINKS = 12;
 export const MAX_SINGLE_NODES = 64;
 
 /** A ring with a smaller radius, in px, is not drawn. */
-const MIN_RADIUS = 24;
+const MIN_RADIUS = 18;
 /** A ring with a smaller radius, in px, has no text inside it, and its labels do not grow. */
 export const SMALL_RING_PX = 78;
 const HALF_TOKENS = 1n << 63n;
