@@ -11,12 +11,12 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
+import { useNetwork } from './cards/use-network';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
 import { RingDrawing } from './ring-drawing';
 import { MovableTokenContext } from './scene/movable-token';
-import { useNetwork } from './scene/use-network';
 import { useRingFrame } from './scene/use-ring-frame';
 import { useRingScene } from './scene/use-ring-scene';
 

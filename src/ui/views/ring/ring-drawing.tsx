@@ -6,11 +6,11 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { RingBand } from './band/ring-band';
+import type { Network } from './cards/use-network';
 import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { RingLinks } from './links/ring-links';
 import { ringDescription } from './scene/node-status';
-import type { Network } from './scene/use-network';
 import type { RingFrame } from './scene/use-ring-frame';
 import type { RingScene } from './scene/use-ring-scene';
 

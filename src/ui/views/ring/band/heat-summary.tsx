@@ -2,8 +2,8 @@
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
+import type { Network } from '../cards/use-network';
 import type { HeatSlice } from '../scene/heat';
-import type { Network } from '../scene/use-network';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';
 

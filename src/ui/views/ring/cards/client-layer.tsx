@@ -4,11 +4,11 @@ import type { CSSProperties } from 'react';
 import type { ClusterView } from '../../../../trace/views/views';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import type { ClientAnnotation } from '../scene/annotations';
-import type { Network } from '../scene/use-network';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { ClientCard } from './client-card';
 import { clientSlots, type RequestArrow } from './client-routes';
 import { ContextCard } from './context-card';
+import type { Network } from './use-network';
 import { ValueChip } from './value-chip';
 
 interface ClientLayerProps {

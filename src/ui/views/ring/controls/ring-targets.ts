@@ -1,13 +1,13 @@
 // Finds the ring element under the pointer. Priority: node, message, key, badge, range, link, heat map slice.
 import type { NodeId } from '../../../../base/ids';
 import type { MessageView } from '../../../../trace/views/views';
+import type { Network } from '../cards/use-network';
 import { distanceToBox } from '../geometry/label-placement';
 import { nearestItem, nearestLink } from '../geometry/link-hits';
 import { distance, type Point, rangeAt, type Token, TURN } from '../geometry/ring-geometry';
 import { type LinkIntent, linkClickAction } from '../links/link-intent';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
-import type { Network } from '../scene/use-network';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 

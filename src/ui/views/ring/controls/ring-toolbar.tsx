@@ -17,9 +17,9 @@ import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
+import type { Network } from '../cards/use-network';
 import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
-import type { Network } from '../scene/use-network';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 

@@ -5,18 +5,18 @@ import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { type NodeContent, nodeContents } from '../cards/card-content';
 import { type Box, boxAround, centreOf, diagramBounds, insetBox } from '../geometry/label-placement';
 import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
-import { REQUEST_BAND } from './heat';
-import { linksToShow, type ShownLink } from './link-lines';
-import { type SuspicionLine, suspicionLines } from './suspicion-lines';
-import type { RingFrame } from './use-ring-frame';
-import type { RingScene } from './use-ring-scene';
-import { useStableValue } from './use-stable-value';
+import { REQUEST_BAND } from '../scene/heat';
+import { linksToShow, type ShownLink } from '../scene/link-lines';
+import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+import { useStableValue } from '../scene/use-stable-value';
+import { type NodeContent, nodeContents } from './card-content';
 
 export interface Network {
   /** The nodes that have a card or a tile. On a heat map, the others are dots. */
