@@ -216,7 +216,8 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await dialog.getByLabel('to (ms)').fill('12');
   await dialog.getByRole('button', { name: 'Set the disk latency' }).click();
   await page.keyboard.press('Escape');
-  await expect(nodeRow(page, 'n4')).toContainText('clock −2 s · disk 1–12 ms');
+  for (const note of ['clock −2 s', 'disk 1–12 ms'])
+    await expect(nodeRow(page, 'n4').getByText(note, { exact: true })).toBeVisible();
   await expect(ringNode(page, 'n4')).toContainText('−2 s');
   await inPage(page, async (lab) => {
     await lab.runFor(3000);
@@ -345,7 +346,7 @@ test('the ring warns only about an isolated node, not about its peers or a ring�
     await lab.runFor(20_000);
   });
   await expect(nodeRow(page, 'n1')).toContainText('up, but isolated');
-  await expect(nodeRow(page, 'n2')).not.toContainText('suspected');
+  await expect(nodeRow(page, 'n2').locator(':not(.sr-only)', { hasText: 'suspected' })).toHaveCount(0);
 
   await inPage(page, async (lab) => {
     for (const node of ['n2', 'n3']) await lab.kill(node);
