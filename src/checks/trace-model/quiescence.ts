@@ -29,7 +29,9 @@ export function reasonReplicasMayDiffer(
   const reason = activeFaultsReason(events, settings);
   if (reason !== undefined) return reason;
   const since = Math.max(changedAt, lastFaultAt(events));
-  if (!settings.antiEntropy) return settings.readRepair ? unreadKeyReason(events, keys, since) : undefined;
+  if (!settings.antiEntropy && !settings.readRepair) return undefined;
+  if (!settings.antiEntropy) return unreadKeyReason(events, keys, since) ?? pendingRepairReason(events, settings);
+
   const quietMs = ((events.at(-1)?.at ?? 0) - since) / 1000;
   const neededMs =
     settings.suspectAfterMs + CYCLES * antiEntropyCycleRounds(events) * slowestRoundIntervalMs(events, settings, since);
@@ -103,6 +105,21 @@ function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], s
   }
   for (const key of keys)
     if (!read.has(key)) return `${key} was not read from all its home replicas since the last fault`;
+  return undefined;
+}
+
+/** Reports a read repair that its replica has not stored yet, and that is too recent to be overdue. */
+function pendingRepairReason(events: readonly LabEvent[], { replicaTimeoutMs }: Settings): string | undefined {
+  const overdueBefore = (events.at(-1)?.at ?? 0) - usFromMs(replicaTimeoutMs);
+  const stored = new Set<string>();
+
+  for (let i = events.length - 1; i >= 0; i--) {
+    const event = events[i];
+    if (event === undefined || event.at < overdueBefore) break;
+    if (event.kind === 'VersionStored') stored.add(`${event.node} ${event.key}`);
+    if (event.kind === 'ReadRepairSent' && !stored.has(`${event.to} ${event.key}`))
+      return `a read repair of ${event.key} is on its way to ${event.to}`;
+  }
   return undefined;
 }
 

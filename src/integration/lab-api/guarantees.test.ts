@@ -51,6 +51,21 @@ describe('the guarantees', () => {
     expect(await named({ conflicts: 'last-write-wins' })).toEqual(['highest timestamp survives', agree, 'available']);
   });
 
+  it('are not violated while a read repair is on its way', async () => {
+    const lab = await create({ nodes: 3, r: 3, hintedHandoff: false, antiEntropy: false });
+    await lab.cut('n1', 'n3');
+    await lab.put('k', 1, { via: 'n1' });
+    await lab.whenIdle();
+    await lab.heal();
+    await lab.get('k', { via: 'n2' });
+    expect(lab.events({ kind: 'ReadRepairSent' })).toHaveLength(1);
+    expect(statesOf(lab)).toMatchObject({ 'nothing acknowledged is lost': 'holds', 'replicas agree': 'not-yet' });
+
+    await lab.whenIdle();
+    expect(statesOf(lab)).toMatchObject({ 'replicas agree': 'holds' });
+    await lab.close();
+  });
+
   it('are not checked until a request has tested them', async () => {
     const lab = await create({ consistency: 'cp' });
     expect(new Set(Object.values(statesOf(lab)))).toEqual(new Set(['not-checked']));
