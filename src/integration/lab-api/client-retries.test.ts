@@ -45,7 +45,7 @@ it('a retried write that had taken effect becomes its own sibling, and the story
   expect(beatsOf(lab.events()).map(({ text }) => text)).toEqual(
     expect.arrayContaining([
       'A put of key load:1 is sent again: its client gave up after 10 ms.',
-      'A retried put of key load:1 took effect twice, so its value is now its own sibling.',
+      'A retried put of key load:1 took effect more than once, so its value is now its own sibling.',
     ]),
   );
 });
@@ -113,4 +113,17 @@ it('rejects a timeout or a number of retries that is out of range', async () => 
   const lab = await create({});
   await expect(lab.load({ timeoutMs: 0 })).rejects.toThrow('timeoutMs must be at least 1');
   await expect(lab.load({ retries: 11 })).rejects.toThrow('retries must be at most 10');
+});
+
+it('a request that a pause catches on its way counts in the pause, not before it', async () => {
+  const lab = await create({ nodes: 3 });
+  await lab.startLoad({ clients: 1, via: ['n2'], reads: 1, durationMs: 600 });
+  await lab.runFor(105);
+  await lab.pauseNode('n2');
+  await lab.runFor(100);
+
+  expect(lab.view('traffic').periods.map(({ counts }) => counts.unanswered)).toEqual([0, 1]);
+  await lab.resumeNode('n2');
+  await lab.runFor(100);
+  expect(lab.view('traffic').periods.map(({ counts }) => counts.unanswered)).toEqual([0, 0, 0]);
 });

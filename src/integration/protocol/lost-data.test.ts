@@ -86,6 +86,14 @@ describe('in cp, an abandoned node that restarts (rule 33)', () => {
 });
 
 describe('a loss beyond the guarantee (rules 32, 33)', () => {
+  it('does not count the writes that the lost one had replaced', async () => {
+    const lab = await create({ nodes: 1, n: 1, r: 1, w: 1 });
+    for (const value of [1, 2, 3]) await lab.client('phone').put('k', value);
+    await lab.kill('n1');
+    await lab.wipe('n1');
+    expect(checkLab(lab).lost.map(({ request }) => request)).toEqual(['r3']);
+  });
+
   it.each([
     ['2-loss-shown-as-holding', {}, 'n1, n2, n5 were removed without a handoff'],
     ['2-loss-shown-as-holding', { conflicts: 'last-write-wins' }, 'n1, n2, n5 were removed without a handoff'],

@@ -3,7 +3,8 @@ import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
 import { allVerdicts, examinedText, failedVerdicts, rulesText } from '../../checks/check-registry';
 import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-writes';
-import { runFromTrace } from '../../checks/trace-model/run';
+import { versionCoverageTest } from '../../checks/trace-model/key-history';
+import { type Run, runFromTrace } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../api/lab-api';
 import { summariseChecks } from './check-summary';
@@ -28,7 +29,7 @@ export interface CheckReport {
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const run = runFromTrace(lab.events());
   const verdicts = allVerdicts(run);
-  const lost = writesLostBeyondGuarantee(run);
+  const lost = withoutReplaced(writesLostBeyondGuarantee(run), run);
 
   return {
     verdicts,
@@ -36,6 +37,22 @@ export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
     passed: failedVerdicts(verdicts).length === 0,
     summary: summariseChecks(run, verdicts, lost),
   };
+}
+
+/** A write that a later lost write had replaced is not a loss of its own, as in `lostWrites`. */
+function withoutReplaced(lost: readonly Violation[], { histories, settings }: Run): readonly Violation[] {
+  const byKey = groupBy(lost, ({ key }) => key);
+
+  return lost.filter((write) => {
+    const history = histories.get(write.key ?? '');
+    if (history === undefined) return true;
+
+    const versionsOf = ({ request }: Violation) => (request && history.byRequest.get(request)) ?? [];
+    const others = (byKey.get(write.key) ?? []).filter((other) => other !== write).flatMap(versionsOf);
+    const siblings = others.map(({ dot }) => ({ dot, value: undefined }));
+    const isReplaced = versionCoverageTest(settings, history, siblings);
+    return !versionsOf(write).some(({ dot }) => isReplaced(dot));
+  });
 }
 
 export const formatCheckReport = ({ verdicts, lost, summary }: CheckReport): readonly string[] => [

@@ -93,7 +93,8 @@ function failureLines(run: Run, records: readonly RequestRecord[]): readonly str
     end?.kind === 'ClientTimedOut' ? `the client gave up after ${end.afterMs} ms` : causes.get(request);
 
   return [...groupBy(failed, causeOf)].map(([cause, group]) => {
-    const label = group[0]?.end?.kind === 'ClientTimedOut' ? 'Timed out' : 'Rejected';
+    const label =
+      group[0]?.end?.kind === 'ClientTimedOut' ? 'Timed out' : group[0]?.isInterrupted ? 'Cut short' : 'Rejected';
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
     const note = unknown > 0 ? ` ${countOf(unknown, 'write')} may still have taken effect.` : '';
     return `${label}: ${groupText(group)}: ${cause}.${note}`;

@@ -81,10 +81,14 @@ export const recordsProjection: Projection<RecordsState> = {
         if (event.retries !== undefined) setBounded(state.retries, event.load, event.retries, MAX_LOADS);
         return;
       case 'NodePaused':
-        markUnanswered(state, 'paused', ({ via, outcome }) => via === event.subject && outcome === 'pending');
+        markUnanswered(
+          state,
+          { obstacle: 'paused', stalledAt: event.at },
+          ({ via, outcome }) => via === event.subject && outcome === 'pending',
+        );
         return;
       case 'LabOpened':
-        markUnanswered(state, 'reload', ({ outcome }) => outcome === 'pending');
+        markUnanswered(state, { obstacle: 'reload' }, ({ outcome }) => outcome === 'pending');
         state.open.clear();
         return;
 
@@ -169,11 +173,11 @@ function endAttempt(state: RecordsState, end: EventOf<'RequestAnswered' | 'Clien
 
 function markUnanswered(
   state: RecordsState,
-  obstacle: 'paused' | 'reload',
+  cause: Pick<RequestRecord, 'obstacle' | 'stalledAt'>,
   isAffected: (record: RequestRecord) => boolean,
 ): void {
   state.changes = [...state.open.values()].filter(isAffected).map((before) => {
-    const after = { ...before, outcome: 'unanswered', obstacle } as const;
+    const after = { ...before, ...cause, outcome: 'unanswered' } as const;
     state.open.set(after.request, after);
     return { before, after };
   });

@@ -1,5 +1,5 @@
 // Projects what clients saw over time: a mark for each request, counts for each period, and the backlog of repairs.
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import type { EventOf, LabEvent } from '../events/event';
@@ -105,7 +105,7 @@ export const trafficProjection: Projection<TrafficState> = {
     for (const change of whole.records.changes) countRecord(state, change, whole);
     record(state, event, whole);
     noteChanges(state.review, event, whole);
-    if (isReviewDue(state, event)) sampleBacklog(state, event.at, whole);
+    if (isReviewDue(state, event)) sampleBacklog(state, event, whole);
   },
 };
 
@@ -143,15 +143,15 @@ const isSample = (request: RequestId, whole: ClusterView): boolean =>
 const loadIn = (request: RequestId): RequestId | undefined =>
   isTracedLoadRequest(request) ? loadOf(request) : undefined;
 
-/** An unanswered request counts at the time when it was due. If it ends after all, it moves to the time of its end. */
+/** An unanswered request counts at the time when it stalled. If it ends after all, it moves to the time of its end. */
 function countRecord(state: TrafficState, { before, after }: RecordChange, whole: ClusterView): void {
   const { request, node, outcome, end } = after;
   const wasUnanswered = before?.outcome === 'unanswered';
   if (outcome === 'unanswered' ? wasUnanswered : outcome === 'pending' && !wasUnanswered) return;
 
   const isCounted = !isSample(request, whole);
-  const due = { at: after.at, load: loadIn(request), node };
-  if (wasUnanswered) removeMark(state, before);
+  const due = { at: before?.stalledAt ?? after.at, load: loadIn(request), node };
+  if (wasUnanswered) removeMark(state, { request: before.request, at: due.at });
   if (wasUnanswered && isCounted) addAt(state, due, totalsWith({ unanswered: -1 }));
   if (outcome === 'pending') return;
 
@@ -163,7 +163,7 @@ function countRecord(state: TrafficState, { before, after }: RecordChange, whole
   state.unreviewedWrites += totals.counts.writes;
   if (end?.kind === 'RequestAnswered' && outcome !== 'ok' && isOverload(end.reasonData))
     changePeriod(state, end.at, ({ overloaded }) => ({ overloaded: overloaded + 1 }));
-  if (end !== undefined && wasUnanswered) countLateEnd(state, after.at, end.at, 1);
+  if (end !== undefined && wasUnanswered) countLateEnd(state, due.at, end.at, 1);
 }
 
 function countLateEnd(state: TrafficState, dueAt: number, endedAt: number, count: number): void {
@@ -238,13 +238,16 @@ function isReviewDue({ nextReviewAt, unreviewedWrites, open }: TrafficState, eve
   return event.at >= nextReviewAt || unreviewedWrites >= MAX_UNREVIEWED_WRITES;
 }
 
-function sampleBacklog(state: TrafficState, at: LabTime, whole: ClusterView): void {
+function sampleBacklog(state: TrafficState, { kind, at }: LabEvent, whole: ClusterView): void {
   const { review, backlog } = state;
   state.nextReviewAt = (Math.floor(at / REVIEW_INTERVAL_US) + 1) * REVIEW_INTERVAL_US;
   state.unreviewedWrites = 0;
   if (review.changed.size === 0 && !review.isAllChanged) return;
 
-  for (const change of reviewKeys(review, whole)) if (!isSample(change.request, whole)) recordLoss(state, change, at);
+  // What the review at a load's end finds was lost during the load, not in the period that starts now.
+  const lostAt = kind === 'LoadEnded' ? labTime(Math.max(0, at - 1)) : at;
+  for (const change of reviewKeys(review, whole))
+    if (!isSample(change.request, whole)) recordLoss(state, change, lostAt);
 
   let hints = 0;
   for (const { node, hintsHeld } of whole.nodes.values()) if (!isGone(whole, node)) hints += hintsHeld;

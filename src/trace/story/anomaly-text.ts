@@ -96,7 +96,7 @@ function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: 
     case 'read-fallback':
       return `${notReceived}: ${cause.fallbacks[0]?.node} responded as a fallback for ${cause.fallbacks[0]?.standsInFor ?? 'a home replica'}, so the read quorum of ${read.needed} need not overlap the write quorum`;
     case 'write-fallback':
-      return `${notReceived}: that write was stored on fallbacks`;
+      return `${notReceived}: that write’s quorum included a fallback`;
     default:
       return assertUnreachable(cause);
   }

@@ -230,7 +230,7 @@ export class TrafficBeats {
     const writers = writersOf(this.facts.view, response).filter((writer) => writer !== undefined);
     if (new Set(writers).size === writers.length) return;
 
-    const text = `A retried put of key ${this.facts.keyText(key)} took effect twice, so its value is now its own sibling.`;
+    const text = `A retried put of key ${this.facts.keyText(key)} took effect more than once, so its value is now its own sibling.`;
     const detail = 'An attempt that gets no response may still succeed, and the retry has the same context.';
     this.say('traffic-duplicate', 'waiting', text, { key, request, detail });
   }

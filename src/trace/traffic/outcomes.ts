@@ -81,7 +81,7 @@ export function worstResponse({
 
 export function markOf(record: RequestRecord, counts: TrafficCounts): TrafficMark {
   const { request, op, key, via, attempts, obstacle, end } = record;
-  const at = end?.at ?? record.at;
+  const at = end?.at ?? record.stalledAt ?? record.at;
   const isTimedOut = end?.kind === 'ClientTimedOut';
   const response = worstResponse(counts);
   return {

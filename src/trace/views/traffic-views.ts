@@ -11,7 +11,7 @@ export type MarkKind = 'ok' | 'stale' | 'backward' | 'siblings' | 'failed' | 'un
 
 /** What is kept of a request's record once it has ended or is unanswered. */
 export interface TrafficMark extends Pick<RequestRecord, 'request' | 'op' | 'key' | 'via' | 'attempts' | 'obstacle'> {
-  /** When the request ended. While it is unanswered, when it was due. */
+  /** When the request ended. While it is unanswered, when it stalled. */
   readonly at: LabTime;
   /** From when the request was due. */
   readonly latencyUs: number;
