@@ -3,6 +3,7 @@ import {
   client,
   inPage,
   liveNodes,
+  nodeName,
   nodeRow,
   openLanes,
   openQuiet,
@@ -370,7 +371,7 @@ test('the Storage tab exports a node’s disk as a zip and imports it into a sto
   const openMenu = () => page.getByRole('button', { name: 'Disk', exact: true }).click();
   const disk = page.getByRole('menu', { name: 'Disk' });
 
-  await ringNode(page, owner).click();
+  await nodeName(page, owner).click();
   await openMenu();
   await expect(disk.getByRole('menuitem', { name: 'Import disk' })).toBeDisabled();
   await expect(disk).toContainText(`Kill ${owner} before importing.`);
@@ -381,7 +382,7 @@ test('the Storage tab exports a node’s disk as a zip and imports it into a sto
   const zip = await download.path();
 
   await inPage(page, (lab, node) => lab.kill(node), stranger);
-  await ringNode(page, stranger).click();
+  await nodeName(page, stranger).click();
   const chosen = page.waitForEvent('filechooser');
   await openMenu();
   await disk.getByRole('menuitem', { name: 'Import disk' }).click();
