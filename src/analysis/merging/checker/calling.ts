@@ -122,12 +122,13 @@ const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|w
 /** Returns the property of a result that holds the merged value, if the result is not that value itself. */
 export function findWrapperName(result: OptionalJson, local: OptionalJson, data: Conflict): string | undefined {
   if (typeof result !== 'object' || result === null) return undefined;
-  // A function that takes two sides copies the array of siblings like any other object.
-  if (!isArray(result) && data.siblings.every((one, i) => textOf(propertyOf(result, `${i}`)) === textOf(one)))
-    return undefined;
+  // A function that takes two sides may return the array of siblings as one of them.
+  if (isArray(result) && result.map(textOf).join() === data.siblings.map(textOf).join()) return undefined;
 
   const known = new Set([data.base, ...data.siblings].filter(isObject).flatMap(Object.keys));
-  const parts = Object.entries(result).filter(([name, part]) => !known.has(name) && resemblesUserData(part, data));
+  // An object has the keys 0 and 1 if a function that takes two sides has copied the array of siblings into it.
+  const isOwn = (name: string) => !known.has(name) && (isArray(result) || !/^\d+$/.test(name));
+  const parts = Object.entries(result).filter(([name, part]) => isOwn(name) && resemblesUserData(part, data));
   const [name = ''] =
     parts.find(([key]) => WRAPPER_NAMES.test(key)) ??
     parts.find(([, part]) => textOf(part) === textOf(local)) ??
