@@ -105,7 +105,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
               : shown
-                  .slice(0, MAX_SUMMARY_ROWS)
+                  .slice(0, isCompact ? MAX_SUMMARY_ROWS / 2 : MAX_SUMMARY_ROWS)
                   .map(({ at, base: value, edits: [edit], merged }) => (
                     <FieldValueDiff
                       key={at}
@@ -156,7 +156,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </p>
         )}
         {renderEdges(false)}
-        <div className="sticky bottom-0 mx-auto w-5/6">
+        <div className="sticky -bottom-2 -mb-2 bg-stage px-[8%] pb-2">
           <ResultBox
             result={result}
             places={isDoubtful ? [] : shown}
