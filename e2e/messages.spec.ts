@@ -1,8 +1,10 @@
 // Selecting and dropping an in-flight message on the ring while the lab is paused.
-import { clickOnRing, inPage, openQuiet, ringLink } from './support/lab-page';
+import { inPage, openQuiet } from './support/lab-page';
+import { type DrawnTexts, watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
 
 test('dropping an in-flight message leaves its replica without the write', async ({ page }) => {
+  await watchCanvases(page);
   await openQuiet(page, { antiEntropy: false });
   const { to } = await inPage(page, async (lab) => {
     await lab.setLink('n1', 'n3', { latency: 40 });
@@ -17,7 +19,15 @@ test('dropping an in-flight message leaves its replica without the write', async
     return { to: flight.to };
   });
   const card = page.getByRole('complementary', { name: 'message' });
-  await clickOnRing(page, ringLink(page, 'n1-n3')); // halfway through its 40 ms, the value is in the middle of the link
+  const findChip = () =>
+    page.locator('[data-ring] canvas').evaluate((canvas: HTMLCanvasElement & DrawnTexts) => {
+      const { x, y } = canvas.getBoundingClientRect();
+      const text = canvas.textBoxes?.find((each) => each.text === 'pen');
+      return text && { x: x + text.left, y: y + text.top };
+    });
+  await expect.poll(findChip).toBeDefined();
+  const { x = 0, y = 0 } = (await findChip()) ?? {};
+  await page.mouse.click(x, y);
   await expect(card).toContainText('in flight');
   await card.getByRole('button', { name: 'Drop' }).click();
   await expect(card).toContainText('it was dropped manually');
