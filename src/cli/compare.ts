@@ -10,7 +10,7 @@ import { withoutReloads } from '../lab/runs/branch';
 import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { SETTING_NAMES } from '../protocol/settings';
-import { sidesText } from '../trace/story/traffic-text';
+import { datacenterText, sidesText } from '../trace/story/traffic-text';
 import { writeOutputFile } from './files';
 
 interface Options {
@@ -94,7 +94,7 @@ function parseValue(word: string): unknown {
 }
 
 function designText(
-  { name, differences, figures, samples, skipped, partitions = [], error }: DesignSummary,
+  { name, differences, figures, samples, skipped, partitions = [], datacenters = {}, error }: DesignSummary,
   metrics: readonly Metric[],
 ): string {
   const settings = differences.join(', ');
@@ -109,5 +109,6 @@ function designText(
   });
   const seed = samples.length > 1 ? ', on the first seed' : '';
   const sides = partitions.map(({ fromMs, sides }) => `Partition at ${fromMs / 1000} s${seed}: ${sidesText(sides)}`);
-  return [heading, ...lines, ...sides, ...skipped.map((command) => `Skipped ${command}`)].join('\n  ');
+  const places = Object.entries(datacenters).map(([dc, totals]) => `Whole run${seed}: ${datacenterText(dc, totals)}`);
+  return [heading, ...lines, ...places, ...sides, ...skipped.map((command) => `Skipped ${command}`)].join('\n  ');
 }

@@ -2,8 +2,8 @@
 import { groupBy, omitUndefined } from '../../base/collections';
 import { type SideCounts, sidesWithClients } from '../../trace/story/traffic-text';
 import type { Figures } from '../../trace/traffic/figures';
-import { addCounts, NO_COUNTS } from '../../trace/traffic/outcomes';
-import type { TrafficPeriod } from '../../trace/views/views';
+import { addCounts, addTotals, NO_COUNTS, NO_TOTALS } from '../../trace/traffic/outcomes';
+import type { TrafficPeriod, TrafficTotals } from '../../trace/views/views';
 import { type Comparison, seedsOf } from './comparison';
 import { type DesignLabel, isSame, labelDesigns } from './designs';
 import { columnsFor } from './differences';
@@ -26,6 +26,7 @@ export interface DesignResult {
   readonly violations?: Readonly<Record<string, number>>;
   /** On the first seed. */
   readonly partitions?: readonly PartitionFigures[];
+  readonly datacenters?: Readonly<Record<string, TrafficTotals>>;
   readonly error?: string | undefined;
 }
 
@@ -33,6 +34,7 @@ export interface DesignResult {
 export type SeedResult = Pick<Measurement, 'figures' | 'skipped' | 'violated'> & Partial<Pick<Measurement, 'facts'>>;
 
 export function resultOf(seeds: readonly SeedResult[]): DesignResult {
+  const periods = seeds[0]?.facts?.traffic.periods ?? [];
   const violated = groupBy(
     seeds.flatMap((seed) => seed.violated ?? []),
     (check) => check,
@@ -42,8 +44,16 @@ export function resultOf(seeds: readonly SeedResult[]): DesignResult {
     samples: seeds.map(({ figures }) => figures),
     skipped: [...new Set(seeds.flatMap(({ skipped }) => skipped))],
     violations: Object.fromEntries([...violated].map(([check, { length }]) => [check, length])),
-    partitions: partitionsIn(seeds[0]?.facts?.traffic.periods ?? []),
+    partitions: partitionsIn(periods),
+    datacenters: datacentersIn(periods),
   };
+}
+
+function datacentersIn(periods: readonly TrafficPeriod[]): Readonly<Record<string, TrafficTotals>> {
+  const sums = new Map<string, TrafficTotals>();
+  for (const [dc, totals] of periods.flatMap(({ byDc }) => [...byDc]))
+    sums.set(dc, addTotals(sums.get(dc) ?? NO_TOTALS, totals));
+  return Object.fromEntries([...sums].sort(([a], [b]) => a.localeCompare(b)));
 }
 
 /** Other faults can divide one partition into several periods, which are added up. */
@@ -106,7 +116,9 @@ export function summarise(comparison: Comparison, results: readonly DesignResult
 }
 
 /** Has either all figures or an `error`. With several seeds, the figures are medians. */
-export interface DesignReport extends Partial<Figures>, Pick<DesignResult, 'violations' | 'partitions'> {
+export interface DesignReport
+  extends Partial<Figures>,
+    Pick<DesignResult, 'violations' | 'partitions' | 'datacenters'> {
   readonly name: string;
   /** What the design changes in the scenario. */
   readonly settings: Readonly<Record<string, unknown>>;
@@ -129,7 +141,7 @@ export function reportOf(comparison: Comparison, results: readonly DesignResult[
   const { designs, tradeOff, noise } = summarise(comparison, results);
 
   const reports = designs.map((design, i): DesignReport => {
-    const { name, figures, samples, skipped, violations, partitions, error } = design;
+    const { name, figures, samples, skipped, violations, partitions, datacenters, error } = design;
     const { config, quorum, keys } = comparison.designs[i] ?? {};
     const ranges = Object.fromEntries(figureNames(samples).map((figure) => [figure, rangeOf(samples, figure)]));
     return {
@@ -137,7 +149,7 @@ export function reportOf(comparison: Comparison, results: readonly DesignResult[
       settings: { ...config, ...omitUndefined({ quorum, keys }) },
       ...figures,
       ...(samples.length > 1 && { ranges }),
-      ...omitUndefined({ violations, partitions }),
+      ...omitUndefined({ violations, partitions, datacenters }),
       skipped,
       ...(error !== undefined && { error }),
     };

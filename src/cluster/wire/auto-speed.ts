@@ -14,6 +14,13 @@ export interface Scene {
 /** By default, a message's journey lasts this many wall-clock seconds on screen. */
 export const MESSAGE_SECONDS = 1.5;
 
+/** A message between datacenters that takes this long lasts twice as long on screen as a local one. */
+const DOUBLING_MS = 100;
+
+/** Returns the latency by which playback paces a message. It is lower between datacenters, so that distance shows. */
+export const pacedLatencyMs = (meanMs: number, crossesDatacenters: boolean): number =>
+  crossesDatacenters ? meanMs / (1 + meanMs / DOUBLING_MS) : meanMs;
+
 const BUSY_PACE = 0.1;
 const IDLE_PACE = 0.25;
 const FAULT_PACE = 1;

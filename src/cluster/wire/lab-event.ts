@@ -151,6 +151,17 @@ export type LoadEvent =
       readonly op?: Operation;
       readonly key?: string;
     }
+  /** No node runs in the datacenter of a load's client, so it sends an attempt to another. `home` is its usual node. */
+  | {
+      readonly kind: 'ClientFailedOver';
+      readonly request: RequestId;
+      readonly op: Operation;
+      readonly key: string;
+      readonly home: NodeId;
+      readonly via: NodeId;
+      /** The time that the attempt takes to get there, and that its response takes to come back. */
+      readonly oneWayUs: number;
+    }
   /** A load's client has given up on an attempt. It ignores any later response. */
   | {
       readonly kind: 'ClientTimedOut';

@@ -1,6 +1,6 @@
 // Types for load generation. Each simulated client runs on the node that it sends requests to, so nodes generate the
-// requests without involving the conductor. With `failover` the conductor routes each operation, and with `timeoutMs`
-// or `retries` it runs the clients.
+// requests without involving the conductor. With `failover` the conductor routes each operation, and with `timeoutMs`,
+// `retries` or `dc` it runs the clients.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { bucketOf } from '../../base/latency-histogram';
 import type { ClientReply } from '../../protocol/outputs';
@@ -43,10 +43,13 @@ export interface LoadPlan {
   readonly timeoutMs?: number;
   /** How many more times a client sends a request that did not succeed. */
   readonly retries?: number;
+  /** The datacenters in which the clients live. Each enters through a node of its own datacenter. */
+  readonly dc?: readonly string[];
 }
 
 /** Whether the conductor runs the load's clients. A client on a paused node could not give up or go elsewhere. */
-export const hasLabClients = ({ timeoutMs, retries }: LoadPlan): boolean => (timeoutMs ?? retries) !== undefined;
+export const hasLabClients = ({ timeoutMs, retries, dc }: LoadPlan): boolean =>
+  (timeoutMs ?? retries ?? dc) !== undefined;
 
 /** A rejection takes no lab time, so without this delay a client would retry in a tight loop. */
 export const FAILURE_BACKOFF_US = 10_000;

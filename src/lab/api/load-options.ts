@@ -54,6 +54,7 @@ export const loadOptionsSchema = exactObject('field', {
   untilStopped: z.boolean(),
   timeoutMs,
   retries,
+  dc: z.union([z.string(), z.array(z.string()).min(1, 'must name a datacenter')]),
 }).partial();
 
 /** Describes a generated workload. Durations are in lab time. */
@@ -72,6 +73,7 @@ export const loadPlanSchema = exactObject('field', {
   untilStopped: z.literal(true).optional(),
   timeoutMs: timeoutMs.optional(),
   retries: retries.optional(),
+  dc: z.array(z.string().min(1).max(32)).min(1).optional(),
 })
   .refine((plan) => (plan.clients === undefined) !== (plan.perSecond === undefined), 'must have clients or perSecond')
   .refine((plan) => !plan.failover || plan.perSecond !== undefined, 'must have perSecond to use failover');
@@ -95,6 +97,7 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
   });
   const { clients: wanted, perSecond: rate, via, ...others } = options;
   if (wanted !== undefined && rate !== undefined) throw loadError('set either clients or perSecond, not both');
+  if (via !== undefined && others.dc !== undefined) throw loadError('set either via or dc, not both');
   if (others.failover && rate === undefined) throw loadError('failover needs perSecond');
   if (others.untilStopped && others.durationMs !== undefined)
     throw loadError('set either durationMs or untilStopped, not both');
@@ -119,6 +122,7 @@ export function loadPlanFrom(given: unknown, load: RequestId, nodeNamed: (name: 
     ...(others.untilStopped && { untilStopped: true }),
     ...(others.timeoutMs !== undefined && { timeoutMs: others.timeoutMs }),
     ...(others.retries !== undefined && others.retries > 0 && { retries: others.retries }),
+    ...(others.dc !== undefined && { dc: [...new Set([others.dc].flat())] }),
   };
 }
 

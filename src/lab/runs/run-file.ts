@@ -232,7 +232,7 @@ function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }:
   const logs = [commands, ...sessions.map((session) => session.commands)];
   if (needsDcLinks(settings)) return VERSIONS.dcLinks;
   if (needsMergeModules(settings)) return VERSIONS.mergeModules;
-  if (logs.some((log) => log.some(hasTimeoutOrRetries))) return VERSIONS.clientRetries;
+  if (logs.some((log) => log.some(hasLoadWithLabClients))) return VERSIONS.clientRetries;
   if (settings.serviceRate !== null || logs.some((log) => log.some(isTraffic))) return VERSIONS.traffic;
   if (settings.tokenRange !== undefined) return VERSIONS.chosenTokens;
   if (sessions.some(hasRecoveryState)) return VERSIONS.ringRecovery;
@@ -267,7 +267,7 @@ const hasQuorum = ({ command }: LoggedCommand): boolean =>
 const isTraffic = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Load' && (command.plan.failover ?? command.plan.untilStopped) === true;
 
-const hasTimeoutOrRetries = ({ command }: LoggedCommand): boolean =>
+const hasLoadWithLabClients = ({ command }: LoggedCommand): boolean =>
   command.kind === 'Load' && hasLabClients(command.plan);
 
 const isGetAll = ({ command }: LoggedCommand): boolean =>

@@ -119,6 +119,7 @@ const CLASSES: { readonly [Kind in LabEvent['kind']]: Entry } = {
   LoadCounted: ['request', 'noise'],
   LoadStalled: ['request', 'warning'],
   RequestStalled: ['request', 'warning'],
+  ClientFailedOver: ['request', 'warning'],
   ClientTimedOut: ['request', 'warning'],
   LoadStopped: ['request', 'plain'],
   LoadEnded: ['request', 'plain'],

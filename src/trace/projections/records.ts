@@ -64,6 +64,9 @@ export const recordsProjection: Projection<RecordsState> = {
       case 'RequestStalled':
         recordStall(state, event);
         return;
+      case 'ClientFailedOver':
+        recordFailover(state, event);
+        return;
       case 'RequestReceived':
         recordReceipt(state, event);
         return;
@@ -124,6 +127,16 @@ function recordStall(state: RecordsState, event: EventOf<'RequestStalled'>): voi
   state.changes = [{ before, after }];
 }
 
+function recordFailover(state: RecordsState, event: EventOf<'ClientFailedOver'>): void {
+  const { request, op, key, at, home, oneWayUs } = event;
+  const before = state.open.get(request);
+  const start = before ?? { request, op, key, at, node: home, via: LAB, attempts: 1, outcome: 'pending' };
+  const after: OpenRecord = { ...start, oneWayUs };
+
+  setBounded(state.open, request, after, MAX_OPEN);
+  state.changes = [{ before, after }];
+}
+
 function recordReceipt(state: RecordsState, event: EventOf<'RequestReceived'>): void {
   const { request, op, key, at, node } = event;
   const before = state.open.get(request);
@@ -146,8 +159,9 @@ function endAttempt(state: RecordsState, end: EventOf<'RequestAnswered' | 'Clien
   if (before === undefined || (end.node !== before.via && end.node !== LAB)) return;
   state.open.delete(end.request);
 
-  const { request, op, key, at, node, via, attempts, earlier, receivedAt, expected, dot } = before;
-  if (end.kind === 'ClientTimedOut' && receivedAt === undefined) setBounded(state.abandoned, request, true, MAX_OPEN);
+  const { request, op, key, at, node, via, attempts, earlier, receivedAt, expected, dot, oneWayUs } = before;
+  if (end.kind === 'ClientTimedOut' && receivedAt === undefined && via !== LAB)
+    setBounded(state.abandoned, request, true, MAX_OPEN);
   const outcome = outcomeAfterAttempt(
     earlier,
     end.kind === 'ClientTimedOut' ? outcomeWithoutResponse(end.op) : end.outcome,
@@ -163,7 +177,7 @@ function endAttempt(state: RecordsState, end: EventOf<'RequestAnswered' | 'Clien
   }
 
   const isInterrupted = end.kind === 'RequestAnswered' && end.node === LAB && via !== LAB;
-  let after: RequestRecord = { request, op, key, at, node, via, attempts, outcome, end, isInterrupted };
+  let after: RequestRecord = { request, op, key, at, node, via, attempts, outcome, end, isInterrupted, oneWayUs };
   if (end.kind === 'RequestAnswered' && outcome === 'ok') {
     if (expected !== undefined) after = { ...after, ...judgeRead(state, expected, end, whole) };
     else noteAcknowledgedWrite(state, end, { receivedAt: receivedAt ?? at, dot }, whole);

@@ -118,10 +118,10 @@ function record(state: TrafficState, event: LabEvent, whole: ClusterView): void 
     case 'LoadCounted':
       if (!isUntraced(event.load, whole)) return;
       for (const count of event.nodes)
-        addAt(state, { at: at - 1, load: event.load, node: count.node }, totalsOfCount(count));
+        addAt(state, whole, { at: at - 1, load: event.load, node: count.node }, totalsOfCount(count));
       return;
     case 'LoadStalled':
-      countStalled(state, event);
+      countStalled(state, event, whole);
       return;
     case 'NodeDeclaredDown':
       changePeriod(state, at, ({ markedDown = { node: event.of, at } }) => ({ markedDown }));
@@ -152,12 +152,12 @@ function countRecord(state: TrafficState, { before, after }: RecordChange, whole
   const isCounted = !isSample(request, whole);
   const due = { at: before?.stalledAt ?? after.at, load: loadIn(request), node };
   if (wasUnanswered) removeMark(state, { request: before.request, at: due.at });
-  if (wasUnanswered && isCounted) addAt(state, due, totalsWith({ unanswered: -1 }));
+  if (wasUnanswered && isCounted) addAt(state, whole, due, totalsWith({ unanswered: -1 }));
   if (outcome === 'pending') return;
 
   const totals = totalsOfRecord(after, whole.requests.recent.has(request));
   const mark = markOf(after, totals.counts);
-  addAt(state, { ...due, at: mark.at }, isCounted ? totals : NO_TOTALS, mark);
+  addAt(state, whole, { ...due, at: mark.at }, isCounted ? totals : NO_TOTALS, mark);
   if (!isCounted) return;
 
   state.unreviewedWrites += totals.counts.writes;
@@ -173,12 +173,23 @@ function countLateEnd(state: TrafficState, dueAt: number, endedAt: number, count
   changePeriod(state, endedAt, ({ delayed }) => ({ delayed: delayed + count }));
 }
 
-/** Adds totals to everything that counts them: the slice, the period, the side of a partition and the load. */
-function addAt(state: TrafficState, { at, load, node }: Place, totals: TrafficTotals, mark?: TrafficMark): void {
+/** Adds totals to everything that counts them: the slice, the period, the side of a partition, the datacenter and the load. */
+function addAt(
+  state: TrafficState,
+  { nodes: cluster }: ClusterView,
+  { at, load, node }: Place,
+  totals: TrafficTotals,
+  mark?: TrafficMark,
+): void {
   addToSeries(state, at, totals, mark);
 
+  const dc = cluster.get(node as NodeId)?.dc;
   changePeriod(state, at, (period) => ({
     ...addTotals(period, totals),
+    byDc:
+      dc === undefined
+        ? period.byDc
+        : new Map(period.byDc).set(dc, addTotals(period.byDc.get(dc) ?? NO_TOTALS, totals)),
     bySide: period.conditions.sides.map((side, i) => {
       const counts = period.bySide[i] ?? NO_COUNTS;
       return side.includes(node as NodeId) ? addCounts(counts, totals.counts) : counts;
@@ -192,11 +203,15 @@ function addAt(state: TrafficState, { at, load, node }: Place, totals: TrafficTo
 }
 
 /** The requests that are no longer unanswered are taken from the oldest counts, because a node resumes with those. */
-function countStalled(state: TrafficState, { at, load, via: node, unanswered }: EventOf<'LoadStalled'>): void {
+function countStalled(
+  state: TrafficState,
+  { at, load, via: node, unanswered }: EventOf<'LoadStalled'>,
+  whole: ClusterView,
+): void {
   const change = unanswered - (state.byLoad.get(load)?.get(node)?.counts.unanswered ?? 0);
   if (change > 0) {
     const stall = { at: at - 1, load, node, count: change };
-    addAt(state, stall, totalsWith({ unanswered: change }));
+    addAt(state, whole, stall, totalsWith({ unanswered: change }));
     state.stalls = [...state.stalls.slice(1 - MAX_STALLS), stall];
     return;
   }
@@ -207,11 +222,11 @@ function countStalled(state: TrafficState, { at, load, via: node, unanswered }: 
     left -= taken;
     if (taken === 0) return stall;
 
-    addAt(state, stall, totalsWith({ unanswered: -taken }));
+    addAt(state, whole, stall, totalsWith({ unanswered: -taken }));
     countLateEnd(state, stall.at, at - 1, taken);
     return taken === stall.count ? [] : { ...stall, count: stall.count - taken };
   });
-  if (left > 0) addAt(state, { at: at - 1, load, node }, totalsWith({ unanswered: -left }));
+  if (left > 0) addAt(state, whole, { at: at - 1, load, node }, totalsWith({ unanswered: -left }));
 }
 
 function recordBottleneck(state: TrafficState, event: EventOf<'UtilisationReported'>): void {
@@ -247,7 +262,7 @@ function sampleBacklog(state: TrafficState, { kind, at }: LabEvent, whole: Clust
   // What the review at a load's end finds was lost during the load, not in the period that starts now.
   const lostAt = kind === 'LoadEnded' ? labTime(Math.max(0, at - 1)) : at;
   for (const change of reviewKeys(review, whole))
-    if (!isSample(change.request, whole)) recordLoss(state, change, lostAt);
+    if (!isSample(change.request, whole)) recordLoss(state, change, lostAt, whole);
 
   let hints = 0;
   for (const { node, hintsHeld } of whole.nodes.values()) if (!isGone(whole, node)) hints += hintsHeld;
@@ -258,13 +273,13 @@ function sampleBacklog(state: TrafficState, { kind, at }: LabEvent, whole: Clust
   addToSeries(state, at, NO_TOTALS);
 }
 
-function recordLoss(state: TrafficState, change: LossChange, now: LabTime): void {
+function recordLoss(state: TrafficState, change: LossChange, now: LabTime, whole: ClusterView): void {
   const { request, key, at, node, isLost } = change;
   const lost = isLost ? 1 : -1;
   const load = loadIn(request);
 
   amendMark(state, change, isLost ? now : undefined);
-  addAt(state, { at, load, node }, totalsWith({ lost }));
+  addAt(state, whole, { at, load, node }, totalsWith({ lost }));
   changePeriod(state, now, ({ from, earlierLost }) =>
     at < from ? { earlierLost: Math.max(0, earlierLost + lost) } : {},
   );

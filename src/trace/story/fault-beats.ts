@@ -1,6 +1,8 @@
 // Beats for injected faults, their repair, and the life cycle of nodes.
 import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { EventOf, LabEvent } from '../events/event';
+import { wholeDatacenters } from '../facts/datacenters';
 import { isCut } from '../facts/faults';
 import { sidesBetween } from '../facts/partition';
 import { describeEvent } from '../text/describe-event';
@@ -167,8 +169,7 @@ export class FaultBeats {
       !isCutting && pairs > 1 && this.facts.view.links.cut.size === 0
         ? ['The network heals: no link is cut any more.']
         : [];
-    const split =
-      smaller && larger ? [`The network splits: ${nodesText(smaller)} cannot reach ${nodesText(larger)}.`] : [];
+    const split = smaller && larger ? [this.splitText(smaller, larger)] : [];
     this.list.extend(earlier, {
       kind,
       topic: 'fault',
@@ -176,6 +177,13 @@ export class FaultBeats {
       nodes: pairs === 1 ? [from, to] : [],
       text: [...split, ...whole, ...(isCutting ? this.oneWayText() : []), `${links} ${isCutting ? 'cut' : 'healed'}.`],
     });
+  }
+
+  private splitText(smaller: readonly NodeId[], larger: readonly NodeId[]): string {
+    const [few, rest] = [smaller, larger].map((side) => wholeDatacenters(this.facts.view, side));
+    if (few === undefined || rest === undefined)
+      return `The network splits: ${nodesText(smaller)} cannot reach ${nodesText(larger)}.`;
+    return `${joinWithAnd(few)} ${agree(few, 'is', 'are')} cut off from ${joinWithAnd(rest)}.`;
   }
 
   /** Names the latest beat's links if they lead from some nodes to others, and their opposite directions work. */

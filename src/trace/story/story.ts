@@ -8,6 +8,7 @@ import type { ClusterView } from '../views/views';
 import type { Beat } from './beat';
 import { BeatList } from './beat-list';
 import { ClusterFacts, type NodeEvent } from './cluster-facts';
+import { DatacenterBeats } from './datacenter-beats';
 import { FateBeats } from './fate-beats';
 import { FaultBeats } from './fault-beats';
 import { MembershipBeats } from './membership-beats';
@@ -43,6 +44,7 @@ export class Story {
   private readonly repairs: RepairBeats;
   private readonly membership: MembershipBeats;
   private readonly ring: RingBeats;
+  private readonly datacenters: DatacenterBeats;
   /** The time at which the page was last reloaded, until the first request after it. */
   private openedAt: LabTime | undefined;
 
@@ -59,6 +61,7 @@ export class Story {
     this.repairs = new RepairBeats(this.list, facts, this.requests);
     this.membership = new MembershipBeats(this.list, facts);
     this.ring = new RingBeats(this.list, facts);
+    this.datacenters = new DatacenterBeats(this.list, facts);
   }
 
   get key(): string | undefined {
@@ -110,6 +113,7 @@ export class Story {
       this.facts.apply(event);
       this.traffic.add(event);
       this.traffic.addEffects();
+      this.datacenters.add(event, next);
       if (event.kind === 'VersionStored') this.ring.add(event, index); // counts the keys that a ring change copies
       return;
     }
@@ -127,6 +131,7 @@ export class Story {
     this.ring.add(event, index);
     addStorageBeat(event, list, this.requests, this.facts);
     this.fates.add(event);
+    this.datacenters.add(event, next);
     this.traffic.addEffects();
     if (event.kind === 'MessageSent') list.attach(event, isCut(this.facts.view, event.node, event.to));
   }

@@ -14,7 +14,7 @@ import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { byValue, fateText } from './fate-text';
-import { bottleneckText, describeCounts, mainFact, sidesText, sidesWithClients, slowdownText } from './traffic-text';
+import { bottleneckText, breakdownText, describeCounts, mainFact, slowdownText } from './traffic-text';
 import { shortReason } from './wording';
 
 /** A shorter period within the traffic, such as a quick join, is summarised only if something went wrong. */
@@ -96,10 +96,8 @@ export class TrafficBeats {
 
     const { view } = this.facts;
     const { main, others } = describeCounts(period);
-    const sides = sidesWithClients(period);
     const text = [`${mainFact(view, period)}.`, `In this period, ${main}.`];
-    const detail =
-      [others, sides.length > 1 && sidesText(sides), slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
+    const detail = [others, breakdownText(period), slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
     this.say('traffic-period', toneOf(period), text, { detail });
   }
 
@@ -133,6 +131,14 @@ export class TrafficBeats {
         for (const { after } of this.facts.view.records.changes)
           if (isLoadRequest(after.request)) this.narrateRecord(after, event, period);
         return;
+
+      case 'ClientFailedOver': {
+        if (this.said.has('traffic-failover')) return;
+        const [from, to] = [event.home, event.via].map((each) => this.facts.view.nodes.get(each)?.dc);
+        const text = `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(2 * event.oneWayUs)} to each request.`;
+        this.say('traffic-failover', 'waiting', text);
+        return;
+      }
 
       case 'HintStored':
         if (!this.absorbs(event) || !hasFault(period.conditions) || this.said.has('traffic-hints')) return;

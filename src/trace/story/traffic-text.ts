@@ -51,6 +51,15 @@ export function namePeriod(view: TrafficFacts, period: TrafficPeriod): PeriodNam
     ...(leaving.length > 0 ? [`${listNodes(leaving)} leaving`] : []),
   ];
 
+  if (conditions.cutOffDcs !== undefined) {
+    const label = `${joinWithAnd(conditions.cutOffDcs)} cut off`;
+    return {
+      label: [label, ...states].join(', '),
+      shortLabel: label,
+      opening: `With ${joinWithAnd([label, ...states])}`,
+      kind: 'fault',
+    };
+  }
   if (sides.length > 0) {
     const named =
       sides.flat().length > MAX_NAMED_NODES ? sides.map(({ length }) => length) : sides.map((side) => side.join(' '));
@@ -71,10 +80,10 @@ export function namePeriod(view: TrafficFacts, period: TrafficPeriod): PeriodNam
   return { label: states.join(', '), shortLabel: states.join(', '), opening: `With ${joinWithAnd(states)}`, kind };
 }
 
-function faultStates({ faults, cutLinks, changedLinks, sides }: Conditions): readonly string[] {
+function faultStates({ faults, cutLinks, changedLinks, sides, downDcs }: Conditions): readonly string[] {
   const states = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
     const nodes = faults.flatMap((fault) => (fault.kind === kind ? fault.node : []));
-    return `${listNodes(nodes)} ${FAULT_STATES[kind]}`;
+    return `${downDcs === undefined ? listNodes(nodes) : joinWithAnd(downDcs)} ${FAULT_STATES[kind]}`;
   });
   if (cutLinks > 0 && sides.length === 0) states.push('links cut');
   if (changedLinks > 0) states.push('link latency or loss changed');
@@ -94,7 +103,9 @@ function nameHealthyPeriod(
     return { label: countText(members, 'node'), opening: `With ${countText(members, 'node')}` };
   if (before.cutLinks > 0) return { label: 'healed', opening: 'After the network healed' };
 
-  const recovered = listNodes([...new Set(before.faults.map(({ node }) => node))]);
+  const recovered = before.downDcs
+    ? joinWithAnd(before.downDcs)
+    : listNodes([...new Set(before.faults.map(({ node }) => node))]);
   if (before.faults.some(({ kind }) => kind !== 'down')) return after(`${recovered} recovered`);
   if (before.faults.length > 0) return { ...after(`${recovered} restarted`), shortLabel: `${recovered} up` };
 
@@ -166,6 +177,24 @@ export function sidesText(sides: readonly SideCounts[]): string | undefined {
     return `Via ${where}, ${joinWithAnd(countClauses({ ...counts, siblings: 0, backward: 0 }))}.`;
   });
   return sentences.join(' ') || undefined;
+}
+
+/** `In asia, 65 of 65 requests failed.` The median latency follows if any succeeded. */
+export function datacenterText(dc: string, totals: TrafficTotals): string {
+  const median = latencyText(totals, 0.5);
+  const clauses = joinWithAnd(countClauses({ ...totals.counts, siblings: 0, backward: 0 }));
+  return `In ${dc}, ${clauses}${median === undefined ? '' : ` (median ${median})`}.`;
+}
+
+/** Words the period's counts for each datacenter, or else for each side of its partition. */
+export function breakdownText(period: TrafficPeriod): string | undefined {
+  const datacenters = [...period.byDc]
+    .filter(([, { counts }]) => offeredIn(counts) > 0)
+    .sort(([a], [b]) => a.localeCompare(b));
+  if (datacenters.length > 1) return datacenters.map(([dc, totals]) => datacenterText(dc, totals)).join(' ');
+
+  const sides = sidesWithClients(period);
+  return sides.length > 1 ? sidesText(sides) : undefined;
 }
 
 /** States the period's main fact, without a full stop: `During the partition, 61 of 184 reads were stale`. */

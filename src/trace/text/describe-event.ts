@@ -121,6 +121,7 @@ function describeLabEvent(event: Exclude<LabEvent, ProtocolEvent | StorageEvent>
     case 'LoadCounted':
     case 'LoadStalled':
     case 'RequestStalled':
+    case 'ClientFailedOver':
     case 'ClientTimedOut':
     case 'LoadStopped':
     case 'LoadEnded':

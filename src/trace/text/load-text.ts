@@ -1,4 +1,5 @@
 // Describes load events.
+import { joinWithAnd } from '../../base/text/format-list';
 import type { LoadEvent } from '../../cluster/wire/lab-event';
 import type { EventOf, LabEvent, LoadPlan } from '../events/event';
 import { quorumOptionsText } from './shared-text';
@@ -11,7 +12,8 @@ export function describeLoadPlan(plan: LoadPlan): string {
   const duration = untilStopped ? 'until stopped' : `for ${timeSpanText(durationMs * 1000)}`;
   const timeout = timeoutMs === undefined ? '' : `, timeout ${timeSpanText(timeoutMs * 1000)}`;
   const attempts = retries === undefined ? '' : `, up to ${retries + 1} attempts`;
-  return `${pace} ${duration}${quorumOptionsText(quorum)}${timeout}${attempts}`;
+  const place = plan.dc === undefined ? '' : ` in ${joinWithAnd(plan.dc)}`;
+  return `${pace}${place} ${duration}${quorumOptionsText(quorum)}${timeout}${attempts}`;
 }
 
 export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
@@ -24,6 +26,8 @@ export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
       return `${event.load}: ${countText(event.unanswered, 'request')} via ${event.via} without a response`;
     case 'RequestStalled':
       return `${event.op ?? 'request'} ${event.request} is due, but ${event.via} is ${event.because}`;
+    case 'ClientFailedOver':
+      return `the datacenter of ${event.home} is down, so ${event.op} ${event.request} travels ${timeSpanText(event.oneWayUs)} to ${event.via}`;
     case 'ClientTimedOut':
       return `the client of ${event.op} ${event.request} gives up after ${timeSpanText(event.afterMs * 1000)} without a response from ${event.via}`;
     case 'LoadStopped':

@@ -1,7 +1,15 @@
 // Decides what a request's record counts as. Marks, counts, the story and a load's result all use this one definition.
 import { addHistograms, bucketOf } from '../../base/latency-histogram';
 import type { LoadCount } from '../../cluster/wire/lab-event';
-import type { MarkKind, RequestRecord, TrafficCounts, TrafficMark, TrafficTotals, TrafficView } from '../views/views';
+import type {
+  ClusterView,
+  MarkKind,
+  RequestRecord,
+  TrafficCounts,
+  TrafficMark,
+  TrafficTotals,
+  TrafficView,
+} from '../views/views';
 
 export const NO_COUNTS: TrafficCounts = {
   requests: 0,
@@ -30,6 +38,12 @@ export const totalsWith = (counts: Partial<TrafficCounts>): TrafficTotals => ({
 /** Every request that has ended or is unanswered. Those that a running node is working on are not counted yet. */
 export const offeredIn = ({ requests, unanswered }: TrafficCounts): number => requests + unanswered;
 
+/** A response from another datacenter still has to travel to its client. */
+function latencyUsOf({ at, end, oneWayUs = 0 }: RequestRecord): number {
+  if (end === undefined) return 0;
+  return end.at - at + (end.kind === 'RequestAnswered' ? oneWayUs : 0);
+}
+
 /** `isFollowed`: whether the views still have enough about a write to follow its fate. */
 export function totalsOfRecord(record: RequestRecord, isFollowed = true): TrafficTotals {
   const { op, outcome, end, attempts, isInterrupted } = record;
@@ -49,7 +63,7 @@ export function totalsOfRecord(record: RequestRecord, isFollowed = true): Traffi
   counts.backward = Number(record.wentBack !== undefined);
   if (op === 'get') counts.reads = 1;
   else counts[isFollowed ? 'writes' : 'unchecked'] = 1;
-  return { counts, latencies: [[bucketOf(end.at - record.at), 1]] };
+  return { counts, latencies: [[bucketOf(latencyUsOf(record)), 1]] };
 }
 
 /** The same totals for requests that are not traced, from their clients' counters. */
@@ -80,7 +94,7 @@ export function worstResponse({
 }
 
 export function markOf(record: RequestRecord, counts: TrafficCounts): TrafficMark {
-  const { request, op, key, via, attempts, obstacle, end } = record;
+  const { request, op, key, node, via, attempts, obstacle, end } = record;
   const at = end?.at ?? record.stalledAt ?? record.at;
   const isTimedOut = end?.kind === 'ClientTimedOut';
   const response = worstResponse(counts);
@@ -88,11 +102,12 @@ export function markOf(record: RequestRecord, counts: TrafficCounts): TrafficMar
     request,
     op,
     key,
+    node,
     via: isTimedOut ? end.via : via,
     attempts,
     obstacle,
     at,
-    latencyUs: at - record.at,
+    latencyUs: latencyUsOf(record),
     response,
     isTimedOut,
   };
@@ -137,3 +152,18 @@ export const addTotals = (one: TrafficTotals, other: TrafficTotals): TrafficTota
   counts: addCounts(one.counts, other.counts),
   latencies: other.latencies.length === 0 ? one.latencies : addHistograms([one.latencies, other.latencies]),
 });
+
+/** Returns the traffic of one datacenter's clients. Slices keep only its marks, because their totals are not split. */
+export function trafficOfDatacenter(
+  { traffic, nodes }: Pick<ClusterView, 'traffic' | 'nodes'>,
+  dc: string,
+): TrafficView {
+  const isOwn = ({ node }: TrafficMark) => node !== 'lab' && nodes.get(node)?.dc === dc;
+  const unsplit = { byDc: new Map(), bySide: [], postponed: 0, delayed: 0, earlierLost: 0 };
+
+  return {
+    ...traffic,
+    slices: traffic.slices.map((slice) => ({ ...slice, ...NO_TOTALS, marks: slice.marks.filter(isOwn) })),
+    periods: traffic.periods.map((period) => ({ ...period, ...(period.byDc.get(dc) ?? NO_TOTALS), ...unsplit })),
+  };
+}

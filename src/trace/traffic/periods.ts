@@ -1,6 +1,7 @@
 // Divides a run into periods, at each change of its faults, membership or load.
 import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
+import { cutOffDatacenters, wholeDatacenters } from '../facts/datacenters';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
 import { isLoadRunning } from '../projections/loads';
@@ -30,7 +31,7 @@ export const mayChangeConditions = (event: LabEvent): boolean =>
 /** Begins a period if the event has changed the conditions. All changes of one instant begin one period. */
 export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: ClusterView): void {
   const last = periods.at(-1);
-  const conditions = conditionsAfter(event, view, last?.conditions);
+  const conditions = withDatacenters(conditionsAfter(event, view, last?.conditions), view);
   const wiped = event.kind === 'DiskWiped' ? [event.subject] : [];
   if (last && wiped.length === 0 && !ADJUSTMENTS.has(event.kind) && areSame(last.conditions, conditions)) return;
 
@@ -38,6 +39,7 @@ export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: C
     const empty = {
       ...NO_TOTALS,
       bySide: [],
+      byDc: new Map(),
       postponed: 0,
       delayed: 0,
       earlierLost: 0,
@@ -57,7 +59,24 @@ export const changesCuts = ({ kind }: LabEvent): boolean => kind === 'LinkCut' |
 export function completeSides(periods: TrafficPeriod[], view: ClusterView): void {
   const last = periods.at(-1);
   if (last === undefined || view.nodes.size <= MAX_NODES_WITH_SIDES) return;
-  periods[periods.length - 1] = { ...last, conditions: { ...last.conditions, sides: presentSides(view) } };
+  periods[periods.length - 1] = {
+    ...last,
+    conditions: withDatacenters({ ...last.conditions, sides: presentSides(view) }, view),
+  };
+}
+
+function withDatacenters(conditions: Conditions, view: ClusterView): Conditions {
+  if (view.cluster.settings?.replicasPerDc === undefined) return conditions;
+
+  const { sides, faults } = conditions;
+  const areAllDown = faults.length > 0 && faults.every(({ kind }) => kind === 'down');
+  const downDcs = areAllDown
+    ? wholeDatacenters(
+        view,
+        faults.map(({ node }) => node),
+      )
+    : undefined;
+  return { ...conditions, cutOffDcs: cutOffDatacenters(view, sides), downDcs };
 }
 
 const presentSides = (view: ClusterView): Conditions['sides'] =>

@@ -14,6 +14,7 @@ function addRequest(series: Series, at: number, request: string, response: 'ok' 
     at: labTime(at),
     latencyUs: 9,
     attempts: 1,
+    node: 'lab',
     isTimedOut: false,
     response,
   } as const;

@@ -27,6 +27,8 @@ export interface RequestRecord {
   readonly stalledAt?: LabTime;
   /** The response to the last attempt, or its timeout. */
   readonly end?: EventOf<'RequestAnswered' | 'ClientTimedOut'>;
+  /** The distance of the latest attempt, if its client had to go to another datacenter. */
+  readonly oneWayUs?: number | undefined;
   /** The node went down after it had received the last attempt. */
   readonly isInterrupted?: boolean;
   /** A stale read: the newest write that was acknowledged before the read began, and that it missed. */

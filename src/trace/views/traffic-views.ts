@@ -10,7 +10,8 @@ import type { RequestRecord } from './record-views';
 export type MarkKind = 'ok' | 'stale' | 'backward' | 'siblings' | 'failed' | 'unanswered' | 'lost';
 
 /** What is kept of a request's record once it has ended or is unanswered. */
-export interface TrafficMark extends Pick<RequestRecord, 'request' | 'op' | 'key' | 'via' | 'attempts' | 'obstacle'> {
+export interface TrafficMark
+  extends Pick<RequestRecord, 'request' | 'op' | 'key' | 'node' | 'via' | 'attempts' | 'obstacle'> {
   /** When the request ended. While it is unanswered, when it stalled. */
   readonly at: LabTime;
   /** From when the request was due. */
@@ -85,6 +86,10 @@ export interface Conditions {
   readonly changedLinks: number;
   /** The sides of a partition. Empty if the cluster is connected. */
   readonly sides: readonly (readonly NodeId[])[];
+  /** If every side consists of whole datacenters: those outside the largest side. */
+  readonly cutOffDcs?: readonly string[] | undefined;
+  /** The datacenters whose nodes are all down, if no other node has a fault. */
+  readonly downDcs?: readonly string[] | undefined;
   readonly members: number;
   readonly joining: readonly NodeId[];
   readonly leaving: readonly NodeId[];
@@ -102,6 +107,8 @@ export interface TrafficPeriod extends TrafficTotals {
   readonly wiped: readonly NodeId[];
   /** For each of the partition's sides, the counts of the requests that entered there. */
   readonly bySide: readonly TrafficCounts[];
+  /** The totals of each datacenter's clients. */
+  readonly byDc: ReadonlyMap<string, TrafficTotals>;
   /** Requests that were unanswered when this period ended, and that ended in a later one, where they are counted. */
   readonly postponed: number;
   /** Those that ended in this period. */

@@ -16,6 +16,7 @@ import type {
 import { pendingContexts } from '../../lab/browser-session/restore-history';
 import type { branchOf, RerunQuorums } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
+import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
@@ -289,6 +290,12 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
       faultHistory.push(lab, label, { kind: 'links', cut });
     });
 
+  /** Acts on every link between two regions, at one lab time. */
+  const forEachLink = (a: string, b: string, act: (from: NodeId, to: NodeId) => Promise<void>) => {
+    const [senders = [], receivers = []] = [a, b].map((dc) => nodesOfDatacenter(lab.trace.latest(), dc));
+    return Promise.all(senders.flatMap((from) => receivers.map((to) => act(from, to))));
+  };
+
   return {
     /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
     cutLink: (a: NodeId, b: NodeId, oneWay = false) =>
@@ -301,11 +308,13 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
     isolateNode: (node: NodeId) => changeLinks(`isolate ${node}`, () => lab.partition([[node]])),
     rejoinNode: (node: NodeId) => changeLinks(`heal all links of ${node}`, () => lab.heal(node)),
-    isolateDatacenter: (dc: string) =>
-      changeLinks(`isolate datacenter ${dc}`, async () => {
-        await lab.isolateDatacenter(dc);
-        showPartitionTip();
-      }),
+    isolateDatacenter: (dc: string) => changeLinks(`isolate datacenter ${dc}`, () => lab.isolateDatacenter(dc)),
+    cutRegionLink: (a: string, b: string, oneWay = false) =>
+      changeLinks(`cut ${a} ${oneWay ? '→' : '–'} ${b}`, () => forEachLink(a, b, (x, y) => lab.cut(x, y, { oneWay }))),
+    healRegionLink: (a: string, b: string) =>
+      changeLinks(`heal ${a} – ${b}`, () => forEachLink(a, b, (x, y) => lab.heal(x, y))),
+    setRegionLatency: (a: string, b: string, ms: number) =>
+      run(() => forEachLink(a, b, (x, y) => lab.setLink(x, y, { latency: [ms, ms] }))),
     healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
     partition: (groups: readonly (readonly NodeId[])[]) =>
       changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {

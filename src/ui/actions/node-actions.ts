@@ -3,10 +3,10 @@ import type { NodeId } from '../../base/ids';
 import { MAX_ZIP_BYTES } from '../../lab/api/arguments';
 import type { AddNodeOptions, DamagedFile, ObservableLab } from '../../lab/api/lab-api';
 import type { DiskLatency } from '../../trace/events/event';
+import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { countText } from '../format/numbers';
-import { nodesOfDatacenter } from '../selectors/datacenters';
 import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 

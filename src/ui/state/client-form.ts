@@ -17,7 +17,7 @@ export interface ClientForm {
   readonly key: string;
   readonly text: string;
   readonly type: ValueType;
-  /** The node to send requests to, or `auto` to let the lab choose. */
+  /** The node to send requests to, a region (see `viaRegion`), or `auto` to let the lab choose. */
   readonly via: string;
   /** Whether to send puts and deletes without a causal context. */
   readonly blind: boolean;

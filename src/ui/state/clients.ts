@@ -6,7 +6,9 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { quorumField } from '../../lab/settings/quorum-queries';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Operation } from '../../trace/events/event';
-import { isResponsive } from '../../trace/facts/faults';
+import { nodesOfDatacenter } from '../../trace/facts/datacenters';
+import { isGone, isResponsive } from '../../trace/facts/faults';
+import type { ClusterView } from '../../trace/views/views';
 import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
 import { type UiState, useUiStore } from './ui-store';
 
@@ -29,16 +31,33 @@ export function formOptions(lab: ObservableLab, client: string | undefined, op: 
   return { ...(lab.view('nodes').has(nodeId(via)) && { via }), ...quorumField(op, quorum)?.quorum };
 }
 
+/** A form's `via` that names a region instead of a node. No node's name contains a space. */
+export const viaRegion = (dc: string): string => `region ${dc}`;
+
+/** Returns the region in which a client lives: the chosen one, that of its chosen node, or else the next in turn. */
+export function regionOfClient(ui: UiState, client: string, { cluster, nodes }: ClusterView): string | undefined {
+  const { via } = formOf(ui, client);
+  const regions = Object.keys(cluster.settings?.replicasPerDc ?? {});
+  const chosen = regions.find((dc) => viaRegion(dc) === via) ?? nodes.get(nodeId(via))?.dc;
+  return chosen ?? regions[Math.max(0, ui.clients.indexOf(client)) % regions.length];
+}
+
 /**
- * With `via auto`, the second client enters through the key's second running replica, the third through the third, and
+ * A client in a region enters through a running replica there. Otherwise, with `via auto`, the second client enters through the key's second running replica, the third through the third, and
  * so on. Without a `via` in the result, the lab chooses, as it does for the first client.
  */
 export function automaticVia(lab: ObservableLab, client: string | undefined, key: string): { readonly via?: NodeId } {
   const position = useUiStore.getState().clients.indexOf(client ?? '');
   const view = lab.trace.latest();
-  if (position < 1 || view.ring.change !== undefined) return {};
+  const region = client === undefined ? undefined : regionOfClient(useUiStore.getState(), client, view);
+  if (region === undefined && (position < 1 || view.ring.change !== undefined)) return {};
 
   const running = preferenceListOf(lab.config, key, view.ring.changes).filter((node) => isResponsive(view, node));
+  if (region !== undefined) {
+    const local = nodesOfDatacenter(view, region).filter((node) => !isGone(view, node));
+    const candidates = [...running, ...local.filter((node) => isResponsive(view, node)), ...local];
+    return omitUndefined({ via: candidates.find((node) => local.includes(node)) });
+  }
   return omitUndefined({ via: running[position % running.length] });
 }
 

@@ -1,10 +1,14 @@
 // The R and W of the next requests from the client forms. The cluster's settings stay fixed.
 import { useMemo } from 'react';
-import { quorumField } from '../../lab/settings/quorum-queries';
+import { errorMessageOf } from '../../base/lab-error';
+import { checkQuorum, quorumField } from '../../lab/settings/quorum-queries';
 import type { QuorumLevel, QuorumOptions, Settings } from '../../trace/events/event';
 import { changeForm } from './clients';
 import { MAIN_RUN, useRuns } from './runs';
 import { useUiStore } from './ui-store';
+import { useWorkload } from './workload';
+
+const REGION_WORKLOAD = { perSecond: 6, keys: 12 };
 
 /** The active client's own R or W, or undefined if it uses the cluster's. */
 export const useRequestLevel = (option: 'r' | 'w'): QuorumLevel | undefined =>
@@ -31,6 +35,22 @@ export function setRequestQuorum(levels: QuorumOptions): void {
 }
 
 export const resetRequestQuorum = (): void => setRequestQuorum({ r: undefined, w: undefined });
+
+/** Sets the level of every client's reads and writes, and of the traffic. Undefined selects the cluster's R and W. */
+export function setRequestLevel(level: QuorumLevel | undefined): void {
+  setRequestQuorum({ r: level, w: level });
+  useWorkload.setState({ quorum: level === undefined ? {} : { r: level, w: level } });
+}
+
+/** In a new cluster with regions, clients start with local quorums and send less traffic, because it costs more. */
+export function prepareClientsFor(settings: Settings): void {
+  const isLocal = errorMessageOf(() => checkQuorum(settings, { r: 'local_quorum', w: 'local_quorum' })) === undefined;
+  setRequestLevel(isLocal ? 'local_quorum' : undefined);
+
+  const { perSecond, keys } = useWorkload.getInitialState();
+  if (isLocal) useWorkload.setState(REGION_WORKLOAD);
+  else if (useWorkload.getState().keys === REGION_WORKLOAD.keys) useWorkload.setState({ perSecond, keys });
+}
 
 // A new cluster starts with its own R and W: those chosen for the old one may not even be allowed.
 useRuns.subscribe(({ mainLab, shown }, before) => {

@@ -34,6 +34,7 @@ export const timeoutOf = ({ timeoutMs }: Workload, { requestTimeoutMs }: Setting
 export function trafficOptions(workload: Workload, settings: Settings, nodes: readonly string[]): LoadOptions {
   const { perSecond, reads, keys, prefix, skew, blind, valueBytes, trace, quorum, retries = 0 } = workload;
   const via = workload.via?.filter((node) => nodes.includes(node)) ?? [];
+  const regions = Object.keys(settings.replicasPerDc ?? {});
   return {
     perSecond,
     reads,
@@ -44,7 +45,7 @@ export function trafficOptions(workload: Workload, settings: Settings, nodes: re
     valueBytes,
     trace,
     ...quorum,
-    ...(via.length > 0 && { via }),
+    ...(via.length > 0 ? { via } : regions.length > 1 && { dc: regions }),
     timeoutMs: timeoutOf(workload, settings),
     retries,
     failover: true,

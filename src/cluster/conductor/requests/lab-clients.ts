@@ -1,4 +1,4 @@
-// The clients of loads with `timeoutMs` or `retries`. They run in the conductor, so they can give up on a node that is
+// The clients of loads with `timeoutMs`, `retries` or `dc`. They run in the conductor, so they can give up on a node that is
 // paused, and go to another.
 import TinyQueue from 'tinyqueue';
 import { outcomeAfterAttempt, outcomeWithoutResponse, retryId } from '../../../base/attempts';
@@ -39,7 +39,7 @@ export interface ClientLoad {
   /** Numbers the load's requests. */
   readonly nextNumber: () => number;
   /** Returns the node for a retry after `failed` did not serve the request. */
-  readonly nodeAfter: (failed: NodeId, number: number) => NodeId;
+  readonly nodeAfter: (failed: NodeId, home: NodeId, number: number) => NodeId;
 }
 
 /** Called when a closed loop's client is ready for its next operation. */
@@ -52,7 +52,7 @@ interface Call {
   readonly onReady: OnReady;
   readonly number: number;
   readonly dueAt: LabTime;
-  /** The node of the first attempt, for which the request is counted. */
+  /** The node for which the request is counted: that of the first attempt, unless it is in another datacenter. */
   readonly entry: NodeId;
   /** The latest attempt and its node. */
   request: ClientRequest;
@@ -60,6 +60,15 @@ interface Call {
   attempts: number;
   /** The outcome of the attempts that have ended. */
   outcome: Outcome | undefined;
+  /** The latest attempt's way to another datacenter, and whether it is still on it. */
+  oneWayUs?: number;
+  isTravelling?: boolean;
+}
+
+/** A client's usual node, and the node to which it sends a request now. */
+interface Route {
+  readonly home: NodeId;
+  readonly via: NodeId;
 }
 
 type Response = Pick<ClientReply, 'outcome' | 'siblings' | 'merged' | 'context'> & { readonly isLost?: boolean };
@@ -69,7 +78,7 @@ interface Action {
   /** Breaks ties. Actions are scheduled in the order of their causes, which window boundaries do not change. */
   readonly order: number;
   readonly run: () => void;
-  /** For a timeout: the attempt, which may have ended since. */
+  /** For a timeout or an arrival: the attempt, which may have ended since. */
   readonly attempt?: RequestId;
 }
 
@@ -102,9 +111,10 @@ export class LabClients {
   }
 
   /** Begins an operation: a read, a blind write, or a read and then a write. */
-  perform(load: ClientLoad, operation: LoadOperation, via: NodeId, at: LabTime, onReady?: OnReady): void {
+  perform(load: ClientLoad, operation: LoadOperation, { home, via }: Route, at: LabTime, onReady?: OnReady): void {
     const isBlindWrite = operation.text !== undefined && load.plan.blind;
-    this.#begin({ load, operation, onReady, via }, isBlindWrite ? [] : undefined, at);
+    const entry = this.#distanceUs(load, home, via) > 0 ? home : via;
+    this.#begin({ load, operation, onReady, entry, via }, isBlindWrite ? [] : undefined, at);
   }
 
   onReply({ at, reply }: TimedReply): void {
@@ -115,7 +125,7 @@ export class LabClients {
   /** `undelivered` lists the requests that had not reached the node. */
   handleNodeDown(node: NodeId, undelivered: ReadonlySet<RequestId>, at: LabTime): void {
     for (const [request, call] of this.#open) {
-      if (call.via !== node) continue;
+      if (call.via !== node || call.isTravelling) continue;
 
       const lost = { ...withoutResult(outcomeWithoutResponse(call.request.op)), isLost: true };
       this.#endAttempt(call, undelivered.has(request) ? withoutResult('failed') : lost, at);
@@ -123,8 +133,12 @@ export class LabClients {
   }
 
   /** Sends a put if there is a `context`, which is empty for a blind write, and otherwise a get. */
-  #begin(client: Pick<Call, 'load' | 'operation' | 'onReady' | 'via'>, context: Clock | undefined, at: LabTime): void {
-    const { load, operation, onReady, via } = client;
+  #begin(
+    client: Pick<Call, 'load' | 'operation' | 'onReady' | 'entry' | 'via'>,
+    context: Clock | undefined,
+    at: LabTime,
+  ): void {
+    const { load, operation, onReady, entry, via } = client;
     const { key, text = '' } = operation;
     const { load: name, trace, quorum } = load.plan;
 
@@ -135,34 +149,57 @@ export class LabClients {
         ? { ...common, op: 'get' }
         : { ...common, op: 'put', value: { type: 'string', text }, context: context.length > 0 ? context : undefined };
 
-    this.ports.loads.addTally(via, { ...emptyTally(name, at), asked: 1 });
+    this.ports.loads.addTally(entry, { ...emptyTally(name, at), asked: 1 });
     const progress = { request, via, attempts: 1, outcome: undefined };
-    this.#send({ load, operation, onReady, number, dueAt: at, entry: via, ...progress }, at);
+    this.#send({ load, operation, onReady, number, dueAt: at, entry, ...progress }, at);
+  }
+
+  /** A client that lives in a datacenter pays for the distance to another. */
+  #distanceUs({ plan }: ClientLoad, home: NodeId, via: NodeId): number {
+    const { links } = this.ports;
+    const isRemote = plan.dc !== undefined && links.datacenterOf(home) !== links.datacenterOf(via);
+    return isRemote ? usFromMs(links.meanLatencyMs(home, via)) : 0;
   }
 
   #send(call: Call, at: LabTime): void {
-    const { roster, router } = this.ports;
-    const { request, via, load } = call;
+    const { request, entry: home, via, load } = call;
     const { timeoutMs } = load.plan;
+    const oneWayUs = this.#distanceUs(load, home, via);
+    this.#open.set(request.request, call);
+    call.oneWayUs = oneWayUs;
+    call.isTravelling = oneWayUs > 0;
 
-    if (isTracedLoadRequest(request.request)) router.sendTo(request, via, at);
-    else roster.enqueue(roster.recordOf(via), { kind: 'Client', at, request });
-
-    if (!roster.isLive(via)) {
-      this.#endAttempt(call, withoutResult('failed'), at);
+    if (timeoutMs !== undefined) {
+      const deadline = addTime(at, usFromMs(timeoutMs));
+      this.schedule(deadline, () => this.#giveUp(call, timeoutMs, deadline), request.request);
+    }
+    if (oneWayUs === 0) {
+      this.#deliver(call, at);
       return;
     }
 
-    this.#open.set(request.request, call);
-    if (timeoutMs === undefined) return;
-    const deadline = addTime(at, usFromMs(timeoutMs));
-    this.schedule(deadline, () => this.#giveUp(call, timeoutMs, deadline), request.request);
+    const { request: id, op, key } = request;
+    if (isTracedLoadRequest(id))
+      this.ports.recorder.recordLabEvent(at, { kind: 'ClientFailedOver', request: id, op, key, home, via, oneWayUs });
+    const arrival = addTime(at, oneWayUs);
+    this.schedule(arrival, () => this.#deliver(call, arrival), id);
+  }
+
+  #deliver(call: Call, at: LabTime): void {
+    const { roster, router } = this.ports;
+    const { request, via } = call;
+    call.isTravelling = false;
+
+    if (isTracedLoadRequest(request.request)) router.sendTo(request, via, at);
+    else roster.enqueue(roster.recordOf(via), { kind: 'Client', at, request });
+    if (!roster.isLive(via)) this.#endAttempt(call, withoutResult('failed'), at);
   }
 
   #giveUp(call: Call, afterMs: number, at: LabTime): void {
     const { request, op, key } = call.request;
     if (isTracedLoadRequest(request))
       this.ports.recorder.recordLabEvent(at, { kind: 'ClientTimedOut', request, op, key, via: call.via, afterMs });
+    call.oneWayUs = 0;
     this.#endAttempt(call, withoutResult(outcomeWithoutResponse(op)), at);
   }
 
@@ -171,7 +208,7 @@ export class LabClients {
   #endAttempt(call: Call, response: Response, at: LabTime): void {
     const { load, operation, request, onReady } = call;
     const isOk = response.outcome === 'ok';
-    const next = addTime(at, Math.max(this.ports.links.lookaheadUs, isOk ? 0 : FAILURE_BACKOFF_US));
+    const next = addTime(at, Math.max(this.ports.links.lookaheadUs, call.oneWayUs ?? 0, isOk ? 0 : FAILURE_BACKOFF_US));
     this.#open.delete(request.request);
     call.outcome = outcomeAfterAttempt(call.outcome, response.outcome);
 
@@ -194,16 +231,16 @@ export class LabClients {
   #retry(call: Call, at: LabTime): void {
     call.attempts++;
     call.request = { ...call.request, request: retryId(call.request.request, call.attempts) };
-    call.via = call.load.nodeAfter(call.via, call.number + call.attempts);
+    call.via = call.load.nodeAfter(call.via, call.entry, call.number + call.attempts);
     this.#send(call, at);
   }
 
-  #count({ load, request, entry, dueAt, attempts }: Call, response: Response, at: LabTime): void {
+  #count({ load, request, entry, dueAt, attempts, oneWayUs = 0 }: Call, response: Response, at: LabTime): void {
     const tally = { ...emptyTally(load.plan.load, at), retries: attempts - 1 };
     if (response.isLost) {
       tally.lost = 1;
       tally.lostWrites = Number(request.op !== 'get');
-    } else tallyResponse(tally, response, at - dueAt);
+    } else tallyResponse(tally, response, at + oneWayUs - dueAt);
 
     this.ports.loads.addTally(entry, tally);
   }

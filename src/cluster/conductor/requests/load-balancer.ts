@@ -1,4 +1,4 @@
-// Generates the operations of loads with failover, timeouts or retries, and chooses a node for each. An open loop's
+// Generates the operations of loads with failover, timeouts, retries or datacenters, and chooses a node for each. An open loop's
 // times, keys and values depend only on the seed and the load, so the same demand can be offered to any cluster.
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../../base/ids';
 import { loadRequestId } from '../../../base/load-request-ids';
@@ -15,6 +15,7 @@ import {
   type LoadPlan,
 } from '../../wire/load';
 import { createKeyChooser, sampleGapUs, uniformFraction } from '../../wire/load-sampling';
+import type { LinkTable } from '../state/link-table';
 import { type LoadTracker, sendingEndOf } from '../state/load-tracker';
 import type { RingTracker } from '../state/ring-tracker';
 import type { Roster } from '../state/roster';
@@ -27,6 +28,7 @@ interface BalancerPorts {
   readonly router: RequestRouter;
   readonly loads: LoadTracker;
   readonly clients: LabClients;
+  readonly links: LinkTable;
 }
 
 interface Source {
@@ -77,7 +79,7 @@ export class LoadBalancer {
     this.#sources.set(plan.load, source);
     this.#scheduleNext(source);
 
-    const nodes = plan.via ?? this.#ports.ring.ring.nodes;
+    const nodes = this.#homesOf(plan);
     for (let i = 0; i < (plan.clients ?? 0); i++) this.#startClosedLoop(source, nodes[i % nodes.length] as NodeId, at);
   }
 
@@ -103,7 +105,8 @@ export class LoadBalancer {
     const { clients } = this.#ports;
     const { clientLoad } = source;
     const performNext = (now: LabTime): void => {
-      if (clientLoad?.isSending(now)) clients.perform(clientLoad, drawOperation(source), node, now, performNext);
+      if (clientLoad?.isSending(now))
+        clients.perform(clientLoad, drawOperation(source), { home: node, via: node }, now, performNext);
     };
     clients.schedule(at, () => performNext(at));
   }
@@ -114,8 +117,8 @@ export class LoadBalancer {
       plan,
       isSending: (at) => at < until && this.#sources.has(plan.load),
       nextNumber: () => ++requests,
-      nodeAfter: (failed, number) => {
-        const others = plan.failover ? this.#runningNodes(plan, failed) : [];
+      nodeAfter: (failed, home, number) => {
+        const others = plan.failover ? this.#runningNodes(plan, home, failed) : [];
         return others[number % others.length] ?? failed;
       },
     };
@@ -126,25 +129,40 @@ export class LoadBalancer {
     return roster.isLive(node) && !roster.isPaused(node) && ring.acceptsRequests(node);
   }
 
-  /** Returns the load's own nodes that are running or, if there is none, the members that are. */
-  #runningNodes({ via }: LoadPlan, except?: NodeId): readonly NodeId[] {
-    const isCandidate = (node: NodeId) => node !== except && this.#isRunning(node);
-    return via?.some((node) => this.#isRunning(node))
-      ? via.filter(isCandidate)
-      : this.#ports.ring.ring.nodes.filter(isCandidate);
+  /** The nodes among which the load's clients are spread. */
+  #homesOf({ via, dc }: LoadPlan): readonly NodeId[] {
+    const { ring, links } = this.#ports;
+    if (dc === undefined) return via ?? ring.ring.nodes;
+    return ring.ring.nodes.filter((node) => dc.includes(links.datacenterOf(node) ?? ''));
+  }
+
+  /** Returns the running nodes to which a client of `home` turns: its load's or its datacenter's, or else others. */
+  #runningNodes({ via, dc }: LoadPlan, home: NodeId, except?: NodeId): readonly NodeId[] {
+    const { ring, links } = this.#ports;
+    const running = (nodes: readonly NodeId[] = []) => nodes.filter((node) => this.#isRunning(node));
+    let nodes = running(via);
+    if (nodes.length === 0) nodes = running(ring.ring.nodes);
+
+    if (dc !== undefined) {
+      const isLocal = (node: NodeId) => links.datacenterOf(node) === links.datacenterOf(home);
+      const distanceTo = (node: NodeId) => (isLocal(node) ? 0 : links.meanLatencyMs(home, node));
+      const least = nodes.reduce((nearest, node) => Math.min(nearest, distanceTo(node)), Number.POSITIVE_INFINITY);
+      nodes = nodes.filter((node) => distanceTo(node) === least);
+    }
+    return nodes.filter((node) => node !== except);
   }
 
   #route(source: Source, operation: LoadOperation, at: LabTime): void {
-    const { roster, ring, clients } = this.#ports;
+    const { roster, clients } = this.#ports;
     const { load, random, clientLoad } = source;
 
     // Both numbers are always drawn, so that a fault does not change the later operations.
-    const own = pickAt(load.plan.via ?? ring.ring.nodes, uniformFraction(random)) as NodeId;
+    const own = pickAt(this.#homesOf(load.plan), uniformFraction(random)) as NodeId;
     const secondChoice = uniformFraction(random);
     const staysPut = !load.plan.failover || this.#isRunning(own);
-    const node = staysPut ? own : pickAt(this.#runningNodes(load.plan), secondChoice);
+    const node = staysPut ? own : pickAt(this.#runningNodes(load.plan, own), secondChoice);
 
-    if (clientLoad !== undefined) clients.perform(clientLoad, operation, node ?? own, at);
+    if (clientLoad !== undefined) clients.perform(clientLoad, operation, { home: own, via: node ?? own }, at);
     else if (node === undefined) this.#reject(source, operation, own, at);
     else roster.enqueue(roster.recordOf(node), { kind: 'LoadOperation', at, load, operation });
   }

@@ -13,7 +13,7 @@ import {
 import { LabError } from '../../../base/lab-error';
 import { type Steps, wait } from '../../../base/maybe-promise';
 import { checkQuorum } from '../../../protocol/quorum-levels';
-import type { DiskLatency } from '../../../protocol/settings';
+import type { DiskLatency, Settings } from '../../../protocol/settings';
 import type { LinkChange } from '../../wire/link';
 import { hasLabClients, type LoadPlan } from '../../wire/load';
 import { ACCURATE_CLOCK, applyClockChange, type ClockChange } from '../../wire/node-clock';
@@ -73,7 +73,7 @@ function* readDiskImage({ ring }: ClusterState, { node, zip }: ImportDisk): Step
  */
 export function checkArguments({ roster, options }: ClusterState, command: Command, addedNodes: Set<NodeId>): void {
   if (command.kind === 'Request') checkQuorum(options.settings, command.request.quorum);
-  if (command.kind === 'Load') checkQuorum(options.settings, command.plan.quorum);
+  if (command.kind === 'Load') checkLoad(options.settings, command.plan);
   for (const node of nodesNamedIn(command)) {
     if (!addedNodes.has(node) && !roster.has(node)) {
       throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
@@ -86,6 +86,20 @@ export function checkArguments({ roster, options }: ClusterState, command: Comma
   if ('links' in command && command.links.some(({ from, to }) => from === to)) {
     throw new LabError('bad-link', 'A link must connect two different nodes.');
   }
+}
+
+function checkLoad(settings: Settings, { quorum, dc = [] }: LoadPlan): void {
+  checkQuorum(settings, quorum);
+
+  const known = Object.keys(settings.replicasPerDc ?? {});
+  const unknown = dc.find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+
+  const advice = known.length === 0 ? 'this cluster has no datacenters' : `use one of ${known.join(', ')}`;
+  throw new LabError(
+    'no-such-datacenter',
+    `The load's dc is ${JSON.stringify(unknown)}, which does not exist; ${advice}.`,
+  );
 }
 
 /** REQUIRES: the command has been checked; all events before `at` have run, and none at `at`. */

@@ -12,7 +12,7 @@ import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../
 import { LabError } from '../../../base/lab-error';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { CORRUPT } from '../../../storage/format/corruption';
-import type { Scene } from '../../wire/auto-speed';
+import { pacedLatencyMs, type Scene } from '../../wire/auto-speed';
 import type { Executor } from '../../wire/executor';
 import type { TimedReply } from '../../wire/grant';
 import type { Query, ResultOf } from '../../wire/inspection';
@@ -106,7 +106,12 @@ export class ClusterRun {
     const isUnpaused = (node: NodeId): boolean => !roster.isPaused(node);
     const latencies = inFlight
       .messagesThatSlowPlayback(isUnpaused, MAX_FOLLOWED_MESSAGES)
-      .map(({ node, to }) => links.meanLatencyMs(node as NodeId, to));
+      .map(({ node, to }) =>
+        pacedLatencyMs(
+          links.meanLatencyMs(node as NodeId, to),
+          links.datacenterOf(node as NodeId) !== links.datacenterOf(to),
+        ),
+      );
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
       busy: inFlight.hasPendingMessageTo(isUnpaused) || router.hasOpenRequestAt(isUnpaused),

@@ -61,6 +61,19 @@ export const LOAD_EXAMPLES: readonly Example[] = [
     },
     'the client of put load1/lab/7 gives up after 500 ms without a response from n2',
   ],
+  [
+    'lab',
+    {
+      kind: 'ClientFailedOver',
+      request: requestId('load1/lab/8'),
+      op: 'get',
+      key: 'load:3',
+      home: node('n7'),
+      via: node('n2'),
+      oneWayUs: 90_000,
+    },
+    'the datacenter of n7 is down, so get load1/lab/8 travels 90 ms to n2',
+  ],
   ['lab', { kind: 'LoadStopped', load }, 'load1 is stopped: its clients send no new requests'],
   ['lab', { kind: 'LoadEnded', load }, 'load1 has ended: all of its requests have finished'],
 ];

@@ -8,8 +8,10 @@ import { Button } from '../../components/button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
+import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/laboratory/settings/settings-chip';
+import { datacenterNames } from '../../selectors/datacenters';
 import type { ScreenSize } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
@@ -27,7 +29,9 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
   const isPhone = screen === 'phone';
   const isDesk = screen === 'desk';
   const isPhoneStage = useUiStore((ui) => ui.phoneTab === 'ring') && isPhone;
-  const hasSteppers = useShows('quorum-steppers');
+  // With regions, the level is chosen beside Put and Get.
+  const hasRegions = datacenterNames(useLab().config).length > 1;
+  const hasSteppers = useShows('quorum-steppers') && !hasRegions;
   return (
     <header
       className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}

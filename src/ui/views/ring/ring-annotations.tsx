@@ -1,6 +1,7 @@
 // What surrounds the nodes: the labels, the clients, the toolbar and the hash ring's button.
 
 import type { ClusterView } from '../../../trace/views/views';
+import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { visibleComparisonRuns } from '../../session/active-lesson';
 import { shownLessonOf } from '../../session/session';
@@ -19,6 +20,8 @@ import { annotationsOf, withoutUserText } from './scene/annotations';
 import type { RingFrame } from './scene/use-ring-frame';
 import type { RingScene } from './scene/use-ring-scene';
 import { useStableValue } from './scene/use-stable-value';
+
+const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
 
 interface RingAnnotationsProps {
   readonly frame: RingFrame;
@@ -46,7 +49,7 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,
-    clientCount: frame.isCompact ? 1 : frame.stage.clientSlots.length,
+    clientCount: frame.isCompact ? 1 : (frame.regions?.panels.length ?? frame.stage.clientSlots.length),
     characters: network.characters,
     isStill: isGuided,
   });
@@ -66,13 +69,14 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
   return (
     <>
       <ClientLayer {...{ frame, network, view, clients, arrows }} hasQuorums={scene.quorums.length > 0} />
+      {frame.regions && <RegionLayer {...{ frame, scene, network, view, clients }} />}
       {!frame.isHeat && (
         <RingLabels
           {...{ frame, scene, network, annotations, arrows, hidden, isAlone }}
           isLesson={lesson !== undefined}
         />
       )}
-      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />}
       <RingButton {...{ frame, scene, hidden, onEnlarge }} />
       <TokenHandle frame={frame} />
     </>

@@ -4,19 +4,19 @@ import { useEffect, useMemo, useState } from 'react';
 import type { LabTime } from '../../../base/ids';
 import {
   bottleneckText,
+  breakdownText,
   describeCounts,
   latencyText,
   mainFact,
-  sidesText,
-  sidesWithClients,
   slowdownText,
   type TrafficFacts,
 } from '../../../trace/story/traffic-text';
-import { offeredIn } from '../../../trace/traffic/outcomes';
+import { offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useView } from '../../context/lab-context';
 import { TrafficControls } from '../../features/laboratory/traffic/traffic-controls';
+import { datacenterNames } from '../../selectors/datacenters';
 import { useShows } from '../../session/use-screen';
 import { COMPARE_ROUTE } from '../../state/routes';
 import { useUiStore } from '../../state/ui-store';
@@ -38,7 +38,13 @@ const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ 
 
 export function TrafficView() {
   const { trace, config } = useLab();
-  const { view, at, live } = useView();
+  const { view: whole, at, live } = useView();
+  const [region, setRegion] = useState('');
+  const view = useMemo(
+    () => (region === '' ? whole : { ...whole, traffic: trafficOfDatacenter(whole, region) }),
+    [whole, region],
+  );
+  const regions = datacenterNames(config);
   const hasActions = useShows('view-actions');
   const hasLinks = useShows('course-links');
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
@@ -49,7 +55,7 @@ export function TrafficView() {
     const range = timeRangeOf(view.traffic, at, span === 'all' ? Number.POSITIVE_INFINITY : RECENT_US);
     return plotDataOf(view, range, at, trace.beginsAt);
   }, [view, at, span, trace]);
-  const whole = timeRangeOf(view.traffic, at, Number.POSITIVE_INFINITY);
+  const wholeRange = timeRangeOf(view.traffic, at, Number.POSITIVE_INFINITY);
 
   const mark = data.marks.find(({ request }) => request === selectedRequest);
   const isSelectionHidden = selectedRequest !== undefined && mark === undefined;
@@ -98,7 +104,16 @@ export function TrafficView() {
               Compare designs
             </a>
           )}
-          {whole.to - whole.from > RECENT_US && (
+          {regions.length > 1 && (
+            <SegmentedControl
+              small
+              label="Clients"
+              value={region}
+              options={['', ...regions].map((value) => ({ value, label: value || 'All regions' }))}
+              onChange={setRegion}
+            />
+          )}
+          {wholeRange.to - wholeRange.from > RECENT_US && (
             <SegmentedControl small label="Time span" value={span} options={SPANS} onChange={setSpan} />
           )}
         </div>
@@ -117,14 +132,13 @@ export function TrafficView() {
 /** Returns what the headline leaves out. */
 function otherFacts(view: TrafficFacts, period: TrafficPeriod): string {
   const { unchecked } = period.counts;
-  const sides = sidesWithClients(period);
   const median = latencyText(period, 0.5);
 
   const sentences = [
     unchecked > 0 && `${unchecked} requests were not checked for stale reads or lost writes.`,
     bottleneckText(period),
     describeCounts(period).others,
-    sides.length > 1 && sidesText(sides),
+    breakdownText(period),
     slowdownText(view, period) ?? (median && `The median latency of successful requests was ${median}.`),
   ];
   return sentences.filter(Boolean).join(' ');

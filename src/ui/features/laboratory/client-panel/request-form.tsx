@@ -2,7 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import type { FormEvent } from 'react';
-import type { NodeId } from '../../../../base/ids';
+import { type NodeId, nodeId } from '../../../../base/ids';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
@@ -14,10 +14,12 @@ import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab, useView } from '../../../context/lab-context';
 import { nodesInView } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
+import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
-import { KEY_INPUT_ID } from '../../../state/clients';
+import { KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
+import { LevelControl } from '../request-quorum/level-control';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
 
@@ -79,6 +81,7 @@ export function RequestForm() {
           </>
         )}
       </div>
+      {!isSimplified && <LevelControl />}
       {!isSimplified && hasContext && <CausalContextLine client={client} />}
       <RequestOptions client={client} />
     </form>
@@ -116,6 +119,7 @@ export function QuickForm() {
       <Button size="narrow" disabled={!canSend} onClick={() => void client.get()}>
         Get
       </Button>
+      <LevelControl isCompact />
     </form>
   );
 }
@@ -150,18 +154,31 @@ function ValueField({ client: { form, read, edit } }: ClientProps) {
 }
 
 function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (via: string) => void }) {
+  const lab = useLab();
+  const regions = datacenterNames(lab.config);
+  const region = useUiStore((ui) => regionOfClient(ui, ui.client, lab.trace.latest()));
+  const isInRegion = region !== undefined && !lab.view('nodes').has(nodeId(via));
+  const isAuto = via === 'auto' || via.includes(' ');
+
   return (
     <Menu
       trigger={
         <Button size="narrow" className="max-w-26 text-ink-2" title="Node that receives the request">
-          <span className="truncate">via {via}</span>
+          <span className="truncate">{isInRegion ? `in ${region}` : `via ${isAuto ? 'auto' : via}`}</span>
           <ChevronDown aria-hidden size="0.875rem" className="shrink-0" />
         </Button>
       }
     >
-      <MenuItem checked={via === 'auto'} onSelect={() => onChange('auto')}>
-        auto: a live replica, another for each client
-      </MenuItem>
+      {regions.length === 0 && (
+        <MenuItem checked={isAuto} onSelect={() => onChange('auto')}>
+          auto: a live replica, another for each client
+        </MenuItem>
+      )}
+      {regions.map((dc) => (
+        <MenuItem key={dc} checked={isInRegion && region === dc} onSelect={() => onChange(viaRegion(dc))}>
+          in {dc}: a live replica there
+        </MenuItem>
+      ))}
       <ViaNodeMenuItems via={via} onChange={onChange} />
     </Menu>
   );
@@ -190,8 +207,10 @@ function RequestOptions({ client }: ClientProps) {
   const hasOptions = useShows('extras');
   const isOpen = useUiStore((ui) => ui.showsOptions) && hasOptions;
   const needsQuorum = useShows('quorum-fields');
+  const { r, w, pr, pw } = form.quorum;
+  const showsLevel = datacenterNames(useLab().config).length > 1 && typeof r === 'string' && r === w && !pr && !pw;
   const type = form.type === 'auto' ? '' : ` · stored as ${TYPES.find(({ value }) => value === form.type)?.label}`;
-  const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum ? '' : quorumOptionsText(form.quorum)}`;
+  const inUse = `${type}${form.blind ? ' · blind' : ''}${needsQuorum || showsLevel ? '' : quorumOptionsText(form.quorum)}`;
   if (!isOpen && !needsQuorum && inUse === '') return null;
   return (
     <div className="space-y-2 text-xs">

@@ -18,6 +18,7 @@ import { branchOf, withoutReloads } from '../../../../lab/runs/branch';
 import { currentHash, entryState, navigate, onEntryChange, writeEntry } from '../../../browser/address';
 import { readStored, writeStored } from '../../../browser/local-storage';
 import { toast } from '../../../browser/toast';
+import { REGION_LEVELS } from '../../../selectors/datacenters';
 import { openMainLab } from '../../../state/main-lab';
 import { COMPARE_ROUTE, isCompareRoute, LAST_COMPARISON_ROUTE } from '../../../state/routes';
 import { labOf, MAIN_RUN, useRuns, waitFor } from '../../../state/runs';
@@ -64,6 +65,18 @@ export async function comparisonOfRun(id: string): Promise<Comparison | undefine
   const run = withoutReloads(await branchOf(lab, lab.now()));
   const hasRequests = run.commands.some(({ command }) => command.kind === 'Request' || command.kind === 'Load');
   return hasRequests ? comparisonOf(run) : undefined;
+}
+
+/** Replays a run with regions at each of their consistency levels, or shows a ready experiment if it has no request. */
+export async function compareLevels(id: string): Promise<void> {
+  const scenario = (await comparisonOfRun(id))?.scenario;
+  if (scenario === undefined) {
+    navigate(`${COMPARE_ROUTE}/regions`);
+    return;
+  }
+
+  const designs = REGION_LEVELS.map((level) => ({ name: level, quorum: level }));
+  openComparison({ title: 'The same requests and faults at three consistency levels', scenario, designs });
 }
 
 async function findComparison(hash: string): Promise<Comparison | undefined> {

@@ -6,7 +6,7 @@ import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../
 import type { DesignSummary, Summary } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import { labTime } from '../../../../base/ids';
-import { sidesText } from '../../../../trace/story/traffic-text';
+import { datacenterText, sidesText } from '../../../../trace/story/traffic-text';
 import { labTimeText } from '../../../../trace/text/units';
 import type { MarkKind, TrafficMark } from '../../../../trace/views/views';
 import { markTitle } from '../../../format/traffic-marks';
@@ -107,8 +107,15 @@ function plotsOf(drawn: readonly (Measurement | undefined)[]): readonly (PlotDat
   return drawn.map((each) => each && plotDataOf(each.facts, { from, to }, each.run.until ?? to, 0));
 }
 
-/** What the clients on each side of a partition saw. */
-function Sides({ design: { partitions = [] } }: { readonly design: DesignSummary }) {
+/** What the clients saw in each region, or else on each side of a partition. */
+function Sides({ design: { partitions = [], datacenters = {} } }: { readonly design: DesignSummary }) {
+  const regions = Object.entries(datacenters).map(([dc, totals]) => (
+    <p key={dc} data-region-figures={dc} className="col-span-full px-1 text-xs text-ink-2 @6xl:pl-5">
+      {datacenterText(dc, totals)}
+    </p>
+  ));
+  if (regions.length > 1) return regions;
+
   return partitions.slice(0, MAX_PARTITIONS).map(({ fromMs, sides }) => (
     <p key={fromMs} data-sides="" className="col-span-full px-1 pt-1 text-xs text-ink-2 @6xl:pl-5">
       <b className="font-semibold text-ink">

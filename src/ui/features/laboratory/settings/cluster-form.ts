@@ -43,14 +43,17 @@ export const mergeCodeFormValues = ({ mergeFunction = '', mergeCall = '', mergeI
   mergeImports: JSON.stringify(mergeImports) ?? '',
 });
 
+/** The form keeps these as JSON, because it edits only their latencies. */
+export const dcLinksInForm = ({ dcLinks }: FormValues): NonNullable<Settings['dcLinks']> =>
+  isFilled(dcLinks) ? JSON.parse(dcLinks) : [];
+
 export function toFormValues(settings: Settings): FormValues {
   return Object.fromEntries([
     ['nodes', String(settings.nodes.length)],
     ['tokenRange', settings.tokenRange?.join(' to ') ?? ''],
     ['keyTokens', keyTokensText(settings)],
     ...Object.entries(mergeCodeFormValues(settings)),
-    // The form has no field for these, but must not lose them.
-    ...(settings.dcLinks === undefined ? [] : [['dcLinks', JSON.stringify(settings.dcLinks)]]),
+    ['dcLinks', JSON.stringify(settings.dcLinks ?? [])],
     ...settingsForDatacenters(datacenterNames(settings)).map(({ name }) => {
       const value = settingValue(settings, name);
       return [name, typeof value === 'boolean' ? value : String(value ?? '')];
@@ -117,7 +120,7 @@ export function configFromForm(values: FormValues, nodes: readonly NodeFormValue
     if (value !== undefined) setPath(config, setting.name.split('.'), parseField(setting, value));
   }
   Object.assign(config, mergeCodeFromForm(values));
-  if (isFilled(values.dcLinks)) config.dcLinks = JSON.parse(values.dcLinks);
+  if (dcLinksInForm(values).length > 0) config.dcLinks = dcLinksInForm(values);
   if (isFilled(values.tokenRange)) config.tokenRange = parseNumbers(values.tokenRange);
   if (isFilled(values.keyTokens)) config.keyTokens = parseKeyTokens(values.keyTokens);
   const hasDefaultNodes = nodes.every(

@@ -2,13 +2,14 @@
 import { type FormEvent, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
-import { THREE_REGIONS, TWO_REGIONS } from '../../../../lab/settings/region-presets';
+import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab } from '../../../context/lab-context';
 import { type ConfigInput, usePage } from '../../../context/page-context';
+import { prepareClientsFor } from '../../../state/request-quorum';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField } from './cluster-form';
@@ -34,8 +35,8 @@ const SEED: NumberSetting = {
 const DEFAULT_SEED = '1';
 const PRESETS: Readonly<Record<string, ConfigInput>> = {
   'One region': {},
-  'Two regions': TWO_REGIONS,
-  'Three regions': THREE_REGIONS,
+  'Two regions': PAGE_TWO_REGIONS,
+  'Three regions': PAGE_THREE_REGIONS,
   Linearizable: { consistency: 'cp' },
 };
 
@@ -73,6 +74,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     setProblem(undefined);
     try {
       await create(config, { seed: parseNumberField(seed), executor });
+      if (check.accepted) prepareClientsFor(check.settings);
       useUiStore.getState().choose({ promptDismissed: true }); // the first screen would hide the chosen settings
     } catch (thrown) {
       setProblem(thrownMessage(thrown));

@@ -4,6 +4,7 @@ import { useLab } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
+import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
@@ -16,6 +17,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const isHidden = !useShows('settings');
   const isSimplified = !useShows('secondary-controls');
   const hasMode = useShows('mode');
+  const regions = datacenterNames(lab.config).length;
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
@@ -26,13 +28,18 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isSimplified ? '' : 'max-sm:hidden'}>{countText(nodes.length, 'node')} · </span>
+        <span className={isSimplified ? '' : 'max-sm:hidden'}>
+          {regions > 1 && `${regions} regions · `}
+          {countText(nodes.length, 'node')} ·{' '}
+        </span>
         {isSimplified ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
         {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
         {!isSimplified && hasMode && ' ·'}
       </span>{' '}
       {!isSimplified && (
-        <b className="shrink-0 font-semibold text-ink">{hasSteppers ? `N${lab.config.n}` : brief.quorum}</b>
+        <b className="shrink-0 font-semibold text-ink">
+          {hasSteppers || regions > 1 ? `N${lab.config.n}` : brief.quorum}
+        </b>
       )}
     </button>
   );

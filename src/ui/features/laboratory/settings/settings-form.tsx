@@ -3,7 +3,14 @@ import type { ReactNode } from 'react';
 import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
 import { Input, Select } from '../../../components/fields';
 import { Heading } from '../../../components/heading';
-import { type ClusterForm, datacentersInForm, type NodeFormValues, resizedNodes } from './cluster-form';
+import {
+  type ClusterForm,
+  datacentersInForm,
+  dcLinksInForm,
+  type FormValues,
+  type NodeFormValues,
+  resizedNodes,
+} from './cluster-form';
 import { MergeFunctionField } from './merge-function-field';
 import { isInRange, type NumberSetting, type Setting } from './setting';
 import { SettingField } from './setting-field';
@@ -80,6 +87,9 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
         {groups.map(({ title, settings }) => (
           <Group key={title} title={title}>
             {settings.filter((setting) => !isMain(setting)).map(fieldOf)}
+            {title === 'Datacenters' && (
+              <DistanceFields values={values} onChange={(json) => setValue('dcLinks', json)} />
+            )}
           </Group>
         ))}
         <Group title="Racks and positions">
@@ -194,4 +204,30 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
       </div>
     </div>
   );
+}
+
+/** The latency of each pair of datacenters that has a link of its own. */
+function DistanceFields({
+  values,
+  onChange,
+}: {
+  readonly values: FormValues;
+  readonly onChange: (json: string) => void;
+}) {
+  const links = dcLinksInForm(values);
+
+  return links.map((link, i) => {
+    const label = `Latency between ${link.between.join(' and ')} (ms)`;
+    const change = (typed: string) => {
+      const latency = typed.trim() === '' ? undefined : { minMs: Number(typed), maxMs: Number(typed) };
+      onChange(JSON.stringify(links.with(i, { ...link, latency })));
+    };
+
+    return (
+      <div key={label}>
+        <p className="mb-1">{label}</p>
+        <Input aria-label={label} type="number" value={link.latency?.maxMs ?? ''} onChange={change} />
+      </div>
+    );
+  });
 }

@@ -58,19 +58,21 @@ export function useNetwork(
   const geometry = useMemo(() => {
     const boxes = new Map([...heatDots(frame), ...drawn]);
     const points = new Map([...boxes].map(([node, box]) => [node, centreOf(box)]));
-    return { boxes, points, paths: createMessagePaths(boxes, gaps) };
+    return { boxes, points, paths: createMessagePaths(boxes, gaps, frame.regions?.panels) };
   }, [frame, drawn, gaps]);
 
   const { sides, datacenters, scale } = frame;
   const links = linksToShow(geometry.paths, view, {
     ...{ focus, datacenters, scale },
+    hasRegions: frame.regions !== undefined,
     sides: gaps.length === 0 ? [] : sides,
     bounds: frame.inside === undefined ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),
     reserved: layout.panels.map(({ heading }) => heading),
   });
-  // Suspicion across a partition is expected, so it is drawn only for the focused node.
+  // Suspicion across a partition or between regions is expected, so it is drawn only for the focused node.
   const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
-    ({ believer, subject }) => subject === focus || !inDifferentGroups(sides, believer, subject),
+    ({ believer, subject }) =>
+      subject === focus || !inDifferentGroups(frame.regions ? datacenters : sides, believer, subject),
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
@@ -105,8 +107,9 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
 }
 
 function layoutOf(frame: RingFrame, featured: readonly NodeId[]): NetworkLayout {
-  const { inside, stage, hosts, isHeat, isCompact } = frame;
-  if (inside !== undefined) return inside;
+  const { inside, regions, stage, hosts, isHeat, isCompact } = frame;
+  const fixed = inside ?? regions;
+  if (fixed !== undefined) return fixed;
 
   // A removed node belongs to no side, and stands with the last.
   const strays = hosts.filter((node) => !frame.groups.some(({ nodes }) => nodes.includes(node)));

@@ -1,20 +1,22 @@
 // The actions on the whole cluster, in the picture's top left corner. The small ring has only Heal, except in Traffic.
 
 import { Undo2 } from 'lucide-react';
-import { Fragment } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import { thrownMessage } from '../../../../base/lab-error';
 import type { ClusterView } from '../../../../trace/views/views';
+import { withChunkRetry } from '../../../browser/chunk-retry';
+import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
-import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
+import { MenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { TrafficButton } from '../../../features/laboratory/traffic/traffic-button';
 import { countText } from '../../../format/numbers';
-import { datacenterNames, hasLiveNode, isDatacenterIsolated } from '../../../selectors/datacenters';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
+import { useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
 import type { Network } from '../cards/use-network';
@@ -28,11 +30,13 @@ interface RingToolbarProps {
   readonly scene: RingScene;
   readonly network: Network;
   readonly view: ClusterView;
+  readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
 const MAX_LISTED_NODES = 100;
 
-export function RingToolbar({ frame: { isCompact, hosts, layout }, scene, network, view }: RingToolbarProps) {
+export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingToolbarProps) {
+  const { isCompact, hosts, layout, regions } = frame;
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
   const disabled = !useCanAct();
@@ -46,7 +50,7 @@ export function RingToolbar({ frame: { isCompact, hosts, layout }, scene, networ
   const isFull = (!isCompact || isOnSmallRing) && scene.controls === 'all';
   const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
   const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
-  const datacenters = datacenterNames(lab.config);
+  const hasLinks = useShows('course-links');
   const hasAllCards = isCompact || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
   const lastChange = view.ring.changes.at(-1);
 
@@ -66,21 +70,30 @@ export function RingToolbar({ frame: { isCompact, hosts, layout }, scene, networ
           Heal
         </Button>
       )}
-      {isFull && mayCut && (
+      {isFull && mayCut && !(regions && isSmall) && (
         <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
           Partition
         </Button>
       )}
-      {isFull && mayChangeRing && (
+      {isFull && mayChangeRing && !(regions && isSmall) && (
         <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
           Add node
         </Button>
       )}
-      {isFull && (datacenters.length > 1 || !hasAllCards) && (
-        <Menu align="start" trigger={<Button {...look}>{datacenters.length > 1 ? 'Datacenters' : 'All nodes'}</Button>}>
-          <DatacenterItems names={datacenters.length > 1 ? datacenters : []} view={view} />
-          <NodeItems nodes={hasAllCards ? [] : hosts} view={view} />
+      {isFull && !hasAllCards && regions === undefined && (
+        <Menu align="start" trigger={<Button {...look}>All nodes</Button>}>
+          <NodeItems nodes={hosts} view={view} />
         </Menu>
+      )}
+      {isFull && regions && hasLinks && !isCompact && (
+        <Button {...look} onClick={compareLevels}>
+          Compare levels
+        </Button>
+      )}
+      {isFull && regions && !isCompact && (
+        <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
+          {isSmall ? 'Ring' : 'Hash ring'}
+        </Button>
       )}
       {lastFault !== undefined && (
         <Button
@@ -103,22 +116,10 @@ export function RingToolbar({ frame: { isCompact, hosts, layout }, scene, networ
   );
 }
 
-function DatacenterItems({ names, view }: { readonly names: readonly string[]; readonly view: ClusterView }) {
-  const actions = useActions();
-  return names.map((dc) => {
-    const item = (verb: string, act: (dc: string) => Promise<void>) => (
-      <ClusterActionMenuItem onSelect={() => void act(dc)}>{`${verb} datacenter ${dc}`}</ClusterActionMenuItem>
-    );
-    return (
-      <Fragment key={dc}>
-        {isDatacenterIsolated(view, dc)
-          ? item('Heal', actions.healDatacenter)
-          : item('Isolate', actions.isolateDatacenter)}
-        {hasLiveNode(view, dc) ? item('Kill', actions.killDatacenter) : item('Start', actions.startDatacenter)}
-        <hr className="my-1 border-line last:hidden" />
-      </Fragment>
-    );
-  });
+function compareLevels(): void {
+  withChunkRetry(() => import('../../../features/laboratory/compare/comparison-source'))
+    .then((source) => source.compareLevels(useRuns.getState().shown))
+    .catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
 }
 
 /** Selecting a node gives it a card. */

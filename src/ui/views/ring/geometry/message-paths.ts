@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../../base/ids';
 import type { MessageView } from '../../../../trace/views/views';
 import { type Box, centreOf } from './label-placement';
+import type { NodeGroup } from './node-groups';
 import { distance, interpolatePoint, type Point } from './ring-geometry';
 
 export interface Segment {
@@ -19,9 +20,16 @@ export interface Path extends Segment {
   readonly middle: number;
 }
 
+interface Region {
+  readonly group: NodeGroup;
+  readonly box: Box;
+}
+
 export interface MessagePaths {
   readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly gaps: readonly Gap[];
+  /** Each node's region, if regions have panels. Messages between two regions share the link between their panels. */
+  readonly regions: ReadonlyMap<NodeId, Region>;
   /** Paths by `from>to`, computed on demand. */
   readonly cache: Map<string, Path | undefined>;
   /** Where the canvas last drew each message, or its label, so that it can be clicked. */
@@ -50,12 +58,29 @@ export function gapCrossing({ a, b }: Segment, gaps: readonly Gap[]): number | u
   return crossings.filter((fraction) => fraction > 0 && fraction < 1).sort()[0];
 }
 
-export const createMessagePaths = (boxes: ReadonlyMap<NodeId, Box>, gaps: readonly Gap[]): MessagePaths => ({
+export const createMessagePaths = (
+  boxes: ReadonlyMap<NodeId, Box>,
+  gaps: readonly Gap[],
+  regions: readonly Region[] = [],
+): MessagePaths => ({
   boxes,
   gaps,
+  regions: new Map(regions.flatMap((region) => region.group.nodes.map((node) => [node, region]))),
   cache: new Map(),
   drawn: new Map(),
 });
+
+/** Names the link between two regions, such as `us>eu`. Undefined within one. */
+export function regionLinkOf({ regions }: MessagePaths, from: NodeId, to: NodeId): string | undefined {
+  const [a, b] = [regions.get(from), regions.get(to)];
+  return a === b ? undefined : `${a?.group.name}>${b?.group.name}`;
+}
+
+/** Returns the boxes between which a message travels: its nodes', or their regions'. */
+export function endsOf({ boxes, regions }: MessagePaths, from: NodeId, to: NodeId): readonly (Box | undefined)[] {
+  const [a, b] = [regions.get(from), regions.get(to)];
+  return a === b ? [boxes.get(from), boxes.get(to)] : [a?.box, b?.box];
+}
 
 /** Returns undefined if either node is not drawn. */
 function pathBetween(paths: MessagePaths, from: NodeId, to: NodeId): Path | undefined {
@@ -73,14 +98,13 @@ export function pointOnPath(paths: MessagePaths, from: NodeId, to: NodeId, along
   return interpolatePoint(a, b, along < 0.5 ? 2 * along * middle : middle + (2 * along - 1) * (1 - middle));
 }
 
-function computePath({ boxes, gaps }: MessagePaths, from: NodeId, to: NodeId): Path | undefined {
-  const sender = boxes.get(from);
-  const receiver = boxes.get(to);
+function computePath(paths: MessagePaths, from: NodeId, to: NodeId): Path | undefined {
+  const [sender, receiver] = endsOf(paths, from, to);
   if (sender === undefined || receiver === undefined) return undefined;
 
   const { a, b } = linkSegment(sender, receiver) ?? { a: centreOf(sender), b: centreOf(receiver) };
   const shifted = shiftSideways({ a, b }, SIDE_PX);
-  return { ...shifted, middle: gapCrossing(shifted, gaps) ?? 0.5 };
+  return { ...shifted, middle: gapCrossing(shifted, paths.gaps) ?? 0.5 };
 }
 
 /** Moves a segment to the right of its direction. */

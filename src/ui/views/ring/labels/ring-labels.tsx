@@ -86,7 +86,9 @@ export function RingLabels(props: RingLabelsProps) {
     );
   const arrows = scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
   const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...arrows]);
-  const headings = useStableValue(panelHeadings(frame, network.panels, annotations.summaries, hidden));
+  const headings = useStableValue(
+    panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden),
+  );
   return <LabelLayer {...{ frame, labels, headings, occupied, description }} />;
 }
 
@@ -103,12 +105,13 @@ function arrowBoxes(arrows: readonly RequestArrow[]): readonly Box[] {
 const CUT_MARK_PX = 22;
 
 /** Returns the areas that labels must not cover: cards, the selected key's marks, cut markers and link labels. */
-function occupiedBoxes({ stage, scale }: RingFrame, { selectedKey }: RingScene, { nodes, links }: Network) {
+function occupiedBoxes({ stage, scale, regions }: RingFrame, { selectedKey }: RingScene, { nodes, links }: Network) {
   const cuts = links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
 
   return [
     ...stage.corners,
     ...stage.clientSlots,
+    ...(regions?.panels.flatMap(({ heading, region }) => (region ? [heading, region.footer] : [])) ?? []),
     ...nodes.map(({ box }) => box),
     ...(selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
@@ -198,7 +201,9 @@ function keyLabel({ frame, scene, hidden, isLesson, isAlone }: RingLabelsProps, 
     const title = hidden.includes('quorum') ? 'Key' : 'Replicas of';
     const texts = [`${title} “${names[0]}”`, `“${names.at(-1)}”`];
     const near = { x: 14 + (textWidth(texts[0] ?? '', 600) * frame.scale) / 2, y: 16 * frame.scale };
-    return isAlone && !frame.hasBand ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }] : [];
+    return isAlone && !frame.hasBand && (isLesson || !frame.regions)
+      ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }]
+      : [];
   }
   const hash =
     (isLesson || frame.ring.tokenRange !== undefined) && selectedKey.token !== ''

@@ -11,6 +11,8 @@ export interface Panel {
   readonly box: Box;
   /** The strip that is kept free for the group's name. Its height is 0 if there is no room for one. */
   readonly heading: Box;
+  /** Set for a region's panel, which has a footer for its clients. */
+  readonly region?: { readonly footer: Box; readonly fontPx: number };
 }
 
 export interface NetworkLayout {

@@ -21,6 +21,8 @@ export interface StageRequest extends Size {
   /** Two nodes with wide cards, below their clients. */
   readonly isPair: boolean;
   readonly isCompact: boolean;
+  /** Regions have the whole stage, and show their clients inside their panels. */
+  readonly hasRegions?: boolean;
   readonly hasClients: boolean;
   /** `heal` is only the buttons that take a fault back. */
   readonly toolbar: 'none' | 'heal' | 'full';
@@ -65,6 +67,11 @@ export function layoutStage(request: StageRequest): StageLayout {
     : [];
 
   const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - margin };
+  if (request.hasRegions) {
+    const ring = layoutRing(request, undefined, 0);
+    return { ...style, network: area, ring, clientSlots: [], clientFontPx: fontPx, corners };
+  }
+
   const isWide = !isPair && width >= MIN_WIDE.widthEm * fontPx && width >= MIN_WIDE.ratio * height;
   const parts = isWide ? sideBySide(request, area, fontPx, corners) : stacked(request, area, fontPx);
   return { ...style, ...parts, corners };

@@ -2,7 +2,7 @@
 import { drawLostMarks } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
 import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from '../geometry/label-placement';
-import { linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
+import { endsOf, linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
 import { interpolatePoint, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { type FlowLabel, flowLabels } from './flow-labels';
 import type { Flow } from './flows';
@@ -80,7 +80,7 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
 
 /** A label travels from just outside its sender to just outside its receiver. Undefined if it does not fit between them. */
 function placeOnLink(paths: MessagePaths, { from, to, along, lostAt }: Flow, { width, height }: FlowLabel) {
-  const [sender, receiver] = [paths.boxes.get(from), paths.boxes.get(to)];
+  const [sender, receiver] = endsOf(paths, from, to);
   const loss = lostAt === undefined ? undefined : pointOnPath(paths, from, to, lostAt);
   const target = loss === undefined ? receiver : boxAround(loss, 16, 16);
   const way = sender && target && linkSegment(sender, target, width / 2 + CLEARANCE_PX, height / 2 + 2 * CLEARANCE_PX);

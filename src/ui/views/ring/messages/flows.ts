@@ -45,6 +45,8 @@ export interface Followed {
   readonly hidesRepairName?: boolean;
   /** The length to which values are shortened. */
   readonly characters?: number;
+  /** Set if regions have panels. Names the link between two regions, on which messages travel together. */
+  readonly regionLink?: ((message: MessageView) => string | undefined) | undefined;
 }
 
 /** More labels than this would hide the links. */
@@ -66,6 +68,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     return followed.key === undefined || followed.key === (key ?? view.requests.recent.get(request)?.key);
   };
   const byLink = new Map<string, MessageSprite>();
+  const together = new Map<string, number>();
   for (const sprite of sprites) {
     const { flight, phase } = sprite;
     const isHint = flight.type === 'DeliverHint';
@@ -73,14 +76,21 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     const lingers = isHint && phase === 'arrived' && followed.beat === undefined;
     if (isTransfer(flight.type) || (phase !== 'flying' && !lingers)) continue;
     if (!inStory(flight) && !isHint && !isOfKey(flight)) continue;
-    const link = `${flight.from}>${flight.to}`;
+    const link = followed.regionLink?.(flight) ?? `${flight.from}>${flight.to}`;
+    together.set(`${link} ${flight.type}`, (together.get(`${link} ${flight.type}`) ?? 0) + 1);
     if (!byLink.has(link) || inStory(flight) || (isHint && flight.key === followed.key)) byLink.set(link, sprite);
   }
   const all = [...byLink.values()];
   const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
   return shown.map(({ flight, along, phase }) => {
     const { name: term, value = [], look } = messageLabel(flight, view, followed.characters ?? CHIP_CHARACTERS);
-    const name = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
+    const single = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
+    const regionLink = followed.regionLink?.(flight);
+    const count = regionLink === undefined ? 1 : (together.get(`${regionLink} ${flight.type}`) ?? 1);
+    const hasValue = look === 'bare' && value.length > 0 && !followed.hidesValues;
+    const counted = count === 1 ? single : `${hasValue ? '' : `${single} `}×${count}`;
+    // The nodes of one region stand too close for a label between them.
+    const name = followed.regionLink !== undefined && regionLink === undefined ? '' : counted;
 
     return {
       from: flight.from,
@@ -88,7 +98,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
       along,
       name,
       chips: followed.hidesValues ? [] : value,
-      isBare: look === 'bare',
+      isBare: look === 'bare' && count === 1,
       tone: look === 'hint' ? 'warn' : messageTone(flight.type),
       message: flight,
       hasArrived: phase === 'arrived',

@@ -1,7 +1,7 @@
 // Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 
 import { useEffect, useMemo, useRef } from 'react';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useStatus } from '../../../context/lab-context';
 import { useScreen } from '../../../session/use-screen';
@@ -11,7 +11,7 @@ import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../c
 import type { ResolvedTheme } from '../../common/use-theme';
 import type { Network } from '../cards/use-network';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
-import { linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
+import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
@@ -67,6 +67,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     hidesValues: hidesUserText,
     hidesRepairName,
     characters,
+    regionLink: frame.regions && (({ from, to }: MessageView) => regionLinkOf(paths, from, to)),
   };
   const hasTimers = hasLabels && scene.timed && !hidden.includes('timer');
   // An expired timer explains what is sent instead, and so leaves once the caption reports the success.

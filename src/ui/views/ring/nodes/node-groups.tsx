@@ -16,7 +16,7 @@ export const GroupPanels = memo(function GroupPanels({ panels, gaps }: GroupPane
   const isPartition = gaps.length > 0;
   return (
     <g pointerEvents="none">
-      {panels.map(({ group, box }) => (
+      {panels.map(({ group, box, region }) => (
         <rect
           key={group.name}
           {...box}
@@ -25,6 +25,7 @@ export const GroupPanels = memo(function GroupPanels({ panels, gaps }: GroupPane
             : { 'data-datacenter': group.name, 'data-part': 'datacenter' })}
           rx="14"
           fill="var(--group)"
+          stroke={region && 'var(--line-strong)'}
           className="forced-colors:stroke-line"
         />
       ))}

@@ -35,6 +35,8 @@ interface LinkOptions {
   /** The sides of a partition, if a gap separates them. */
   readonly sides?: readonly NodeGroup[];
   readonly datacenters?: readonly NodeGroup[];
+  /** Regions have one link for each pair of them, and their nodes stand too close for any but the faulty ones. */
+  readonly hasRegions?: boolean;
   /** The area that the links' labels stay in. */
   readonly bounds: Box;
   /** Areas that they keep off, besides the nodes. */
@@ -49,7 +51,7 @@ interface LinkOptions {
 export function linksToShow(
   { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  { focus, sides = [], datacenters = [], bounds, reserved = [], scale }: LinkOptions,
+  { focus, sides = [], datacenters = [], hasRegions, bounds, reserved = [], scale }: LinkOptions,
 ): readonly ShownLink[] {
   const nodes = [...boxes.keys()];
   const usual = (nodes.length <= MAX_NODES_WITH_LINKS ? nodes : [])
@@ -69,6 +71,8 @@ export function linksToShow(
     const a = boxes.get(from);
     const b = boxes.get(to);
     if (a === undefined || b === undefined || (!bothLive && cut === 'no' && label === undefined)) return [];
+    if (hasRegions && (inDifferentGroups(datacenters, from, to) || (cut === 'no' && label === undefined))) return [];
+
     const segment = linkSegment(a, b);
     const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
     return segment === undefined ? [] : [{ id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, label }];

@@ -5,12 +5,13 @@ import type { NodeId } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
+import { nodesOfDatacenter } from '../../../../trace/facts/datacenters';
 import type { Beat } from '../../../../trace/story/beat';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { Size } from '../../../browser/use-size';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../../context/nodes';
-import { datacenterNames, nodesOfDatacenter } from '../../../selectors/datacenters';
+import { datacenterNames } from '../../../selectors/datacenters';
 import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
@@ -22,6 +23,7 @@ import { clamp, MAX_SINGLE_NODES, type RangeArc, type RingLayout, rangeArcs } fr
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
 import type { NetworkLayout } from '../layout/network-layout';
 import { layoutInsideRing } from '../layout/placement-layout';
+import { layoutRegions, MAX_REGIONS } from '../layout/region-layout';
 import { layoutStage, type StageLayout, type StageRequest } from '../layout/stage-layout';
 import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
@@ -41,6 +43,8 @@ export interface RingFrame {
   readonly isEnlargedByChoice: boolean;
   /** The nodes' places, if they stand inside the ring. */
   readonly inside: NetworkLayout | undefined;
+  /** The nodes' places, if each region has a panel of its own. A partition then cuts the links between the panels. */
+  readonly regions: NetworkLayout | undefined;
   /** True if the nodes stand inside the ring, each at its only token. */
   readonly isAtTokens: boolean;
   /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
@@ -196,16 +200,20 @@ export function useRingFrame(
         isCompact,
       );
     const isRingless = isCompact && !isHeat;
-    const stage = around && inside ? around : layoutStage(isRingless ? { ...request, ring: 'none' } : request);
+    const withRegions = isPlacement ? undefined : regionStage(request, datacenters);
+    const usual = around && inside ? around : layoutStage(isRingless ? { ...request, ring: 'none' } : request);
+    const stage = withRegions?.stage ?? usual;
 
     return {
       ...facts,
-      ...{ nodes, hosts, departed, sides, datacenters, isHeat, isCompact, inside, stage },
+      ...{ nodes, hosts, departed, datacenters, isHeat, isCompact, inside, stage },
+      regions: withRegions?.regions,
+      sides: withRegions ? [] : sides,
       isPlacement: isPlacement && stage.ring.outer > 0,
       isEnlargedByChoice,
       isAtTokens: inside !== undefined,
       hasBand: stage.ring.outer > 0,
-      groups: sides.length > 0 ? sides : datacenters,
+      groups: sides.length > 0 && !withRegions ? sides : datacenters,
       layout: stage.ring,
       scale: clamp(stage.fontPx / BASE_FONT_PX, 1, MAX_LABEL_SCALE),
       indexOf: (node: NodeId) => Math.max(0, colourIndexOf(lab, node)),
@@ -225,6 +233,22 @@ export function useRingFrame(
     isAtTokens,
     isEnlargedByChoice,
   ]);
+}
+
+function regionStage(request: StageRequest, groups: readonly NodeGroup[]) {
+  if (groups.length < 2 || groups.length > MAX_REGIONS) return undefined;
+
+  const stage = layoutStage({ ...request, ring: 'none', hasRegions: true });
+  const nodes = groups.flatMap((group) => group.nodes);
+  const regions = layoutRegions({
+    ...stage,
+    area: stage.network,
+    nodes,
+    groups,
+    featured: [],
+    isCompact: request.isCompact,
+  });
+  return regions && { stage, regions };
 }
 
 /** The longest name of a partition side. */

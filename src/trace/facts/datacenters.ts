@@ -1,0 +1,50 @@
+// Facts about whole datacenters: their nodes, the links between two of them, and which of them are cut off.
+import { defaultLink } from '../../base/default-link';
+import type { NodeId } from '../../base/ids';
+import type { LinkSettings } from '../events/event';
+import type { FactView } from '../views/views';
+import { isCut, isDown, isGone } from './faults';
+
+type Cluster = Pick<FactView, 'cluster' | 'nodes' | 'links' | 'ring'>;
+
+export const nodesOfDatacenter = ({ nodes }: Pick<Cluster, 'nodes'>, dc: string): readonly NodeId[] =>
+  [...nodes.keys()].filter((node) => nodes.get(node)?.dc === dc);
+
+export const hasLiveNode = (view: Pick<Cluster, 'nodes'>, dc: string): boolean =>
+  nodesOfDatacenter(view, dc).some((node) => !isDown(view, node));
+
+/** Returns the datacenters that consist of exactly these nodes, or undefined if the nodes are only part of one. */
+export function wholeDatacenters(view: Cluster, nodes: readonly NodeId[]): readonly string[] | undefined {
+  const names = [...new Set(nodes.flatMap((node) => view.nodes.get(node)?.dc ?? []))];
+  const members = names.flatMap((dc) => nodesOfDatacenter(view, dc)).filter((node) => !isGone(view, node));
+  return names.length > 0 && members.length === nodes.length ? names : undefined;
+}
+
+/** If every side of a partition consists of whole datacenters, returns those outside its largest side. */
+export function cutOffDatacenters(view: Cluster, sides: readonly (readonly NodeId[])[]): readonly string[] | undefined {
+  const named = sides.toSorted((a, b) => b.length - a.length).map((side) => wholeDatacenters(view, side));
+  return sides.length === 0 || named.includes(undefined) ? undefined : named.slice(1).flatMap((names) => names ?? []);
+}
+
+export interface Direction {
+  /** The number of links between the two datacenters' nodes in this direction, and those of them that are cut. */
+  readonly links: number;
+  readonly cut: number;
+  /** Those of the first link. */
+  readonly settings: LinkSettings | undefined;
+}
+
+export function directionBetween(view: Cluster, fromDc: string, toDc: string): Direction {
+  const senders = nodesOfDatacenter(view, fromDc);
+  const receivers = nodesOfDatacenter(view, toDc);
+
+  let cut = 0;
+  if (view.links.cut.size > 0)
+    for (const from of senders) for (const to of receivers) cut += Number(isCut(view, from, to));
+
+  const changed = view.links.changed.get(`${senders[0]}>${receivers[0]}`)?.link;
+  const settings = changed ?? (view.cluster.settings && defaultLink(view.cluster.settings, fromDc, toDc));
+  return { links: senders.length * receivers.length, cut, settings };
+}
+
+export const isFullyCut = ({ links, cut }: Direction): boolean => cut > 0 && cut === links;

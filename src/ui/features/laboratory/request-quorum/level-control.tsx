@@ -1,0 +1,46 @@
+// Chooses the consistency level of the next requests and of the traffic, in a cluster with regions.
+import { errorMessageOf } from '../../../../base/lab-error';
+import { checkQuorum } from '../../../../lab/settings/quorum-queries';
+import { Select } from '../../../components/fields';
+import { useActions, useLab } from '../../../context/lab-context';
+import { datacenterNames, REGION_LEVELS } from '../../../selectors/datacenters';
+import { setRequestLevel, useRequestLevel } from '../../../state/request-quorum';
+import { sendingLoads } from '../../../state/workload';
+
+const MEANINGS = {
+  local_quorum: 'a majority in this region',
+  quorum: 'a majority of all replicas',
+  each_quorum: 'a majority in every region',
+};
+
+export function LevelControl({ isCompact = false }: { readonly isCompact?: boolean }) {
+  const lab = useLab();
+  const { startTraffic } = useActions();
+  const r = useRequestLevel('r');
+  const w = useRequestLevel('w');
+  if (datacenterNames(lab.config).length < 2) return null;
+
+  const levels = REGION_LEVELS.filter(
+    (level) => !errorMessageOf(() => checkQuorum(lab.config, { r: level, w: level })),
+  );
+  const chosen = levels.find((level) => level === r && level === w);
+  const choose = (name: string) => {
+    setRequestLevel(levels.find((level) => level === name));
+    if (sendingLoads(lab.view('loads')).length > 0) void startTraffic();
+  };
+
+  return (
+    <div className={`flex items-center gap-1.5 text-xs text-ink-2 ${isCompact ? 'w-20 shrink-0' : ''}`}>
+      <Select
+        aria-label="Consistency level"
+        value={chosen ?? ''}
+        options={levels}
+        onChange={choose}
+        className={`h-7 min-w-0 px-0.5! font-sans! ${isCompact ? '' : 'w-28! shrink-0'}`}
+      >
+        <option value="">{`R=${r ?? lab.config.r} W=${w ?? lab.config.w}`}</option>
+      </Select>
+      {!isCompact && chosen !== undefined && <span className="leading-tight">{MEANINGS[chosen]}</span>}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+// The layout of a cluster with regions, a pure function from nodes to boxes: one panel for each region, far enough
+// apart for the link between each pair.
+import type { NodeId } from '../../../../base/ids';
+import { type Box, boxAround, insetBox } from '../geometry/label-placement';
+import type { NodeGroup } from '../geometry/node-groups';
+import { areApart, inRows } from './arrangements';
+import { type CardSize, cardSizes, MIN_FONT_PX, tileSizes } from './card-sizes';
+import type { NetworkLayout, NetworkRequest, Panel } from './network-layout';
+
+export const MAX_REGIONS = 5;
+
+type Anchors = readonly (readonly [x: number, y: number])[];
+
+/** Where the panels stand, from 0 to 1 across the area. No link passes behind a panel. The first that fits is used. */
+const ARRANGEMENTS: Readonly<Record<number, readonly Anchors[]>> = {
+  2: [
+    [
+      [0, 0.5],
+      [1, 0.5],
+    ],
+    [
+      [0.5, 0],
+      [0.5, 1],
+    ],
+  ],
+  3: [
+    [
+      [0, 0],
+      [1, 0],
+      [0.5, 1],
+    ],
+  ],
+  4: [
+    [
+      [0, 0],
+      [1, 0],
+      [1, 1],
+      [0, 1],
+    ],
+  ],
+  5: [
+    [
+      [0, 0.3],
+      [0.5, 0],
+      [1, 0.3],
+      [0.82, 1],
+      [0.18, 1],
+    ],
+  ],
+};
+
+/** In units of the panel's font size. A link has room for its label, and beside cards also for a value on its way. */
+const EM = { line: 1.9, padding: 0.5, minWidth: 11, link: { width: 4.4, height: 2.6 }, cardLinkWidth: 8 };
+const COMPACT_EM = { ...EM, line: 1.35, padding: 0.25, minWidth: 5, link: { width: 3.4, height: 2 } };
+const MAX_PANEL_FONT_PX = 20;
+
+/** Tries ever smaller cards, and then tiles. Undefined if not even dots fit. */
+export function layoutRegions(request: NetworkRequest): NetworkLayout | undefined {
+  const cards = request.isCompact ? [] : cardSizes(request).filter(({ size }) => size.gap.width < size.fontPx);
+  const sizes = [...cards.map(({ size }) => size), ...tileSizes(request.nodes, request.fontPx)];
+  const largest = Math.max(...request.groups.map(({ nodes }) => nodes.length));
+
+  for (const size of sizes)
+    for (const anchors of ARRANGEMENTS[request.groups.length] ?? [])
+      for (let rows = 1; rows <= largest; rows++) {
+        const layout = arrange(request, size, anchors, { rows, columns: Math.ceil(largest / rows) });
+        if (layout !== undefined) return layout;
+      }
+  return undefined;
+}
+
+function arrange(
+  { area, groups, isCompact, fontPx: preferred }: NetworkRequest,
+  size: CardSize,
+  anchors: Anchors,
+  { rows, columns }: { readonly rows: number; readonly columns: number },
+): NetworkLayout | undefined {
+  const isCard = size.lines > 0;
+  const em = isCompact ? COMPACT_EM : EM;
+  const fontPx = isCompact ? MIN_FONT_PX : Math.min(MAX_PANEL_FONT_PX, isCard ? size.fontPx : preferred);
+  const [line, padding] = [em.line * fontPx, em.padding * fontPx];
+
+  // Tiles cannot show values, so the footer has a line for them. A narrow one also needs a second for its figures.
+  const grid = { width: columns * (size.width + size.gap.width), height: rows * (size.height + size.gap.height) };
+  const width = Math.max(em.minWidth * fontPx, grid.width - size.gap.width + 2 * padding);
+  const footerLines = isCompact ? 0 : 1 + Number(!isCard) + Number(width < 19 * fontPx);
+  const height = line + grid.height - size.gap.height + padding + footerLines * line;
+  if (width > area.width || height > area.height) return undefined;
+
+  const centres = anchors.map(([x, y]) => ({
+    x: area.x + width / 2 + x * (area.width - width),
+    y:
+      area.y +
+      height / 2 +
+      y * Math.min(area.height - height, 2.4 * height) +
+      Math.max(0, area.height - 3.4 * height) / 2,
+  }));
+  const gap = { width: (isCard ? em.cardLinkWidth : em.link.width) * fontPx, height: em.link.height * fontPx };
+  if (!areApart(centres, { ...size, width, height, gap })) return undefined;
+
+  const slots = new Map<NodeId, Box>();
+  const panels = groups.map((group: NodeGroup, i): Panel => {
+    const box = boxAround(centres[i] ?? area, width, height);
+    const inner = insetBox(box, padding, 0);
+    const content = { ...inner, y: box.y + line, height: grid.height - size.gap.height };
+    for (const [place, centre] of (inRows(group.nodes.length, content, size, 0) ?? []).entries())
+      slots.set(group.nodes[place] as NodeId, boxAround(centre, size.width, size.height));
+
+    const footer = { ...inner, y: box.y + height - footerLines * line, height: footerLines * line };
+    return { group, box, heading: { ...inner, height: line }, region: { footer, fontPx } };
+  });
+
+  const withCards = new Set(isCard ? slots.keys() : []);
+  return { slots, withCards, card: isCard ? size : undefined, tile: isCard ? undefined : size, panels, axis: 'y' };
+}

@@ -1,0 +1,49 @@
+// What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
+import type { ClusterView } from '../../../../trace/views/views';
+import type { ClientAnnotation } from '../scene/annotations';
+import type { Network } from '../cards/use-network';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+import { RegionLink } from './region-link';
+import { RegionPanel } from './region-panel';
+
+interface RegionLayerProps {
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  readonly network: Network;
+  readonly view: ClusterView;
+  readonly clients: readonly ClientAnnotation[];
+}
+
+export function RegionLayer({ frame, scene, network, view, clients }: RegionLayerProps) {
+  const { panels } = network;
+  const hasControls = scene.controls !== 'none';
+  const hasTiles = frame.regions?.card === undefined;
+  const valuesOf = hasTiles && !scene.hidesUserText ? scene.selectedKey?.name : undefined;
+
+  return (
+    <section aria-label="Regions" className="pointer-events-none absolute inset-0">
+      {panels.flatMap((a, i) =>
+        panels
+          .slice(i + 1)
+          .map((b) => (
+            <RegionLink
+              key={`${a.group.name} ${b.group.name}`}
+              {...{ a, b, view, hasControls }}
+              count={panels.length}
+            />
+          )),
+      )}
+      {panels.map((panel) => (
+        <RegionPanel
+          key={panel.group.name}
+          {...{ panel, view, hasControls, valuesOf }}
+          client={clients
+            .filter(({ node }) => panel.group.nodes.includes(node))
+            .toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent))
+            .at(-1)}
+        />
+      ))}
+    </section>
+  );
+}

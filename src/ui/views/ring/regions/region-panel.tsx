@@ -1,0 +1,223 @@
+// A region's name, state and switches, and below its nodes what its clients see.
+import { Cable, Play, Power, Unplug } from 'lucide-react';
+import { useShallow } from 'zustand/react/shallow';
+import { directionBetween, hasLiveNode, isFullyCut } from '../../../../trace/facts/datacenters';
+import { latencyText } from '../../../../trace/story/traffic-text';
+import { valuesOfKey } from '../../../../trace/text/short-value';
+import { offeredIn } from '../../../../trace/traffic/outcomes';
+import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
+import { useActions, useLab } from '../../../context/lab-context';
+import { useCanAct } from '../../../context/page-context';
+import { countText, durationText } from '../../../format/numbers';
+import { datacenterNames } from '../../../selectors/datacenters';
+import { useAllows, useShows } from '../../../session/use-screen';
+import { activateClient, addClient, changeForm, regionOfClient, viaRegion } from '../../../state/clients';
+import { useUiStore } from '../../../state/ui-store';
+import { boxStyle, SMALL_TEXT } from '../cards/card-text';
+import { TONE_COLOURS } from '../cards/client-card';
+import { ValueChip } from '../cards/value-chip';
+import type { Panel } from '../layout/network-layout';
+import type { ClientAnnotation } from '../scene/annotations';
+import { CHIP_CHARACTERS, versionChip } from '../scene/value-chips';
+
+interface RegionPanelProps {
+  readonly panel: Panel;
+  readonly view: ClusterView;
+  readonly hasControls: boolean;
+  /** The key whose values the footer lists, because the nodes are too small to show them. */
+  readonly valuesOf: string | undefined;
+  /** The last request of a client in this region. */
+  readonly client: ClientAnnotation | undefined;
+}
+
+const SWITCH =
+  'pointer-events-auto flex size-[max(24px,1.7em)] min-h-0! min-w-0! shrink-0 items-center justify-center rounded-full text-ink-2 enabled:hover:bg-raised';
+const LINE = 'flex min-h-[1.8em] min-w-0 items-center gap-x-[0.6em] whitespace-nowrap';
+const MAX_VALUES = 2;
+
+export function RegionPanel({ panel, view, hasControls, valuesOf, client }: RegionPanelProps) {
+  const { config } = useLab();
+  const { group, heading, region } = panel;
+  if (region === undefined) return null;
+
+  const dc = group.name;
+  const { footer, fontPx } = region;
+  const others = datacenterNames(config).filter((other) => other !== dc);
+  const isUp = hasLiveNode(view, dc);
+  const isCutOff = others.every(
+    (other) => isFullyCut(directionBetween(view, dc, other)) && isFullyCut(directionBetween(view, other, dc)),
+  );
+  const isSmall = footer.height === 0;
+  const fault = isUp ? isCutOff && 'cut off' : 'down';
+
+  const period = view.traffic.periods.at(-1);
+  const traffic = period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
+
+  return (
+    <section aria-label={`Region ${dc}`} data-region-panel={dc}>
+      {fault && <div className="absolute rounded-[14px] border-2 border-bad" style={boxStyle(panel.box, fontPx)} />}
+      <div
+        className="absolute flex items-center gap-[0.4em] pl-[0.25em] whitespace-nowrap"
+        style={boxStyle(heading, fontPx)}
+      >
+        <b className={`truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>{dc}</b>
+        <span
+          className={`ml-auto ${SMALL_TEXT} ${isSmall ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
+        >
+          {fault || (heading.width > 14 * fontPx && countText(config.replicasPerDc?.[dc] ?? 0, 'replica'))}
+        </span>
+        {hasControls && !isSmall && <Switches {...{ dc, isUp, isCutOff }} />}
+      </div>
+      {!isSmall && (
+        <div
+          className="absolute flex flex-col justify-center border-t border-line px-[0.25em]"
+          style={boxStyle(footer, fontPx)}
+        >
+          {valuesOf !== undefined && <Values {...{ view, panel }} name={valuesOf} />}
+          {traffic !== undefined && offeredIn(traffic.counts) > 0 && !client?.isCurrent ? (
+            <Figures totals={traffic} />
+          ) : (
+            <Clients {...{ dc, view, client, hasControls }} />
+          )}
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Switches({ dc, isUp, isCutOff }: { readonly dc: string; readonly isUp: boolean; readonly isCutOff: boolean }) {
+  const actions = useActions();
+  const disabled = !useCanAct();
+  const mayCut = useAllows('cut');
+  const mayKill = useAllows('kill');
+
+  const button = (label: string, Icon: typeof Power, act: (name: string) => Promise<void>) => (
+    <button
+      type="button"
+      aria-label={label}
+      title={label}
+      className={SWITCH}
+      {...{ disabled }}
+      onClick={() => void act(dc)}
+    >
+      <Icon aria-hidden size="1.05em" />
+    </button>
+  );
+
+  return (
+    <span data-controls="" className="flex!">
+      {mayCut &&
+        (isCutOff
+          ? button(`Reconnect ${dc}`, Cable, actions.healDatacenter)
+          : button(`Cut off ${dc}`, Unplug, actions.isolateDatacenter))}
+      {mayKill &&
+        (isUp
+          ? button(`Kill ${dc}`, Power, actions.killDatacenter)
+          : button(`Start ${dc}`, Play, actions.startDatacenter))}
+    </span>
+  );
+}
+
+/** The versions of a key that the region's nodes hold. */
+function Values({ view, panel, name }: { readonly view: ClusterView; readonly panel: Panel; readonly name: string }) {
+  const key = view.versions.get(name);
+  const ids = new Set(panel.group.nodes.flatMap((node) => key?.holders.get(node)?.holds ?? []));
+  const versions = [...ids].flatMap((id) => key?.versions.get(id) ?? []);
+
+  return (
+    <div className={LINE}>
+      {versions.slice(-MAX_VALUES).map((version) => (
+        <ValueChip
+          key={version.id}
+          chip={versionChip(version, valuesOfKey(view, name), CHIP_CHARACTERS)}
+          className="flex-auto"
+        />
+      ))}
+      {versions.length > MAX_VALUES && <span className={SMALL_TEXT}>+{versions.length - MAX_VALUES}</span>}
+    </div>
+  );
+}
+
+/** What the region's clients have seen in the current period of traffic. */
+function Figures({ totals }: { readonly totals: TrafficTotals }) {
+  const { failed, unanswered, stale } = totals.counts;
+  const unserved = failed + unanswered;
+
+  return (
+    <div data-figures="" className={`${LINE} flex-wrap justify-between ${SMALL_TEXT} text-ink-2 tabular-nums`}>
+      <b title="The median latency of successful requests" className="font-semibold text-ink">
+        {latencyText(totals, 0.5) ?? '–'}
+      </b>{' '}
+      <span className={unserved > 0 ? 'font-semibold text-bad' : ''}>
+        {unserved} of {offeredIn(totals.counts)} {unanswered > 0 ? 'not served' : 'failed'}
+      </span>{' '}
+      <span className={stale > 0 ? 'font-semibold text-warn' : ''}>{countText(stale, 'stale read')}</span>
+    </div>
+  );
+}
+
+function Clients({
+  dc,
+  view,
+  client,
+  hasControls,
+}: Omit<RegionPanelProps, 'panel' | 'valuesOf'> & { readonly dc: string }) {
+  const residents = useUiStore(useShallow((ui) => ui.clients.filter((name) => regionOfClient(ui, name, view) === dc)));
+  const hasForm = useShows('requests') && hasControls;
+  const link = `pointer-events-auto min-h-0! min-w-0! truncate font-semibold text-accent ${SMALL_TEXT}`;
+
+  const addResident = () => {
+    const name = addClient();
+    if (name !== undefined) changeForm(name, (form) => ({ ...form, via: viaRegion(dc) }));
+  };
+
+  if (client !== undefined) return <LastRequest {...{ client, view }} />;
+  if (!hasForm) return null;
+  return (
+    <div data-controls="" className={`${LINE} flex!`}>
+      {residents.map((name) => (
+        <button
+          key={name}
+          type="button"
+          title={`Send requests as ${name}`}
+          className={link}
+          onClick={() => activateClient(name)}
+        >
+          {name}
+        </button>
+      ))}
+      {residents.length === 0 && (
+        <button type="button" className={link} onClick={addResident}>
+          Add a client here
+        </button>
+      )}
+    </div>
+  );
+}
+
+function LastRequest({ client, view }: { readonly client: ClientAnnotation; readonly view: ClusterView }) {
+  const { id, name, node, request, response, tone, written, returned } = client;
+  const { op, startedAt = 0, answeredAt } = view.requests.recent.get(id) ?? {};
+  const chips = returned?.chips ?? (written ? [written] : []);
+  const took = answeredAt === undefined ? '' : ` in ${durationText((answeredAt - startedAt) / 1000)}`;
+  const outcome = returned === undefined ? response : returned.leadIns.at(-1)?.replace(':', '') || 'ok';
+
+  return (
+    <div
+      data-ring-client={name}
+      data-via={node}
+      data-part="request"
+      title={`${name}: ${request} via ${node}: ${response}`}
+      className={`${LINE} flex-wrap ${SMALL_TEXT}`}
+    >
+      <b className="max-w-[40%] truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
+      {chips.map((chip) => (
+        <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[40%]" />
+      ))}{' '}
+      <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>
+        {outcome}
+        {took}
+      </span>
+    </div>
+  );
+}
