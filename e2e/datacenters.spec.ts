@@ -6,10 +6,8 @@ import { expect, test } from './support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-async function actOnDatacenter(page: Page, name: string): Promise<void> {
-  await click(page, 'Datacenters');
-  await page.getByRole('menuitem', { name }).click();
-}
+const level = (page: Page) => client(page).getByLabel('Consistency level');
+const region = (page: Page, name: string) => page.locator(`[data-region-panel=${name}]`);
 
 async function runCommand(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
@@ -20,27 +18,58 @@ async function runCommand(page: Page, name: string): Promise<void> {
 test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
   await openQuiet(page, TWO_REGIONS);
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
-  const w = client(page).getByRole('combobox', { name: 'W', exact: true });
-  await expect(w).toBeHidden();
-  await actOnDatacenter(page, 'Isolate datacenter west');
-  await click(page, 'Options');
-  await click(page, 'Request quorum');
-  await w.selectOption('local_quorum');
+  const link = page.locator('[data-region-link]');
+  await expect(link).toHaveText('35–45 ms');
+  await click(page, 'Cut off west');
+  await expect(link).toHaveText('✕ cut');
+
+  await level(page).selectOption('local_quorum');
   await click(page, 'Put');
   await expect(operations(page).last()).toContainText(/ok.*W=2.*W=local_quorum/);
-  await expect(page.locator('[data-side=east]')).toContainText('W=4 fails');
-  await w.selectOption('each_quorum');
+  await level(page).selectOption('each_quorum');
   await click(page, 'Put');
   await expect(operations(page).last()).toContainText(/unknown.*W=each_quorum/);
-  await expect(page.locator('[data-ring-client]')).toContainText('unknown · 2 of 4');
-  await actOnDatacenter(page, 'Heal datacenter west');
-  await expect(page.locator('[data-side]')).toHaveCount(0);
+  await expect(region(page, 'east')).toContainText('unknown · 2 of 4');
+  await click(page, 'Reconnect west');
+
+  const chooseOnLink = async (name: string) => {
+    await link.click();
+    await page.getByRole('menu').getByText(name).click();
+  };
+  await chooseOnLink('Cut only west → east');
+  await expect(link).toHaveText('✕ west → east');
+  await chooseOnLink('Heal');
+  await chooseOnLink('250 ms one way');
+  await expect(page.getByText(/round trip of 500 ms does not fit in replicaTimeoutMs/)).toBeVisible();
+  await chooseOnLink('90 ms one way');
+  await expect(link).toHaveText('90 ms');
 
   await page.getByLabel('Kill n5').click();
   await runCommand(page, 'Kill datacenter west');
   await expect(liveNodes(page)).toHaveCount(4);
   await click(page, 'undo');
   await expect(liveNodes(page)).toHaveCount(7);
+});
+
+test('a first visit reaches a stale read in another region and a regional outage in ten clicks', async ({ page }) => {
+  await page.goto('/');
+  await click(page, 'Cluster');
+  await page.getByRole('menuitem', { name: 'New cluster' }).click();
+  await click(page, 'Three regions');
+  await click(page, 'Create cluster');
+  await expect(page.locator('[data-region-link]')).toHaveText(['40 ms', '90 ms', '110 ms']);
+
+  await click(page, 'Cut off eu');
+  await click(page, 'Put');
+  await expect(region(page, 'us')).toContainText(/phone put.*ok in \d/, { timeout: 30_000 });
+  await page.getByRole('tab', { name: 'laptop' }).click();
+  await click(page, 'Get');
+  await expect(region(page, 'eu')).toContainText(/laptop get.*stale/, { timeout: 30_000 });
+
+  await click(page, 'Start traffic');
+  await expect(region(page, 'eu')).toContainText(/0 of \d+ failed [1-9]\d* stale read/, { timeout: 60_000 });
+  await click(page, 'Compare levels');
+  await expect(page.locator('[data-comparison=finished]')).toContainText(/each_quorum.*In eu, /s, { timeout: 60_000 });
 });
 
 test('the “What if”, “Add a node” and design dialogs work with a cluster that has three datacenters', async ({
@@ -60,7 +89,7 @@ test('the “What if”, “Add a node” and design dialogs work with a cluster
   await runCommand(page, 'Add a node');
   await page.getByRole('combobox', { name: 'Datacenter' }).selectOption('eu');
   await click(page, 'Add the node');
-  await expect(page.getByRole('img', { name: 'Datacenter eu: n5, n6, n7, n8, n13.' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Datacenter eu: n4, n5, n6, n10.' })).toBeVisible();
   await click(page, 'Put');
   await expect.poll(() => inPage(page, (lab) => lab.commandLog().length)).toBe(2);
   await runCommand(page, 'Compare designs');

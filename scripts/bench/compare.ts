@@ -87,7 +87,12 @@ if (wanted.includes('load'))
       `The default load: ${executor}`,
       variantPerCheckout((checkout) => measurePageUnderLoad(checkout, executor)),
     );
-if (wanted.includes('traffic')) await compareVariants('Default traffic on workers', variantPerCheckout(measureTraffic));
+if (wanted.includes('traffic'))
+  for (const preset of [undefined, 'Three regions'])
+    await compareVariants(
+      `Default traffic on workers, ${preset ?? 'one region'}`,
+      variantPerCheckout((checkout) => measureTraffic(checkout, preset)),
+    );
 if (wanted.includes('long-traffic'))
   await compareVariants('Half an hour of default traffic on workers', {
     current: () => measureLongTraffic(checkouts.current),

@@ -134,8 +134,13 @@ const TRAFFIC_SAMPLE_MS = 20_000;
 const labSeconds = (page: Page): Promise<number> => page.evaluate(() => (window.ringside?.now() ?? 0) / 1e6);
 
 /** Presses Start traffic. A build without that button gets the same demand on its ring. */
-async function startTraffic(page: Page, address: string): Promise<void> {
+async function startTraffic(page: Page, address: string, preset?: string): Promise<void> {
   await openPage(page, address);
+  if (preset !== undefined) {
+    await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'New cluster' }).click();
+    for (const name of [preset, 'Create cluster']) await page.getByRole('button', { name }).click();
+  }
   await page.waitForTimeout(SETTLE_MS);
   if ((await page.getByRole('radio', { name: 'Traffic' }).count()) > 0)
     await page.getByRole('button', { name: 'Start traffic' }).click();
@@ -146,9 +151,9 @@ async function startTraffic(page: Page, address: string): Promise<void> {
   await page.waitForTimeout(SETTLE_MS);
 }
 
-export const measureTraffic = (checkout: string): Promise<Figures> =>
+export const measureTraffic = (checkout: string, preset?: string): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
-    await startTraffic(page, address);
+    await startTraffic(page, address, preset);
 
     const from = await labSeconds(page);
     const { wall, browser, main } = await measure(() => page.waitForTimeout(TRAFFIC_SAMPLE_MS));

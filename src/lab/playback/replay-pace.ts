@@ -1,7 +1,7 @@
 // Computes the speed for playing back recorded history, using the same rules as the live clock's `auto` speed.
 
 import { defaultLink } from '../../base/default-link';
-import { autoPlaybackSpeed, MESSAGE_SECONDS } from '../../cluster/wire/auto-speed';
+import { autoPlaybackSpeed, MESSAGE_SECONDS, pacedLatencyMs } from '../../cluster/wire/auto-speed';
 import { countsAsPendingWork, slowsPlayback } from '../../cluster/wire/envelope';
 import { meanLatencyMs } from '../../cluster/wire/link';
 import type { ClusterView, MessageView } from '../../trace/views/views';
@@ -18,12 +18,12 @@ export function replayPace(speed: Speed, view: ClusterView): number {
   const flying = [...messages.inFlight.values()].filter(hasActiveReceiver);
   const latencies = flying
     .filter(({ type }) => slowsPlayback(type))
-    .map(
-      ({ from, to }) =>
-        links.changed.get(`${from}>${to}`)?.link ??
-        (cluster.settings && defaultLink(cluster.settings, nodes.get(from)?.dc, nodes.get(to)?.dc)),
-    )
-    .flatMap((link) => (link === undefined ? [] : [meanLatencyMs(link)]));
+    .flatMap(({ from, to }) => {
+      const [fromDc, toDc] = [nodes.get(from)?.dc, nodes.get(to)?.dc];
+      const link =
+        links.changed.get(`${from}>${to}`)?.link ?? (cluster.settings && defaultLink(cluster.settings, fromDc, toDc));
+      return link === undefined ? [] : pacedLatencyMs(meanLatencyMs(link), fromDc !== toDc);
+    });
   const scene = {
     followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
     busy:

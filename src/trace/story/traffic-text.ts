@@ -190,7 +190,7 @@ export function datacenterText(dc: string, totals: TrafficTotals): string {
 export function breakdownText(period: TrafficPeriod): string | undefined {
   const datacenters = [...period.byDc]
     .filter(([, { counts }]) => offeredIn(counts) > 0)
-    .sort(([a], [b]) => a.localeCompare(b));
+    .sort(([a], [b]) => a.localeCompare(b, 'en'));
   if (datacenters.length > 1) return datacenters.map(([dc, totals]) => datacenterText(dc, totals)).join(' ');
 
   const sides = sidesWithClients(period);

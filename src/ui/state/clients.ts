@@ -43,8 +43,9 @@ export function regionOfClient(ui: UiState, client: string, { cluster, nodes }: 
 }
 
 /**
- * A client in a region enters through a running replica there. Otherwise, with `via auto`, the second client enters through the key's second running replica, the third through the third, and
- * so on. Without a `via` in the result, the lab chooses, as it does for the first client.
+ * A client in a region enters through a running replica there. Otherwise, with `via auto`, the second client enters
+ * through the key's second running replica, the third through the third, and so on. Without a `via` in the result, the
+ * lab chooses, as it does for the first client.
  */
 export function automaticVia(lab: ObservableLab, client: string | undefined, key: string): { readonly via?: NodeId } {
   const position = useUiStore.getState().clients.indexOf(client ?? '');

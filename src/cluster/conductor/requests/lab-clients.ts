@@ -1,5 +1,5 @@
-// The clients of loads with `timeoutMs`, `retries` or `dc`. They run in the conductor, so they can give up on a node that is
-// paused, and go to another.
+// The clients of loads with `timeoutMs`, `retries` or `dc`. They run in the conductor, so they can give up on a node
+// that is paused, and go to another.
 import TinyQueue from 'tinyqueue';
 import { outcomeAfterAttempt, outcomeWithoutResponse, retryId } from '../../../base/attempts';
 import { addTime, type LabTime, type NodeId, type RequestId, usFromMs } from '../../../base/ids';

@@ -1,5 +1,5 @@
-// Generates the operations of loads with failover, timeouts, retries or datacenters, and chooses a node for each. An open loop's
-// times, keys and values depend only on the seed and the load, so the same demand can be offered to any cluster.
+// Generates the operations of loads with failover, timeouts, retries or datacenters, and chooses a node for each. An
+// open loop's times, keys and values depend only on the seed and the load, so any cluster can get the same demand.
 import { addTime, type LabTime, type NodeId, type RequestId } from '../../../base/ids';
 import { loadRequestId } from '../../../base/load-request-ids';
 import { type RandomStream, randomStream } from '../../../base/random';

@@ -40,7 +40,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'cap-theorem': {
     problem: 'The network splits',
     exercises: ['refused', 'read-quorums'],
-    topics: ['linearizability', 'per-request-quorums'],
+    topics: ['linearizability', 'per-request-quorums', 'datacenters'],
     experiment: 'backward-reads',
   },
   'hinted-handoff': {
@@ -65,7 +65,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
       'reconcile-siblings',
       'merge-carts',
     ],
-    topics: ['three-way-merge', 'crdt-counter', 'jepsen-riak', 'datacenters'],
+    topics: ['three-way-merge', 'crdt-counter', 'jepsen-riak'],
   },
   'failure-detection': {
     problem: 'Is it dead, or only cut off?',

@@ -10,7 +10,6 @@ const TAUGHT_BY: Readonly<Record<string, string>> = {
   'find-the-liar': 'last-write-wins',
   explosion: 'dotted-version-vectors',
   'false-alarm': 'clock-truncation',
-  'isolated-datacenters': 'datacenters',
   'cheap-rescue': 'disk-loss',
   zombie: 'tombstones',
 };

@@ -1,8 +1,9 @@
 // The layout of a cluster with regions, a pure function from nodes to boxes: one panel for each region, far enough
 // apart for the link between each pair.
 import type { NodeId } from '../../../../base/ids';
-import { type Box, boxAround, insetBox } from '../geometry/label-placement';
+import { type Box, boxAround, distanceToBox, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
+import { interpolatePoint, type Point } from '../geometry/ring-geometry';
 import { areApart, inRows } from './arrangements';
 import { type CardSize, cardSizes, MIN_FONT_PX, tileSizes } from './card-sizes';
 import type { NetworkLayout, NetworkRequest, Panel } from './network-layout';
@@ -11,7 +12,7 @@ export const MAX_REGIONS = 5;
 
 type Anchors = readonly (readonly [x: number, y: number])[];
 
-/** Where the panels stand, from 0 to 1 across the area. No link passes behind a panel. The first that fits is used. */
+/** Where the panels stand, from 0 to 1 across the area. The first that fits is used. */
 const ARRANGEMENTS: Readonly<Record<number, readonly Anchors[]>> = {
   2: [
     [
@@ -97,6 +98,7 @@ function arrange(
   }));
   const gap = { width: (isCard ? em.cardLinkWidth : em.link.width) * fontPx, height: em.link.height * fontPx };
   if (!areApart(centres, { ...size, width, height, gap })) return undefined;
+  if (hidesLink(centres, width, height, centres.length === 3 ? gap.height : 1)) return undefined;
 
   const slots = new Map<NodeId, Box>();
   const panels = groups.map((group: NodeGroup, i): Panel => {
@@ -112,4 +114,19 @@ function arrange(
 
   const withCards = new Set(isCard ? slots.keys() : []);
   return { slots, withCards, card: isCard ? size : undefined, tile: isCard ? undefined : size, panels, axis: 'y' };
+}
+
+const LINK_SAMPLES = 16;
+
+/** Whether the link between two panels would pass behind a third, or closer to it than `clearance`. */
+function hidesLink(centres: readonly Point[], width: number, height: number, clearance: number): boolean {
+  const pointsBetween = (a: Point, b: Point) =>
+    Array.from({ length: LINK_SAMPLES }, (_, i) => interpolatePoint(a, b, i / LINK_SAMPLES));
+
+  return centres.some((third) => {
+    const box = boxAround(third, width, height);
+    const others = centres.filter((centre) => centre !== third);
+    const points = others.flatMap((a, i) => others.slice(i + 1).flatMap((b) => pointsBetween(a, b)));
+    return points.some((point) => distanceToBox(box, point) < clearance);
+  });
 }

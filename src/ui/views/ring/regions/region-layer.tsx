@@ -1,7 +1,7 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
 import type { ClusterView } from '../../../../trace/views/views';
-import type { ClientAnnotation } from '../scene/annotations';
 import type { Network } from '../cards/use-network';
+import type { ClientAnnotation } from '../scene/annotations';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { RegionLink } from './region-link';

@@ -1,0 +1,73 @@
+// Clients that live in a region, and what the story says about a region that was away.
+import { expect, it } from 'vitest';
+import { create, replay } from '../../lab/node-lab';
+import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { PAGE_THREE_REGIONS } from '../../lab/settings/region-presets';
+import { beatsOf } from '../../trace/story/story';
+
+const LOCAL = { r: 'local_quorum', w: 'local_quorum' } as const;
+const LOAD = { perSecond: 20, keys: 5, durationMs: 1500, ...LOCAL };
+
+const storyOf = (lab) => beatsOf(lab.events()).map(({ text }) => text);
+
+it('clients whose region is down go to the nearest one, pay the round trip, and still count for their own', async () => {
+  const lab = await create(PAGE_THREE_REGIONS);
+  const atHome = await lab.load({ ...LOAD, dc: 'asia', failover: true });
+  expect(atHome.p99Ms).toBeLessThan(20);
+
+  await lab.killDatacenter('asia');
+  const away = await lab.load({ ...LOAD, dc: 'asia', failover: true });
+  expect(away.ok).toBe(away.offered);
+  expect(away.p50Ms).toBeGreaterThanOrEqual(180);
+  expect(away.p99Ms).toBeLessThan(220);
+  expect([
+    ...lab
+      .view('traffic')
+      .periods.findLast(({ byDc }) => byDc.size > 0)
+      .byDc.keys(),
+  ]).toEqual(['asia']);
+  expect(storyOf(lab)).toContain('No node runs in asia, so its clients go to us, which adds 180 ms to each request.');
+
+  const pinned = await lab.load({ ...LOAD, dc: 'asia' });
+  expect(pinned).toMatchObject({ ok: 0, refused: pinned.offered });
+  expect(pinned.offered).toBeGreaterThan(0);
+
+  const run = parseRun(serialiseRun(await captureRun(lab)));
+  expect(run.version).toBe(11);
+  expect(await (await replay(run)).traceHash()).toBe(await lab.traceHash());
+});
+
+it.each([
+  ['local_quorum', []],
+  ['quorum', ['asia']],
+  ['each_quorum', ['asia', 'eu', 'us']],
+])('with asia cut off, %s fails in %j', async (level, failing) => {
+  const lab = await create(PAGE_THREE_REGIONS);
+  await lab.isolateDatacenter('asia');
+  await lab.load({ ...LOAD, r: level, w: level, dc: ['us', 'eu', 'asia'], failover: true });
+
+  const regions = [...lab.view('traffic').periods.findLast(({ byDc }) => byDc.size === 3).byDc];
+  expect(regions.flatMap(([dc, { counts }]) => (counts.failed > 0 ? dc : [])).sort()).toEqual(failing);
+});
+
+it('the story says what a region missed, and how it caught up', async () => {
+  const lab = await create(PAGE_THREE_REGIONS);
+  await lab.isolateDatacenter('asia');
+  for (const key of ['a', 'b']) await lab.put(key, 1, { via: 'n1', w: 'local_quorum' });
+  await lab.runFor(2000);
+  await lab.healDatacenter('asia');
+  await lab.get('a', { via: 'n7', r: 'each_quorum' });
+  await lab.runFor(30_000);
+
+  expect(storyOf(lab).filter((text) => text.startsWith('asia'))).toEqual([
+    'asia is cut off from us and eu.',
+    'asia has missed writes to 2 keys.',
+    expect.stringMatching(/^asia has caught up after [\d.]+ s: 1 key by read repair and 1 key by anti-entropy\.$/),
+  ]);
+});
+
+it('names the regions when a load asks for an unknown one', async () => {
+  const lab = await create(PAGE_THREE_REGIONS);
+  await expect(lab.load({ dc: 'mars' })).rejects.toThrow(/mars.*us.*eu.*asia/);
+  await expect(lab.load({ dc: 'us', via: ['n1'] })).rejects.toThrow('either via or dc');
+});
