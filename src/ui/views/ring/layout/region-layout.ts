@@ -57,7 +57,11 @@ const MAX_PANEL_FONT_PX = 20;
 
 /** Tries ever smaller cards, and then tiles. Undefined if not even dots fit. */
 export function layoutRegions(request: NetworkRequest): NetworkLayout | undefined {
-  const cards = request.isCompact ? [] : cardSizes(request).filter(({ size }) => size.gap.width < size.fontPx);
+  // Panels above each other need the height for their links, so their cards have one line.
+  const maxLines = request.groups.length > 2 ? 1 : Number.POSITIVE_INFINITY;
+  const cards = request.isCompact
+    ? []
+    : cardSizes(request).filter(({ size }) => size.gap.width < size.fontPx && size.lines <= maxLines);
   const sizes = [...cards.map(({ size }) => size), ...tileSizes(request.nodes, request.fontPx)];
   const largest = Math.max(...request.groups.map(({ nodes }) => nodes.length));
 
