@@ -19,7 +19,6 @@ import { useShows } from '../../../session/use-screen';
 import { KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
-import { LevelControl } from '../request-quorum/level-control';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
 import { useClient } from './use-client';
 
@@ -32,6 +31,7 @@ const TYPES = [
 
 const BLIND_TOOLTIP = 'A blind put or delete is sent without a causal context, as if the client had never read the key';
 
+const LevelControl = prefetchedComponent(async () => (await import('../request-quorum/level-control')).LevelControl);
 const CausalContextLine = prefetchedComponent(async () => (await import('./causal-context-line')).CausalContextLine);
 
 export function RequestForm() {

@@ -115,10 +115,14 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
   const [suspecting = [], down = []] = ['suspected', 'down'].map((is) => doubts.filter(({ status }) => status === is));
   const { confirmers = [], needed = 0 } =
     suspecting.toSorted((a, b) => a.confirmers.length - b.confirmers.length).at(-1) ?? {};
-  const isExplained =
+  const isBetweenSides =
     // An isolated observer never marks a peer down, so its suspicion is final.
     (down.length > 0 || suspecting.every(({ observer }) => nodes.get(observer)?.selfDoubt)) &&
     doubts.every(({ observer }) => inDifferentGroups(sides, observer, subject));
+  const isBetweenRegions = doubts.every(
+    ({ observer }) => nodes.get(observer)?.dc !== nodes.get(subject)?.dc && isCut(view, subject, observer),
+  );
+  const isExplained = isBetweenSides || isBetweenRegions;
   const worst = down.length > 0 ? 'down' : 'suspected';
   const names = (all: typeof doubts) => all.map(({ observer }) => observer).join(', ');
   const condition = (): Condition => {
