@@ -3,6 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import type { FactView, ReplicaView, RequestView, VersionNode } from '../views/views';
+import { answeredInTime } from './replicas';
 import { fateOfVersion, type WriteFate } from './write-fate';
 
 type Cause =
@@ -59,10 +60,6 @@ export function findBackwardRead(view: FactView, read: RequestView): WriteFate |
   if (fate === undefined || fate.holders.length === 0) return undefined;
   return respondersOf(read).some(({ node }) => fate.holders.includes(node)) ? undefined : fate;
 }
-
-/** Whether the replica's response arrived before the client got its own. */
-export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
-  state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;
 
 export const respondersOf = (request: RequestView): readonly ReplicaView[] =>
   request.replicas.filter((replica) => answeredInTime(request, replica));

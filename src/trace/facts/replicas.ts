@@ -3,7 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { Dot, Settings } from '../events/event';
-import type { FactView, HintView, KeyView, VersionNode } from '../views/views';
+import type { FactView, HintView, KeyView, ReplicaView, RequestView, VersionNode } from '../views/views';
 import { isGone } from './faults';
 
 export interface KeyState {
@@ -181,3 +181,7 @@ function withoutAncestors(versions: readonly VersionNode[]): readonly VersionNod
     for (const { actor, counter } of context) seen.set(actor, Math.max(counter, seen.get(actor) ?? 0));
   return versions.filter(({ dot }) => dot.counter > (seen.get(dot.actor) ?? 0));
 }
+
+/** Whether the replica's response arrived before the client got its own. */
+export const answeredInTime = ({ answeredAt, startedAt }: RequestView, { state, ms }: ReplicaView): boolean =>
+  state === 'acknowledged' && ms !== undefined && answeredAt !== undefined && ms <= (answeredAt - startedAt) / 1000;

@@ -3,7 +3,7 @@
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import type { DiskLatency, LabEvent } from '../events/event';
-import { explainDiskKept } from '../text/lab-text';
+import { explainDiskKept } from '../text/shared-text';
 import type { ClusterView, NodeView } from '../views/views';
 import type { Projection } from './projection';
 import { findUnrecoveredKeys, keyEvictedBy } from './versions';

@@ -3,7 +3,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { ConductorEvent, NetworkEvent } from '../../cluster/wire/lab-event';
 import type { EventOf, LabEvent } from '../events/event';
 import { LOSS_REASONS, MESSAGE_NAMES } from './message-names';
-import { sourceText } from './shared-text';
+import { explainDiskKept, sourceText } from './shared-text';
 import { countText, percentText, sizeText, timeSpanText } from './units';
 
 export function describeNetworkEvent(event: Extract<LabEvent, NetworkEvent>): string {
@@ -86,15 +86,6 @@ export function describeFaultOrLifecycleEvent(event: Extract<LabEvent, Conductor
     default:
       return assertUnreachable(event);
   }
-}
-
-/** Explains why a corrupt disk was not replaced automatically and what the user can do. */
-export function explainDiskKept({ damage, lost }: Pick<EventOf<'DiskKept'>, 'damage' | 'lost'>): string {
-  const why =
-    lost.length === 0
-      ? 'a write needs only one replica'
-      : `${lost.join(', ')} lost data too, and anti-entropy has not completed since`;
-  return `${damage}. Its disk may hold the only copy of some data, because ${why}: wipe it to accept the loss`;
 }
 
 function clockSkewText({ offsetMs, driftPpm }: EventOf<'NodeClockSet'>): string {

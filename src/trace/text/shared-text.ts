@@ -4,6 +4,7 @@ import { versionId } from '../events/causality';
 import {
   type Clock,
   type Dot,
+  type EventOf,
   LAB,
   type LabEvent,
   type QuorumOptions,
@@ -49,4 +50,13 @@ export function designName({ consistency, hintedHandoff }: Pick<Settings, 'consi
   if (consistency === 'cp') return 'linearizable';
   if (consistency === 'ca') return 'all replicas';
   return hintedHandoff ? 'sloppy quorum' : 'strict quorum';
+}
+
+/** Explains why a corrupt disk was not replaced automatically and what the user can do. */
+export function explainDiskKept({ damage, lost }: Pick<EventOf<'DiskKept'>, 'damage' | 'lost'>): string {
+  const why =
+    lost.length === 0
+      ? 'a write needs only one replica'
+      : `${lost.join(', ')} lost data too, and anti-entropy has not completed since`;
+  return `${damage}. Its disk may hold the only copy of some data, because ${why}: wipe it to accept the loss`;
 }

@@ -21,7 +21,6 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { toValueInput } from '../format/values';
-import { diagnoseMissedQuorum } from '../selectors/quorum-shortfall';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
@@ -140,7 +139,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         changeForm(client, (form) => follow(form, result, merged));
       }
       if ('wait' in by) await waitForReplicas(lab, by, result.request);
-      notifyIfFailed(lab, op, key, result);
+      await notifyIfFailed(lab, op, key, result);
       return result;
     };
 
@@ -251,11 +250,14 @@ async function waitForReplicas(lab: ObservableLab, client: LabClient, request: R
 }
 
 /** Shows a toast with advice for a failed request, because the story may be off screen. */
-function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: OperationResult): void {
+async function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: OperationResult): Promise<void> {
   if (result.outcome === 'ok') return;
+
+  // Without its chunk, the toast still gives the reason.
+  const shortfall = await import('../selectors/quorum-shortfall').catch(() => undefined);
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
-  const advice = request === undefined ? undefined : diagnoseMissedQuorum(request, view)?.advice;
+  const advice = request && shortfall?.diagnoseMissedQuorum(request, view)?.advice;
   toast.error(`${op} ${key.length > 40 ? `${key.slice(0, 39)}…` : key}: ${result.outcome}`, {
     id: REQUEST_TOAST,
     description: [result.reason, advice].filter((part) => part !== undefined).join('. '),

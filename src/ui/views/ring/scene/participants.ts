@@ -1,6 +1,6 @@
 // The request that the ring highlights, and the nodes that take part in it.
 import type { NodeId } from '../../../../base/ids';
-import { answeredInTime } from '../../../../trace/facts/read-diagnosis';
+import { answeredInTime } from '../../../../trace/facts/replicas';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 
 export interface Participation {
