@@ -1,5 +1,6 @@
 // Clients that live in a region, and what the story says about a region that was away.
 import { expect, it } from 'vitest';
+import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { PAGE_THREE_REGIONS } from '../../lab/settings/region-presets';
@@ -8,7 +9,10 @@ import { beatsOf } from '../../trace/story/story';
 const LOCAL = { r: 'local_quorum', w: 'local_quorum' } as const;
 const LOAD = { perSecond: 20, keys: 5, durationMs: 1500, ...LOCAL };
 
-const storyOf = (lab) => beatsOf(lab.events()).map(({ text }) => text);
+const storyOf = (lab: ObservableLab) => beatsOf(lab.events()).map(({ text }) => text);
+const totalsByRegion = (lab: ObservableLab) => [
+  ...(lab.view('traffic').periods.findLast(({ byDc }) => byDc.size > 0)?.byDc ?? []),
+];
 
 it('clients whose region is down go to the nearest one, pay the round trip, and still count for their own', async () => {
   const lab = await create(PAGE_THREE_REGIONS);
@@ -20,33 +24,29 @@ it('clients whose region is down go to the nearest one, pay the round trip, and 
   expect(away.ok).toBe(away.offered);
   expect(away.p50Ms).toBeGreaterThanOrEqual(180);
   expect(away.p99Ms).toBeLessThan(220);
-  expect([
-    ...lab
-      .view('traffic')
-      .periods.findLast(({ byDc }) => byDc.size > 0)
-      .byDc.keys(),
-  ]).toEqual(['asia']);
+  expect(totalsByRegion(lab).map(([dc]) => dc)).toEqual(['asia']);
   expect(storyOf(lab)).toContain('No node runs in asia, so its clients go to us, which adds 180 ms to each request.');
 
   const pinned = await lab.load({ ...LOAD, dc: 'asia' });
   expect(pinned).toMatchObject({ ok: 0, refused: pinned.offered });
   expect(pinned.offered).toBeGreaterThan(0);
 
-  const run = parseRun(serialiseRun(await captureRun(lab)));
-  expect(run.version).toBe(11);
-  expect(await (await replay(run)).traceHash()).toBe(await lab.traceHash());
+  const text = serialiseRun(await captureRun(lab));
+  expect(JSON.parse(text).version).toBe(11);
+  expect(await (await replay(parseRun(text))).traceHash()).toBe(await lab.traceHash());
 });
 
 it.each([
   ['local_quorum', []],
   ['quorum', ['asia']],
   ['each_quorum', ['asia', 'eu', 'us']],
-])('with asia cut off, %s fails in %j', async (level, failing) => {
+] as const)('with asia cut off, %s fails in %j', async (level, failing) => {
   const lab = await create(PAGE_THREE_REGIONS);
   await lab.isolateDatacenter('asia');
   await lab.load({ ...LOAD, r: level, w: level, dc: ['us', 'eu', 'asia'], failover: true });
 
-  const regions = [...lab.view('traffic').periods.findLast(({ byDc }) => byDc.size === 3).byDc];
+  const regions = totalsByRegion(lab);
+  expect(regions).toHaveLength(3);
   expect(regions.flatMap(([dc, { counts }]) => (counts.failed > 0 ? dc : [])).sort()).toEqual(failing);
 });
 

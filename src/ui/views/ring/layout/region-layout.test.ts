@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
 import { boxesOverlap, isBoxInside } from '../geometry/label-placement';
 import { layoutRegions } from './region-layout';
 
@@ -13,16 +14,18 @@ const cases = AREAS.flatMap((area) =>
 it.each(cases)('$regions regions of $size nodes fit in $area.width px without overlap', ({ area, regions, size }) => {
   const groups = Array.from({ length: regions }, (_, r) => ({
     name: `r${r}`,
-    nodes: Array.from({ length: size }, (_, i) => `n${r * size + i + 1}`),
+    shortName: `r${r}`,
+    nodes: Array.from({ length: size }, (_, i) => nodeId(`n${r * size + i + 1}`)),
   }));
   const nodes = groups.flatMap((group) => group.nodes);
-  const style = { fontPx: 18, isLargeType: false, shape: 'plain', isCompact: false, featured: [] };
-  const { panels, slots } = layoutRegions({ ...style, area, nodes, groups });
+  const style = { fontPx: 18, isLargeType: false, shape: 'plain', isCompact: false, featured: [] } as const;
+  const { panels = [], slots } = layoutRegions({ ...style, area, nodes, groups }) ?? {};
+  expect(panels).toHaveLength(regions);
 
   const margin = { x: -1, y: -1, width: area.width + 2, height: area.height + 2 };
   for (const { box, group } of panels) {
     expect(isBoxInside(box, margin)).toBe(true);
     expect(panels.filter((other) => boxesOverlap(box, other.box))).toHaveLength(1);
-    expect(group.nodes.filter((node) => !isBoxInside(slots.get(node), box))).toEqual([]);
+    expect(group.nodes.filter((node) => !isBoxInside(slots?.get(node) ?? margin, box))).toEqual([]);
   }
 });
