@@ -10,7 +10,7 @@ import { findResurrections } from '../checks/trace-model/resurrected-values';
 import { type Run, runFromTrace } from '../checks/trace-model/run';
 import type { Verdict } from '../checks/trace-model/verdict';
 import type { LabEvent } from '../cluster/wire/lab-event';
-import { recordsIn } from '../trace/traffic/all-records';
+import { recordsIn } from '../trace/projections/all-records';
 import { type Finding, newFinding } from './finding';
 import { exceedsLossBudget, type Plan } from './plan';
 import type { PlanOutcome } from './run-plan';

@@ -1,9 +1,9 @@
 // Checks that a request succeeds if its entry node can reach enough working nodes (rule 46).
 import { getOrInsert } from '../../base/collections';
 import { LAB } from '../../trace/events/event';
+import { recordsIn } from '../../trace/projections/all-records';
 import { obstacleText } from '../../trace/story/anomaly-text';
 import { shortReason } from '../../trace/story/wording';
-import { recordsIn } from '../../trace/traffic/all-records';
 import type { RequestRecord } from '../../trace/views/views';
 import { type FailedRequest, failedRequests } from '../availability/failed-requests';
 import { FAILURE_CAUSES } from '../availability/failure-cause';

@@ -6,7 +6,7 @@ import type { Command, LoggedCommand } from '../../cluster/conductor/commands/co
 import { checkQuorum } from '../../protocol/quorum-levels';
 import type { Settings } from '../../protocol/settings';
 import { computeLoadResult, type LoadResult } from '../../trace/projections/load-metrics';
-import { isLoadRunning } from '../../trace/projections/loads';
+import { isLoadRunning } from '../../trace/views/load-views';
 import type { ClusterView } from '../../trace/views/views';
 import { type LoadOptions, loadPlanFrom } from '../api/load-options';
 

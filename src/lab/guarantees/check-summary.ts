@@ -8,9 +8,9 @@ import { findResurrections, GRACE_ONLY_PURGE } from '../../checks/trace-model/re
 import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import { lostWrites } from '../../trace/facts/write-fate';
+import { recordsIn } from '../../trace/projections/all-records';
 import { anomalyOf, obstacleText } from '../../trace/story/anomaly-text';
 import { byValue, fateText } from '../../trace/story/fate-text';
-import { recordsIn } from '../../trace/traffic/all-records';
 import type { FactView, RequestRecord } from '../../trace/views/views';
 
 const MAX_EXAMPLES = 3;

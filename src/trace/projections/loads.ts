@@ -6,7 +6,7 @@ import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import type { LoadCount } from '../../cluster/wire/lab-event';
 import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
-import type { LoadSpan, LoadsView, LoadView, StaleReadCounts } from '../views/load-views';
+import { isLoadRunning, type LoadSpan, type LoadsView, type LoadView, type StaleReadCounts } from '../views/load-views';
 import type { ClusterView, RequestRecord } from '../views/views';
 import type { Projection } from './projection';
 
@@ -101,9 +101,6 @@ function countSuccess({ reads }: LoadsState, { request, op, node, outcome, end, 
     merged: merged + Number(isMerged),
   });
 }
-
-/** True while the load is sending requests or awaiting responses. */
-export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === undefined;
 
 /** Returns the time at which the load stops sending requests. */
 export const sendingEndTime = ({ plan, startedAt, stoppedAt }: LoadView): LabTime =>

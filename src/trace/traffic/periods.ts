@@ -4,8 +4,8 @@ import type { LabEvent } from '../events/event';
 import { cutOffDatacenters, wholeDatacenters } from '../facts/datacenters';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
-import { isLoadRunning } from '../projections/loads';
 import { pushBounded } from '../views/bounded';
+import { isLoadRunning } from '../views/load-views';
 import type { ClusterView, Conditions, NodeFault, TrafficPeriod } from '../views/views';
 import { NO_TOTALS } from './outcomes';
 

@@ -36,3 +36,6 @@ export interface LoadsView {
   /** Stale read counts by load and node, keyed like `load1 n3`. */
   readonly reads: ReadonlyMap<string, StaleReadCounts>;
 }
+
+/** True while the load is sending requests or awaiting responses. */
+export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === undefined;

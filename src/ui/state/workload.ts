@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { LOAD_LIMITS, type LoadOptions } from '../../lab/api/load-options';
 import type { LoadPlan, Settings } from '../../trace/events/event';
-import { isLoadRunning } from '../../trace/projections/loads';
+import { isLoadRunning } from '../../trace/views/load-views';
 import type { LoadsView } from '../../trace/views/views';
 
 export type Workload = Pick<

@@ -6,7 +6,6 @@ import { useViewSelector } from '../../context/lab-context';
 import { QuickForm } from '../../features/laboratory/client-panel/request-form';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { WelcomeCard } from '../../features/laboratory/help/welcome-card';
-import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
 import { Player } from '../../features/laboratory/playback/player';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { useScreen, useShows } from '../../session/use-screen';
@@ -16,6 +15,9 @@ import { CourseCard } from './course-card';
 import { ResizablePanel } from './resizable-panel';
 import { StagePanel } from './stage-panel';
 
+const HistoryBanner = prefetchedComponent(
+  async () => (await import('../../features/laboratory/playback/history-banner')).HistoryBanner,
+);
 const TimelineDiagram = prefetchedComponent(
   async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
 );

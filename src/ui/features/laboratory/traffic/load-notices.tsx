@@ -1,6 +1,6 @@
 // Notices about generated load, shown next to the main diagram.
 import { useEffect, useState } from 'react';
-import { isLoadRunning } from '../../../../trace/projections/loads';
+import { isLoadRunning } from '../../../../trace/views/load-views';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';

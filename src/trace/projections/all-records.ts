@@ -1,8 +1,8 @@
 // Every request's final record in a whole trace. The views keep only totals and the open requests.
 import { firstAttemptOf } from '../../base/attempts';
 import type { LabEvent } from '../events/event';
-import { FactTracker } from '../projections/fact-tracker';
 import type { FactView, RequestRecord } from '../views/views';
+import { FactTracker } from './fact-tracker';
 
 export interface RecordedRun {
   /** In the order in which they were due. */
