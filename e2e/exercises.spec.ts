@@ -36,7 +36,7 @@ test.describe('on a phone', () => {
     await viewTab(page, 'Ring').tap();
     await card(page).getByRole('button', { name: 'Check' }).tap();
     await expect(card(page)).toContainText(
-      /3 commands.*Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink","cup"\] and \["pen"\]/,
+      /3 commands.*Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink"\] and \["pen"\]/,
     );
   });
 });

@@ -1,10 +1,10 @@
 // A few nodes that are cut off from a large cluster must find each other and keep serving requests (rule 48).
-// @module-tag long
 import { expect, it } from 'vitest';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { eventsOf, orderedRing, violationsOf } from '../testing/queries';
 
+const LONG = { tags: 'long' };
 const SIDE = ['n1', 'n2'];
 const REQUESTS_PER_SECOND = 4;
 
@@ -23,7 +23,16 @@ async function failuresOfTraffic(lab: ObservableLab, nodes: readonly string[], s
 const countPings = (lab: ObservableLab, node: string): number =>
   eventsOf(lab, 'MessageSent').filter((event) => event.node === node && event.type === 'Ping').length;
 
-it.each([32, 64, 128])('two of %i nodes serve every request from the cut on (rules 17, 48)', async (nodes) => {
+it('two of 24 nodes find each other and accept a write (rule 48)', async () => {
+  const lab = await create({ nodes: 24 }, { seed: 81 });
+  await lab.partition([SIDE]);
+
+  expect(await failuresOfTraffic(lab, SIDE, 1)).toEqual([]);
+  expect(countPings(lab, 'n1') + countPings(lab, 'n2')).toBeGreaterThan(0);
+  await lab.close();
+});
+
+it.each([32, 64, 128])('two of %i nodes serve every request from the cut on (rules 17, 48)', LONG, async (nodes) => {
   const lab = await create({ nodes }, { seed: 81 });
   await lab.partition([SIDE]);
 
@@ -36,7 +45,7 @@ it.each([32, 64, 128])('two of %i nodes serve every request from the cut on (rul
   await lab.close();
 });
 
-it('a node uses its only peer although it suspects it (rule 48)', async () => {
+it('a node uses its only peer although it suspects it (rule 48)', LONG, async () => {
   const lab = await create({ nodes: 64 }, { seed: 81 });
   await lab.partition([SIDE]);
   await lab.runFor(7000);
@@ -47,7 +56,7 @@ it('a node uses its only peer although it suspects it (rule 48)', async () => {
   await lab.close();
 });
 
-it('a node remembers whom it found, and finds another peer when that one fails (rule 48)', async () => {
+it('a node remembers whom it found, and finds another peer when that one fails (rule 48)', LONG, async () => {
   const lab = await create({ ...orderedRing(40), suspectAfterMs: 60_000 });
   await lab.partition([['n20', 'n30', 'n40']]);
   await lab.put('k', 'first', { via: 'n20' });
@@ -63,7 +72,7 @@ it('a node remembers whom it found, and finds another peer when that one fails (
   await lab.close();
 });
 
-it('a node that is alone rejects writes, and accepts them again once a peer is reachable (rule 48)', async () => {
+it('a node that is alone rejects writes, and accepts them again once a peer is reachable (rule 48)', LONG, async () => {
   const lab = await create({ nodes: 70 });
   await lab.partition([['n1']]);
   expect(await failuresOfTraffic(lab, ['n1'], 2)).toHaveLength(2 * REQUESTS_PER_SECOND);
@@ -77,7 +86,7 @@ it('a node that is alone rejects writes, and accepts them again once a peer is r
   await lab.close();
 });
 
-it('eight dead nodes start no search (rule 48)', async () => {
+it('eight dead nodes start no search (rule 48)', LONG, async () => {
   const lab = await create(orderedRing(40));
   for (let i = 1; i <= 8; i++) await lab.kill(`n${i}`);
 
