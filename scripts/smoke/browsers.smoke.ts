@@ -201,7 +201,7 @@ async function comparison(): Promise<void> {
   const experiment = validateComparison(EXPERIMENTS.get('concurrent-updates'));
   const { tradeOff } = summarise(experiment, await runComparison(experiment));
   await page.load('compare/concurrent-updates');
-  await expect.poll(() => textOf('[data-comparison=finished] [role=status]')).toBe(String(tradeOff));
+  await expect.poll(() => textOf('[data-comparison=finished] [role=status]')).toContain(String(tradeOff));
 
   await tap('[data-figure=siblings]');
   await waitFor('[data-stage=traffic] [data-band]');

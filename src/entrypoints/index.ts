@@ -8,6 +8,7 @@ import type { SettingsInput } from '../protocol/settings';
 export { type CompareOptions, compare } from '../analysis/comparison/compare';
 export type { ComparisonReport, DesignReport } from '../analysis/comparison/report';
 export type { ErrorCode } from '../base/error-code';
+export type { NodeId } from '../base/ids';
 export type { Reason } from '../base/reasons';
 export type {
   AddNodeOptions,
@@ -31,6 +32,7 @@ export type { Json } from '../protocol/value';
 export type { MergeFunction } from '../protocol/versions/merge-function-source';
 export type { LabEvent } from '../trace/events/event';
 export type { LoadFigures, LoadResult } from '../trace/projections/load-metrics';
+export type { TrafficCounts, TrafficTotals } from '../trace/views/traffic-views';
 
 /** The error class. Ringside's own errors have an `ErrorCode`; your programs may use any string as the code. */
 export interface LabError extends Error {
