@@ -191,7 +191,7 @@ describe('the story of traffic', { tags: 'long' }, () => {
 
     const story = storyOf(lab);
     expect(story.length).toBeLessThan(30);
-    expect(story).toContain('With n1 down, all 90 requests succeeded.');
+    expect(story).toContain('With n1 down, 9 of 99 requests got no response.');
     expect(story).toContainEqual(expect.stringContaining('the hint limit of 5'));
   });
 
