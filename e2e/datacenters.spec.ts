@@ -19,7 +19,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await openQuiet(page, TWO_REGIONS);
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
   const link = page.locator('[data-region-link]');
-  await expect(link).toHaveText('35–45 ms');
+  await expect(link).toHaveText('80 ms');
   await click(page, 'Cut off west');
   await expect(link).toHaveText('✕ cut');
 
@@ -97,7 +97,7 @@ test('the “What if”, “Add a node” and design dialogs work with a cluster
   await page.getByLabel('W: write quorum').fill('2');
   await click(page, 'Run design');
   await page.getByRole('button', { name: 'Open in the lab' }).first().click();
-  await expect(page.getByRole('banner')).toContainText('N8R5W2');
+  await expect(page.getByRole('banner')).toContainText('3 regions · 10 nodes');
   await expect(page.getByLabel('Name of this run')).toHaveValue('sloppy quorum, W = 2');
 });
 

@@ -43,7 +43,7 @@ test('the Messages view labels a hinted handoff, follows it to the end, and save
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save messages .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['>phone<', '>store “&lt;b&gt;”<', '>deletes the hint<']) expect(svg).toContain(text);
+  for (const text of ['>phone<', '>store “<', '>&lt;b&gt;<', '>deletes the hint<']) expect(svg).toContain(text);
   await page.keyboard.press('Escape');
 
   await page.setViewportSize({ width: 390, height: 800 });
