@@ -13,6 +13,7 @@ import type { Network } from '../cards/use-network';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
+import { regionTextBoxes } from '../regions/region-labels';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
@@ -127,7 +128,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     blank.current = isBlank;
     if (context === undefined) return;
 
-    const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
+    const beneath = flows.length === 0 ? undefined : textsBeneath(canvas.current, network);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
@@ -169,6 +170,11 @@ export function MessageCanvas(props: MessageCanvasProps) {
     <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ ...area, zIndex }} />
   );
 }
+
+const textsBeneath = (canvas: HTMLCanvasElement, { panels }: Network): readonly Box[] => [
+  ...labelsBeneath(canvas),
+  ...regionTextBoxes(panels),
+];
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
 function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {

@@ -10,6 +10,7 @@ import { useAllows } from '../../../session/use-screen';
 import { linkSegment } from '../geometry/message-paths';
 import { distance, interpolatePoint } from '../geometry/ring-geometry';
 import type { Panel } from '../layout/network-layout';
+import { linkLabelPoint } from './region-labels';
 
 interface RegionLinkProps {
   readonly a: Panel;
@@ -22,9 +23,6 @@ interface RegionLinkProps {
 
 const LATENCIES_MS = [10, 40, 90, 140, 250];
 const HIT_WIDTH_PX = 24;
-/** The label stands this far beside or above its link, in em, to leave the line to the messages. */
-const LABEL_OFFSET_EM = { x: 5.5, y: 1.9 };
-const LONG_LINK_EM = 9;
 
 export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) {
   const mayCut = useAllows('cut');
@@ -37,24 +35,9 @@ export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) 
   const isBroken = forth.cut + back.cut > 0;
   const text = stateText(from, to, forth, back);
 
-  // The diagonals of four or five regions cross in the middle, so their labels move away from it.
   const fontPx = a.region?.fontPx ?? 0;
-  const isCompact = a.region?.footer.height === 0;
+  const at = linkLabelPoint(a, b, segment, count);
   const length = distance(segment.a, segment.b);
-  const isSlanted = Math.min(Math.abs(segment.b.x - segment.a.x), Math.abs(segment.b.y - segment.a.y)) > fontPx;
-  const on = interpolatePoint(
-    segment.a,
-    segment.b,
-    count > 3 && isSlanted && length > LONG_LINK_EM * fontPx ? 0.25 : 0.5,
-  );
-  const isAbove = count <= 3 && !isSlanted && Math.abs(segment.b.x - segment.a.x) > LONG_LINK_EM * fontPx;
-  const [upper, lower] = segment.a.y < segment.b.y ? [a.box, b.box] : [b.box, a.box];
-  const isBeside = count === 3 && upper.y !== lower.y && !isCompact;
-  const at = {
-    x: on.x + (isBeside ? Math.sign(upper.x - lower.x) * Math.min(LABEL_OFFSET_EM.x * fontPx, upper.width / 3) : 0),
-    y: on.y - (isAbove && !isBeside ? LABEL_OFFSET_EM.y * fontPx : 0),
-  };
-
   const middle = interpolatePoint(segment.a, segment.b, 0.5);
   const line: CSSProperties = {
     left: `calc(50% + ${middle.x - at.x - length / 2}px)`,
