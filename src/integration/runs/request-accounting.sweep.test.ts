@@ -95,14 +95,16 @@ function expectLoadResults(lab: ObservableLab, naive: readonly NaiveRequest[]) {
   }
 }
 
-/** A crowded slice has only some of its marks. */
-function expectMarks({ slices }: TrafficView, naive: readonly NaiveRequest[]) {
-  for (const { from, to, marks, counts } of slices.filter((slice) => slice.counts.requests < 100)) {
-    const unanswered = naive.filter(({ outcome, dueAt }) => outcome === 'unanswered' && dueAt >= from && dueAt < to);
-    expect(marks).toHaveLength(counts.requests + unanswered.length);
-    expect(marks.flatMap(({ response, at }) => (response === 'unanswered' ? at : []))).toEqual(
-      unanswered.map(({ dueAt }) => dueAt).sort((a, b) => a - b),
-    );
+/** A crowded slice has only some of its marks. An unanswered request is marked when it was due or was paused. */
+function expectMarks({ slices }: TrafficView, naive: readonly NaiveRequest[], pauses: readonly number[]) {
+  const due = naive.flatMap(({ outcome, dueAt }) => (outcome === 'unanswered' ? dueAt : []));
+
+  for (const { marks, counts } of slices.filter((slice) => slice.counts.requests < 100)) {
+    expect(marks).toHaveLength(counts.requests + counts.unanswered);
+    for (const { at, latencyUs } of marks.filter(({ response }) => response === 'unanswered')) {
+      expect(due).toContain(at - latencyUs);
+      if (latencyUs > 0) expect(pauses).toContain(at);
+    }
   }
 }
 
@@ -123,7 +125,8 @@ describe.each(Object.entries(MODES))('in the mode %s', (_name, config) => {
     const expected = { requests: ok + notOk, failed: notOk, unknown, unanswered };
     expect(traffic.slices.reduce(addTotals, NO_TOTALS).counts).toMatchObject(expected);
     expect(traffic.periods.reduce(addTotals, NO_TOTALS).counts).toMatchObject(expected);
-    expectMarks(traffic, naive);
+    const pauses = events.flatMap(({ kind, at }) => (kind === 'NodePaused' ? at : []));
+    expectMarks(traffic, naive, pauses);
 
     const { figures, violated } = await runDesign(script, {}, seed);
     expect(figures).toMatchObject({ ...expected, offered, attempts, succeeded: ok });
@@ -139,7 +142,7 @@ describe.each(Object.entries(MODES))('in the mode %s', (_name, config) => {
 
     const { summary } = checkLab(lab);
     const group = (match: RegExpMatchArray) => 1 + Number(match[1] ?? 0);
-    expect(sumOf(summary, /^(?:Rejected|Timed out): \w+ \S+ of \S+(?: and (\d+) other)?/g, group)).toBe(notOk);
+    expect(sumOf(summary, /^(?:Rejected|Timed out|Cut short): \w+ \S+ of \S+(?: and (\d+) other)?/g, group)).toBe(notOk);
     expect(sumOf(summary, /^Unanswered: \w+ \S+(?: of \S+)?(?: and (\d+) other)?/g, group)).toBe(unanswered);
     if (unanswered > 0) expect(summary.at(-1)).toMatch(`Inconclusive: ${unanswered} of ${offered} request`);
 
