@@ -107,7 +107,7 @@ export function markOf(record: RequestRecord, counts: TrafficCounts): TrafficMar
     attempts,
     obstacle,
     at,
-    latencyUs: latencyUsOf(record),
+    latencyUs: end === undefined ? at - record.at : latencyUsOf(record),
     response,
     isTimedOut,
   };
