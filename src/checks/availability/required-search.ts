@@ -19,7 +19,7 @@ export const searchResultSince = ({ settings, events }: Run, received: ReceivedE
 const maySearch = ({ settings }: Run, received: ReceivedEvent, members: readonly NodeId[]): boolean =>
   settings.consistency === 'ap' && settings.hintedHandoff && members.length > MAX_NODES_WITHOUT_SEARCH && !received.all;
 
-/** True if the coordinator suspected so many nodes that it had to try them all the same. */
+/** True if the coordinator suspected so many nodes that it had to try them anyway. */
 export function mustTrySuspected(
   run: Run,
   received: ReceivedEvent,
