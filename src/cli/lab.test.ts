@@ -15,7 +15,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-async function outputOf(confirm: string): Promise<readonly string[]> {
+async function outputOf(confirm: string, csvOption = '--csv'): Promise<readonly string[]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const ask = {
     question: 'Who has it?',
@@ -28,7 +28,7 @@ async function outputOf(confirm: string): Promise<readonly string[]> {
   const step = { ask, do: [{ put: ['cart', 'pen'], as: 'first' }], say: '{first.value} is there.', confirm: [confirm] };
   const words = { name: 'one', title: 'One', about: 'It', part: 'Mine', minutes: 1, try: 'Go on.' };
   writeFileSync(lessonFile, JSON.stringify({ format: 'ringside-lesson', version: 1, ...words, steps: [step] }));
-  await run([lessonFile, '--csv', tableFile], { as: 'lab', usage: '' });
+  await run([lessonFile, csvOption, tableFile], { as: 'lab', usage: '' });
   return log.mock.calls.map(([line]) => String(line));
 }
 
@@ -39,7 +39,9 @@ test('the lab command prints a lesson’s question and answer, and exits with 1 
   );
   expect(process.exitCode).toBeUndefined();
   expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
-  expect(await outputOf('not first.ok')).toContain('✗ not first.ok: it is false');
+  rmSync(tableFile);
+  expect(await outputOf('not first.ok', '--save-csv')).toContain('✗ not first.ok: it is false');
+  expect(readFileSync(tableFile, 'utf8')).toContain('put,cart,pen');
   expect(process.exitCode).toBe(1);
 });
 

@@ -52,7 +52,7 @@ const EXPORTS = Object.fromEntries(EXPORT_FORMATS.map((kind) => [kind, { type: '
 >;
 
 export const run: SubcommandMain = async (args, { usage }) => {
-  const { positionals, values } = parseArgs({
+  const { positionals, values: given } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: {
@@ -74,10 +74,13 @@ export const run: SubcommandMain = async (args, { usage }) => {
       'keys-csv': { type: 'string' },
       'keys-json': { type: 'string' },
       save: { type: 'string' },
+      'save-csv': { type: 'string' },
       ...EXPORTS,
       lesson: { type: 'string' },
     },
   });
+  const { 'save-csv': csvFile, ...values } = given;
+  if (csvFile !== undefined) values.csv = csvFile;
   if (values['key-column'] !== undefined) values.key = values['key-column'];
 
   const [path] = positionals;

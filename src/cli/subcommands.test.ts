@@ -36,7 +36,7 @@ test.each(['labs', 'toString', ''])('an unknown subcommand (%j) lists the availa
 
 test('a misspelt option or missing argument prints the usage instead of a stack trace', async () => {
   const usage =
-    'Usage: any lab <script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--csv FILE …]';
+    'Usage: any lab <script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--save-csv FILE …]';
   await runSubcommand('lab', ['--sede', '7'], 'any lab');
   expect(output).toEqual([
     expect.stringMatching(/^error: There is no option --sede \(did you mean '--seed'\?\)/),

@@ -28,7 +28,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   lab: {
     summary: 'runs a script on an in-process cluster, plays a lesson, loads data, or checks a history',
     synopsis:
-      '<script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--csv FILE …]',
+      '<script.json, lesson.json, run.json, link or data> [--data FILE] [--seed N] [--vary NAME=A,B …] [--json] [--check] [--encoding NAME] [--save FILE] [--lesson FILE] [--save-csv FILE …]',
     options: {
       '--seed N': "overrides the script's seed",
       '--vary NAME=A,B': 'compares designs: runs each combination of these settings and prints its figures',
@@ -50,7 +50,8 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--lesson FILE': 'saves the run as a draft lesson',
       '--keys-csv FILE': 'exports all keys and values as CSV',
       '--keys-json FILE': 'exports all keys and values as JSON',
-      '--csv FILE': 'exports the requests, or the figures of a comparison, as CSV',
+      '--save-csv FILE': 'exports the requests, or the figures of a comparison, as CSV',
+      '--csv FILE': 'the same, but npm only prints its version if the "--" separator is missing',
       '--perfetto FILE': 'exports a Perfetto trace',
       '--shiviz FILE': 'exports a ShiViz log',
       '--jepsen FILE': 'exports the client operations as a Jepsen history',
@@ -180,7 +181,7 @@ export function formatColumns(rows: Readonly<Record<string, string>>): string {
     .join('\n');
 }
 
-const optionNames = ({ options }: Subcommand): string[] =>
+export const optionNames = ({ options }: Subcommand): string[] =>
   Object.keys(options).flatMap((option) => /^--\S+/.exec(option) ?? []);
 
 /** Returns an error message for the first unknown option, with a spelling suggestion. */

@@ -12,6 +12,7 @@ const STRAY_VALUES = {
   lab: { '--format': /^(csv|jsonl?|couchdb|riak|dynamodb|jepsen|shiviz)$/, '--save': /./ },
   'check-merge': { '--save': /./ },
   grade: { '--save': /\.(csv|tsv)$/i },
+  swarm: { '--plan': /./ }, // npm reads it as -p -l -a -n
 };
 
 /**
@@ -31,7 +32,8 @@ const mayLackOptions = (script, args, env) =>
  * @param {Readonly<Record<string, string | undefined>>} env
  */
 export function strayValueWarning(script, args, env = process.env) {
-  if (args.length < 2 || !mayLackOptions(script, args, env)) return undefined;
+  const inputCount = script === 'swarm' ? 0 : 1;
+  if (args.length <= inputCount || !mayLackOptions(script, args, env)) return undefined;
 
   const [option] =
     Object.entries(STRAY_VALUES[script] ?? {}).find(([, value]) => args.some((arg) => value.test(arg))) ?? [];

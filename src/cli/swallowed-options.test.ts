@@ -1,4 +1,9 @@
-import { expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { expect, it, onTestFinished } from 'vitest';
+import { optionNames, SUBCOMMANDS } from './subcommands';
 import { strayValueWarning, swallowedOptionsMessage } from './swallowed-options.mjs';
 
 const messageFor = (env: Record<string, string>, args = ['results']) =>
@@ -18,6 +23,7 @@ it.each([
   ['lab', 'people.txt csv', '--format'],
   ['check-merge', 'cart.json run.json', '--save'],
   ['grade', 'results grades.csv', '--save'],
+  ['swarm', 'plan.json', '--plan'],
   ['grade', 'a.json b.json', undefined],
   ['lab', 'people.csv', undefined],
   ['lab', 'run.json --save copy.json', undefined],
@@ -33,4 +39,28 @@ it('ignores settings from .npmrc', () => {
 it('accepts a command whose options arrived, and the scripts of other packages', () => {
   expect(messageFor({ npm_config_sheet: 'true' }, ['results', '--all-seeds'])).toBeUndefined();
   expect(messageFor({ npm_config_sheet: 'true', npm_package_name: 'my-course' })).toBeUndefined();
+});
+
+it('detects every option that the installed npm consumes', { tags: 'long' }, async () => {
+  const withSafeAlias = ['--csv', '--key'];
+  const withStrayValue = ['--save', '--format', '--plan'];
+  const options = [...new Set(Object.values(SUBCOMMANDS).flatMap(optionNames))].filter(
+    (option) => ![...withSafeAlias, ...withStrayValue].includes(option),
+  );
+
+  const cwd = mkdtempSync(join(tmpdir(), 'ringside-options-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, 'package.json'), '{ "name": "ringside-lab", "scripts": { "lab": "node lab.mjs" } }');
+  writeFileSync(
+    join(cwd, 'lab.mjs'),
+    `import { rejectSwallowedOptions } from ${JSON.stringify(new URL('swallowed-options.mjs', import.meta.url))};
+    rejectSwallowedOptions('lab', ${JSON.stringify(options)});`,
+  );
+
+  const args = ['run', 'lab', '--no-update-notifier', ...options.flatMap((option) => [option, 'x'])];
+  const { stderr, failed } = await execa('npm', args, { cwd, reject: false });
+
+  expect(failed).toBe(true);
+  // An npm that rejects unknown options itself never starts the script.
+  expect(stderr).toMatch(new RegExp(`did not pass on ${options.join(', ')}\\.|npm error.*unknown`, 'i'));
 });
