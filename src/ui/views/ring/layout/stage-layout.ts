@@ -150,16 +150,20 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
   }
 
   if (ring === 'beside') {
-    const row = clamp(0.3 * area.height, height, 15 * fontPx);
+    const fitsTwo = 2 * height + gap <= area.height / 3;
+    const column = fitsTwo ? 2 * height + gap : height;
+    const row = clamp(0.3 * area.height, column, 15 * fontPx);
     const client = {
       x: area.x,
-      y: area.y + (row - height) / 2,
+      y: area.y + (row - column) / 2,
       width: Math.min(0.54 * area.width, 16 * clientFontPx),
       height,
     };
+    const clientSlots = fitsTwo ? [client, { ...client, y: client.y + height + gap }] : [client];
+
     const beside = { x: client.x + client.width, y: area.y, width: area.width - client.width, height: row };
     const network = restFrom(area.y + row + gap);
-    return { clientFontPx, clientSlots: [client], network, ring: layoutRing(request, beside, labelsPx) };
+    return { clientFontPx, clientSlots, network, ring: layoutRing(request, beside, labelsPx) };
   }
 
   const width = Math.min((area.width - gap) / 2, (isPair ? 19.5 : 16) * clientFontPx);
