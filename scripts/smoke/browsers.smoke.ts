@@ -201,7 +201,9 @@ async function comparison(): Promise<void> {
   const experiment = validateComparison(EXPERIMENTS.get('concurrent-updates'));
   const { tradeOff } = summarise(experiment, await runComparison(experiment));
   await page.load('compare/concurrent-updates');
-  await expect.poll(() => textOf('[data-comparison=finished] [role=status]')).toContain(String(tradeOff));
+  await waitFor('[data-comparison=finished]');
+  const status = await textOf('[data-comparison=finished] [role=status]');
+  expect(status?.replaceAll('\u00a0', ' ')).toContain(tradeOff);
 
   await tap('[data-figure=siblings]');
   await waitFor('[data-stage=traffic] [data-band]');
