@@ -1,5 +1,5 @@
-// `npm run record`: takes the screenshots of the views for the README and the guide, then records a narrated hinted
-// handoff as a GIF.
+// `npm run record [-- PART…]`: takes the screenshots for the README and the guides, and records a narrated hinted
+// handoff as a GIF. Without arguments, it records all of `PARTS`.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import type { Lab } from '../../src/lab/api/lab-api';
 import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
+import { screenshotDemonstration, screenshotFailedTest } from './guides';
 
 /** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
 async function createSiblings(lab: Lab): Promise<void> {
@@ -120,12 +121,25 @@ function pixelsOf({ png }: Frame) {
 const FRAME_MS = 200;
 const LAST_FRAME_MS = 4000;
 
+const PARTS = new Map([
+  ['views', screenshotViews],
+  ['experiment', screenshotExperiment],
+  ['application', screenshotFailedTest],
+  ['demonstration', screenshotDemonstration],
+  ['handoff', recordHandoff],
+]);
+
+const names = process.argv.length > 2 ? process.argv.slice(2) : [...PARTS.keys()];
+const parts = names.map((name) => {
+  const part = PARTS.get(name);
+  if (part === undefined) throw new Error(`There is no part '${name}'. Choose among ${[...PARTS.keys()].join(', ')}.`);
+  return part;
+});
+
 if (!ensureBuild()) process.exit(1);
 await withSite(dist, (address) =>
   withBrowser(async (browser) => {
-    await screenshotViews(browser, address, join(root, 'docs/pictures'));
-    await screenshotExperiment(browser, address, join(root, 'docs/pictures'));
-    await recordHandoff(browser, address);
+    for (const record of parts) await record(browser, address, join(root, 'docs/pictures'));
   }),
 );
 
