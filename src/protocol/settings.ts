@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { assert } from '../base/assert';
+import { MAX_CLUSTER_NODES } from '../base/cluster-size';
 import { dcField } from '../base/dc-field';
 import { configuredLinks } from '../base/default-link';
 import { type NodeId, nodeId } from '../base/ids';
@@ -13,7 +14,6 @@ import { dcAssignmentError, dcLinkErrors, dcShortageError } from './datacenter-r
 import { tokenError, tokensField, withTokens } from './ring/chosen-tokens';
 import { mergeCallSchema, mergeFunctionSchema, mergeImportsSchema } from './versions/merge-function-source';
 
-const MAX_NODES = 10_000;
 export const MAX_WORKER_NODES = 64;
 /** The allowed numbers of leaves in a Merkle tree. */
 const MERKLE_BUCKETS: readonly number[] = [4, 8, 16, 32, 64, 128, 256, 512, 1024];
@@ -100,8 +100,11 @@ export const nodeSchema = exactObject('setting', {
 
 const nodesSchema = z.union(
   [
-    z.number().int('the number of nodes must be a whole number').min(1).max(MAX_NODES),
-    z.array(nodeSchema).min(1, 'must name at least one node').max(MAX_NODES, `must be at most ${MAX_NODES}`),
+    z.number().int('the number of nodes must be a whole number').min(1).max(MAX_CLUSTER_NODES),
+    z
+      .array(nodeSchema)
+      .min(1, 'must name at least one node')
+      .max(MAX_CLUSTER_NODES, `must be at most ${MAX_CLUSTER_NODES}`),
   ],
   'must be a number of nodes, or a list of them',
 );

@@ -89,7 +89,7 @@ export class PastInspector {
     const { trace } = this.lab;
     for (let index = trace.indexAfter(at) - 1; ; index--) {
       const event = trace.eventAt(index);
-      if (event === undefined || event.kind === 'LabOpened') return true;
+      if (event === undefined || index < trace.completeFrom || event.kind === 'LabOpened') return true;
       if (event.node !== LAB) return JSON.stringify(event) === JSON.stringify(replayed);
     }
   }

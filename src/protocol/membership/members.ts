@@ -1,12 +1,10 @@
 // A node's membership view (rule 22). In a small cluster it has a row for every peer. In a large cluster it has rows
 // only for the peers it watches and those that were ever marked down; all others are assumed to be up.
+import { isLargeCluster } from '../../base/cluster-size';
 import type { LabTime, NodeId } from '../../base/ids';
 import type { RandomStream } from '../../base/random';
 import type { Membership } from './membership';
 import { type MembershipRow, newRow } from './membership-row';
-
-/** In a cluster of up to this size, every node monitors every other node, and gossip carries the whole table. */
-const MAX_SMALL_CLUSTER_SIZE = 64;
 
 const EMPTY_MEMBERSHIP: Membership = { nodes: [], circle: [], places: new Map(), strides: [] };
 
@@ -25,7 +23,7 @@ export class Members {
   }
 
   get isLarge(): boolean {
-    return this.#membership.nodes.length > MAX_SMALL_CLUSTER_SIZE;
+    return isLargeCluster(this.#membership.nodes.length);
   }
 
   /** The number of members, including this node. */

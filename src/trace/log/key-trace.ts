@@ -118,8 +118,9 @@ export class KeyTrace {
       this.clues = this.clues.slice(countBefore(this.clues, 'index', firstIndex));
     }
     this.from = firstIndex;
-    for (; this.next < length; this.next++) {
-      const event = this.trace.eventAt(this.next) as LabEvent;
+    for (; this.next < length; this.next = this.trace.nextIndex(this.next)) {
+      const event = this.trace.eventAt(this.next);
+      if (event === undefined) continue;
       if (changesFaults(event)) this.recordFaults(event);
       if (!('key' in event)) this.applyClusterEvent(event);
       else if (event.key === this.key) this.applyKeyEvent(event);

@@ -2,7 +2,8 @@
 
 import { countWhile } from '../../base/collections';
 import type { MessageId, NodeId, RequestId } from '../../base/ids';
-import type { LabEvent, MessageKind } from '../events/event';
+import type { LabEvent } from '../events/event';
+import { isRoutine, isRoutineMessage } from '../events/routine';
 import { keyStateOf, type ReplicaStatus, replicaStatus, responseStatus } from '../facts/replicas';
 import { FactTracker } from '../projections/fact-tracker';
 import type { VersionNode } from '../views/views';
@@ -31,7 +32,6 @@ export const MAX_EVENTS_READ = 50_000;
 /** Above this many selected events, the older half is dropped. */
 export const MAX_STORY_EVENTS = 4000;
 
-const ROUTINE_MESSAGES: ReadonlySet<MessageKind> = new Set(['Gossip', 'CompareMerkle', 'AnswerMerkle']);
 const CLUSTER_EVENTS: ReadonlySet<LabEvent['kind']> = new Set([
   'NodeStarted',
   'NodeKilled',
@@ -61,18 +61,21 @@ export class StoryEvents {
   private validFrom = Number.POSITIVE_INFINITY;
   private result: readonly StoryEvent[] = [];
 
+  /** `reach` is how many events are read after a jump. */
   constructor(
     private readonly trace: GrowingTrace & Pick<TraceLog, 'atIndex'>,
     private readonly keys: readonly string[],
+    private readonly reach = MAX_EVENTS_READ,
   ) {}
 
   /** Returns the selected events before `index`; the same array as long as they are the same. */
   before(index: number): readonly StoryEvent[] {
-    if (index < this.validFrom || index - this.next > MAX_EVENTS_READ) this.restartBefore(index);
+    if (index < this.validFrom || index - this.next > this.reach) this.restartBefore(index);
     for (; this.next < index; this.next++) {
       const event = this.trace.eventAt(this.next);
       if (event === undefined) continue;
       const isSelected = this.selects(event);
+      if (!isSelected && isRoutine(event)) continue;
       // After a restart, the number of recovered keys shows whether a key that was not reported is missing.
       const isRecovery = event.kind === 'VersionStored' && event.cause === 'recovered';
       if (isRecovery || this.concernsKeys(event) !== false) this.facts.apply(event);
@@ -95,9 +98,9 @@ export class StoryEvents {
     this.requests.clear();
     this.inFlight.clear();
     this.stopped = new Map();
-    this.next = Math.max(this.trace.firstIndex, index - MAX_EVENTS_READ);
+    this.next = Math.max(this.trace.firstIndex, index - this.reach);
     this.facts = new FactTracker(this.trace.atIndex(this.next));
-    this.validFrom = this.next === this.trace.firstIndex ? this.next : index - MAX_EVENTS_READ / 2;
+    this.validFrom = this.next === this.trace.firstIndex ? this.next : index - this.reach / 2;
   }
 
   private stoppedAfter(event: LabEvent): FaultHistory['stopped'] {
@@ -127,7 +130,7 @@ export class StoryEvents {
       case 'MessageSent':
       case 'MessageCopied': {
         if (event.type === 'Gossip') this.gossip++;
-        const isSelected = this.concernsKeys(event) ?? !ROUTINE_MESSAGES.has(event.type);
+        const isSelected = this.concernsKeys(event) ?? !isRoutineMessage(event.type);
         if (isSelected) this.inFlight.add(event.id);
         return isSelected;
       }

@@ -1,17 +1,25 @@
 // The event log. It can compute the cluster view at any past time by replaying the events up to that time.
 
 import { assert } from '../../base/assert';
+import { isLargeCluster } from '../../base/cluster-size';
 import { countWhile } from '../../base/collections';
 import { type LabTime, labTime } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { type EventFilter, matchesFilter } from '../events/event-filter';
-import { applyEvent, copyState, type FoldState } from '../projections/cluster-fold';
+import { applyEvent, copyState, countStateEntries, type FoldState } from '../projections/cluster-fold';
 import { pushBounded } from '../views/bounded';
 import type { ClusterView } from '../views/views';
 import { CHECKPOINT_LIMITS, type Checkpoint, type CheckpointLimits, Checkpoints } from './checkpoints';
+import { ThinnedTrace } from './thinned-trace';
 
-/** Above this limit, the oldest quarter of the events is applied to the base checkpoint and then dropped. */
+/**
+ * Above this limit, the oldest quarter of the events is applied to the base checkpoint and then dropped. Gossip fills a
+ * large cluster's log in seconds, so there the events that are not routine move to a second log with the same limit.
+ */
 export const MAX_EVENTS = 400_000;
+
+/** The trail's spacing grows by its usual size for this many entries of the state, which each checkpoint copies. */
+const ENTRIES_PER_TRAIL_STEP = 10_000;
 
 export interface TraceLimits {
   readonly events: number;
@@ -32,7 +40,11 @@ export type GrowingTrace = Pick<TraceLog, 'length' | 'firstIndex' | 'eventAt' | 
  * events get negative indexes, so existing indexes stay valid, and this session's views then continue theirs.
  */
 export class TraceLog {
+  /** Set if the events were copied from another log that had already dropped some. */
+  isPartialCopy = false;
   private earlier: TraceLog | undefined;
+  /** What remains of the events before `first`. Only a large cluster has it. */
+  private thinned: ThinnedTrace<TraceLog> | undefined;
   private kept: LabEvent[] = [];
   /** Index of `kept[0]` among all events of the session. */
   private first = 0;
@@ -45,14 +57,18 @@ export class TraceLog {
   private lookahead: Cursor;
   private readonly listeners = new Set<(events: readonly LabEvent[]) => void>();
 
-  /** `start` is the view before the first event, if earlier events have been left out. */
+  /**
+   * `start` is the view before the first event, if earlier events have been left out. A log that is itself
+   * thinned has `thins` off.
+   */
   constructor(
     private readonly limits: TraceLimits = TRACE_LIMITS,
     start?: FoldState,
+    private readonly thins = true,
   ) {
     this.checkpoints = new Checkpoints(limits.checkpoints, start);
     this.live = this.newCursor();
-    this.past = this.newCursor();
+    this.past = this.newCursor(true);
     this.lookahead = this.newCursor();
   }
 
@@ -63,6 +79,11 @@ export class TraceLog {
 
   /** Index of the oldest retained event; negative if earlier sessions are attached. */
   get firstIndex(): number {
+    return this.thinned?.firstIndex ?? this.completeFrom;
+  }
+
+  /** The index from which every event is retained, including the routine ones. */
+  get completeFrom(): number {
     return this.first - this.countEarlierEvents();
   }
 
@@ -73,7 +94,8 @@ export class TraceLog {
 
   /** The earliest time for which a view exists: the start of the trace, or the time of the last dropped event. */
   get beginsAt(): LabTime {
-    return this.earlier?.beginsAt ?? this.droppedAt ?? this.kept[0]?.at ?? labTime(0);
+    const older = this.older?.length === 0 ? undefined : this.older;
+    return older?.beginsAt ?? this.droppedAt ?? this.kept[0]?.at ?? labTime(0);
   }
 
   /** REQUIRES: timestamps never decrease, within `events` or relative to the log. */
@@ -104,13 +126,26 @@ export class TraceLog {
     if (this.earlier === undefined) return false;
     earlier.latest();
     this.checkpoints = new Checkpoints(this.limits.checkpoints, earlier.live.snapshot());
-    [this.live, this.past, this.lookahead] = [this.newCursor(), this.newCursor(), this.newCursor()];
+    [this.live, this.past, this.lookahead] = [this.newCursor(), this.newCursor(true), this.newCursor()];
     return true;
   }
 
   /** Returns undefined if the event was dropped or has not happened yet. */
   eventAt(index: number): LabEvent | undefined {
+    const { thinned } = this;
+    if (thinned !== undefined && index < this.first) {
+      const position = thinned.positionOf(index);
+      return thinned.indexAt(position) === index ? thinned.log.eventAt(position) : undefined;
+    }
+
     return index < 0 ? this.earlier?.eventAt(index + this.earlier.length) : this.kept[index - this.first];
+  }
+
+  /** Returns the index that follows `index`, skipping routine events that were dropped. */
+  nextIndex(index: number): number {
+    const { thinned } = this;
+    if (thinned === undefined || index >= this.first) return index + 1;
+    return thinned.indexAt(thinned.positionOf(index + 1)) ?? this.first;
   }
 
   /**
@@ -126,20 +161,23 @@ export class TraceLog {
       filter.node === undefined && filter.kind === undefined
         ? between
         : between.filter((event) => matchesFilter(event, filter));
-    const before = from === undefined ? undefined : this.earlier?.events(filter);
+    const before = (from === undefined ? this.thinned?.log : this.older)?.events(filter);
     return before === undefined ? own : [...before, ...own];
   }
 
   /** Returns the index after the last event at or before `time`. */
   indexAfter(time: number): number {
     const count = countWhile(this.kept, (event) => event.at <= time);
+    const { thinned } = this;
+    if (thinned !== undefined && time < (this.droppedAt ?? 0))
+      return (thinned.indexAt(thinned.log.indexAfter(time) - 1) ?? thinned.firstIndex - 1) + 1;
     if (count > 0 || this.earlier === undefined) return this.first + count;
     return this.earlier.indexAfter(time) - this.earlier.length;
   }
 
   /** Returns the view before the oldest retained event. Unlike `at`, it invalidates no other view. */
   earliestView(): ClusterView {
-    return this.earlier?.earliestView() ?? this.checkpoints.nearest(this.first).state;
+    return this.older?.earliestView() ?? this.checkpoints.nearest(this.first).state;
   }
 
   /** Returns the view after all events at or before `time`. A time before `beginsAt` gives the earliest view. */
@@ -150,13 +188,16 @@ export class TraceLog {
   /** Returns the view after the first `count` events. It is valid until the next `at` or `atIndex` call. */
   atIndex(count: number): ClusterView {
     if (count <= 0 && this.earlier !== undefined) return this.earlier.atIndex(count + this.earlier.length);
-    return this.past.viewAt(Math.min(Math.max(count, this.first), this.length));
+    return this.thinnedView('atIndex', count) ?? this.past.viewAt(Math.min(Math.max(count, this.first), this.length));
   }
 
   /** Like `atIndex`, but returns a copy, which stays valid and invalidates no other view. */
   copyAtIndex(count: number): ClusterView {
     if (count <= 0 && this.earlier !== undefined) return this.earlier.copyAtIndex(count + this.earlier.length);
-    return this.newCursor().viewAt(Math.min(Math.max(count, this.first), this.length));
+    return (
+      this.thinnedView('copyAtIndex', count) ??
+      this.newCursor().viewAt(Math.min(Math.max(count, this.first), this.length))
+    );
   }
 
   /**
@@ -175,8 +216,21 @@ export class TraceLog {
     };
   }
 
-  private newCursor(): Cursor {
-    return new Cursor(this.checkpoints, (index) => this.kept[index - this.first] as LabEvent);
+  /** The log before `kept`. Earlier sessions are dropped before any event is thinned. */
+  private get older(): TraceLog | undefined {
+    return this.thinned?.log ?? this.earlier;
+  }
+
+  /** Views use `counts.events` as a trace index, so it includes the dropped events. */
+  private thinnedView(method: 'atIndex' | 'copyAtIndex', count: number): ClusterView | undefined {
+    if (this.thinned === undefined || count >= this.first) return undefined;
+
+    const view = this.thinned.log[method](this.thinned.positionOf(count));
+    return { ...view, counts: { ...view.counts, events: Math.max(count, this.firstIndex) } };
+  }
+
+  private newCursor(stepsBack = false): Cursor {
+    return new Cursor(this.checkpoints, (index) => this.kept[index - this.first] as LabEvent, stepsBack);
   }
 
   private countEarlierEvents(): number {
@@ -202,7 +256,16 @@ export class TraceLog {
     if (above <= 0) return;
     const quarter = Math.max(1, Math.floor(this.limits.events / 4));
     const dropped = Math.ceil(above / quarter) * quarter;
+    const start = this.checkpoints.nearest(this.first).state;
     this.checkpoints.rebase(this.first + dropped, (index) => this.kept[index - this.first] as LabEvent);
+
+    if (this.thins && isLargeCluster(this.checkpoints.nearest(this.first).state.nodes.size))
+      this.thinned ??= new ThinnedTrace(
+        new TraceLog({ ...this.limits, unfolded: this.limits.events }, start, false),
+        this.first,
+      );
+    this.thinned?.add(this.kept.slice(0, dropped), this.first);
+
     this.droppedAt = this.kept[dropped - 1]?.at;
     this.kept = this.kept.slice(dropped);
     this.first += dropped;
@@ -224,6 +287,8 @@ class Cursor {
   constructor(
     private readonly checkpoints: Checkpoints,
     private readonly eventAt: (index: number) => LabEvent,
+    /** A cursor that only moves forward needs no trail. */
+    private readonly stepsBack: boolean,
   ) {
     const start = checkpoints.nearest(0);
     this.index = start.index;
@@ -257,12 +322,15 @@ class Cursor {
       this.index = start.index;
       this.state = copyState(start.state);
     }
+    let trailAt = this.index + trailSpacing - (this.index % trailSpacing);
     while (this.index < target) {
       applyEvent(this.state, this.eventAt(this.index));
       this.index++;
       this.checkpoints.saveIfDue(this.index, this.state);
-      if (restored && this.index < target && this.index % trailSpacing === 0)
+      if (restored && this.stepsBack && this.index < target && this.index === trailAt) {
         pushBounded(this.trail, { index: this.index, state: copyState(this.state) }, trailCount);
+        trailAt += trailSpacing * Math.ceil(countStateEntries(this.state) / ENTRIES_PER_TRAIL_STEP);
+      }
     }
   }
 

@@ -1,10 +1,13 @@
 // Beats for failure detection, and a sample of the gossip that it relies on. Every node reaches the same conclusions,
 // so only the first to reach each one is narrated.
+
+import { isLargeCluster } from '../../base/cluster-size';
 import type { NodeId } from '../../base/ids';
 import { isDown, isGone, obstacleBetween } from '../facts/faults';
 import { timeSpanText } from '../text/units';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { NewsBeats } from './news-beats';
 import { agree, nodesText } from './wording';
 
 /** The lab time between two narrated gossip messages. It is longer during a fault, whose detection is the story. */
@@ -18,17 +21,22 @@ export class MembershipBeats {
   private suspicion: { readonly by: NodeId; readonly of: NodeId; readonly at: number } | undefined;
   private recovery = { at: Number.NEGATIVE_INFINITY, wasDown: false };
   private gossip: { readonly from: NodeId; readonly heartbeat: number; readonly at: number; to?: NodeId } | undefined;
+  private readonly news: NewsBeats;
 
   constructor(
     private readonly list: BeatList,
     private readonly facts: ClusterFacts,
-  ) {}
+  ) {
+    this.news = new NewsBeats(list, facts);
+  }
 
   add(event: NodeEvent): void {
     const { node, at } = event;
     const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], ...others: NodeId[]) =>
       void this.list.add({ kind, topic: 'failure-detection', tone, text, nodes: [node, ...others] });
     const isFollowed = 'of' in event && this.suspicion?.by === node && this.suspicion.of === event.of;
+    const isLarge = isLargeCluster(this.facts.view.nodes.size);
+    this.news.add(event);
 
     switch (event.kind) {
       case 'NodeSuspected': {
@@ -63,6 +71,7 @@ export class MembershipBeats {
         if (this.verdicts.get(of) === 'down') return;
         this.verdicts.set(of, 'down');
         if (this.suspicion?.of === of) this.suspicion = { ...this.suspicion, by: of }; // its later confirmations add nothing
+        if (isLarge && !this.news.follows(event)) return;
         const why =
           confirmers.length === 0
             ? ''
@@ -91,7 +100,7 @@ export class MembershipBeats {
         );
         return;
       default:
-        this.sampleGossip(event);
+        if (!isLarge) this.sampleGossip(event); // one pair among thousands says nothing
     }
   }
 

@@ -1,5 +1,6 @@
 // Beats for ring changes: the request, the keys on their way, and one total at the end.
 
+import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
@@ -7,7 +8,7 @@ import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
 import { ringWaitCauseText } from '../text/ring-text';
-import { countText, percentText } from '../text/units';
+import { countText, percentText, shareText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -265,7 +266,7 @@ export class RingBeats {
     this.say('key-handed-off', text, [node], 'neutral', key);
   }
 
-  private finish({ change, keys }: Progress): void {
+  private finish({ change, keys, sources }: Progress): void {
     this.progress = undefined;
     this.waits.clear();
     const subject = subjectOf(change);
@@ -283,7 +284,14 @@ export class RingBeats {
       isModulo && keys.size > 0 && keys.size <= known && known < MAX_KEYS
         ? `${subject} has ${change.kind === 'add' ? 'joined' : 'left'} the ring. Modulo placement moved ${keys.size} of the ${countText(known, 'key')}.`
         : `${subject} ${done[change.kind]}.${total}`;
-    this.say('ring-changed', text, [subject], 'success');
+    const { nodes, ring } = this.facts.view;
+    const counted =
+      isLargeCluster(nodes.size) && change.kind === 'add' && ring.moves !== undefined
+        ? [
+            `${subject} has joined the ring. ${countText(sources.size, 'node')} sent it ranges, with ${shareText(ring.moves.share)} of all key hashes.`,
+          ]
+        : [];
+    this.say('ring-changed', [...counted, text], [subject], 'success');
   }
 
   private say(

@@ -24,4 +24,7 @@ export const countText = (count: number, one: string, many = `${one}s`): string 
 
 export const percentText = (fraction: number): string => `${Math.round(fraction * 1000) / 10} %`;
 
+/** Like `percentText`, with two significant digits, so that a tiny share does not become 0 %. */
+export const shareText = (fraction: number): string => `${Number((fraction * 100).toPrecision(2))} %`;
+
 const oneDecimal = (value: number): string => String(Math.round(value * 10) / 10);

@@ -108,7 +108,8 @@ export class GuaranteeMonitor {
   #sendBatch(): void {
     const { trace } = this.#lab;
     if (
-      trace.firstIndex > this.#next ||
+      trace.isPartialCopy ||
+      trace.completeFrom > this.#next ||
       (this.#next === 0 && trace.length > 0 && trace.eventAt(0)?.kind !== 'LabOpened')
     ) {
       this.#shutDown(NO_BEGINNING);

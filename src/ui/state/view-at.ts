@@ -20,7 +20,8 @@ export function viewAt({ trace }: ObservableLab, position: ViewPosition): Cluste
 export function positionAfter({ trace }: ObservableLab, index: number): ViewPosition {
   if (index >= trace.length) return 'live';
   const within = Math.max(index, trace.firstIndex);
-  return { at: trace.eventAt(within - 1)?.at ?? trace.beginsAt, index: within };
+  const nearest = within > trace.firstIndex ? trace.eventAt(trace.nextIndex(within - 2)) : undefined;
+  return { at: nearest?.at ?? trace.beginsAt, index: within };
 }
 
 /** Returns the index one step back. Consecutive events of one node at one time count as a single step. */
@@ -28,19 +29,20 @@ export function previousStepIndex({ trace }: ObservableLab, index: number): numb
   const last = trace.eventAt(index - 1);
   let start = index - 1;
   while (start > trace.firstIndex && isSameStep(trace.eventAt(start - 1), last)) start--;
+  while (start > trace.firstIndex && trace.eventAt(start - 1) === undefined) start--; // dropped routine events
   return Math.max(start, trace.firstIndex);
 }
 
 export function nextStepIndex({ trace }: ObservableLab, index: number): number {
-  const first = trace.eventAt(index);
-  let end = index + 1;
+  let end = trace.nextIndex(index - 1) + 1;
+  const first = trace.eventAt(end - 1);
   while (end < trace.length && isSameStep(trace.eventAt(end), first)) end++;
   return end;
 }
 
 /** Returns the event that best describes the step that ends at `index`: its last notable one, or else its first. */
 export function mainEventBefore(lab: ObservableLab, index: number): LabEvent | undefined {
-  const start = previousStepIndex(lab, index);
+  const start = lab.trace.nextIndex(previousStepIndex(lab, index) - 1);
   const events = Array.from({ length: index - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
   return events.findLast((event) => severityOf(event) !== 'noise') ?? events[0];
 }

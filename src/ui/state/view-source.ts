@@ -1,10 +1,13 @@
 // Provides one cluster view, live or historical, that all panels share so that they stay consistent. It refreshes at
 // once after a user action, is throttled otherwise, and does not refresh in a hidden browser tab.
+
+import { isLargeCluster } from '../../base/cluster-size';
 import type { LabTime } from '../../base/ids';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { replayPace } from '../../lab/playback/replay-pace';
 import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
+import { isRoutine } from '../../trace/events/routine';
 import type { ClusterView } from '../../trace/views/views';
 import { frameClock } from '../browser/frame-clock';
 import { useStoryStore } from './story-store';
@@ -79,7 +82,10 @@ export class ViewSource {
     };
   }
 
-  private onEvents(events: readonly LabEvent[]): void {
+  private onEvents(all: readonly LabEvent[]): void {
+    // A large cluster's gossip is not load: it draws no messages.
+    const isLarge = isLargeCluster(this.shown.view.nodes.size);
+    const events = isLarge ? all.filter((event) => !isRoutine(event)) : all;
     this.recent = { events: this.decayedEventCount() + events.length, atMs: performance.now() };
     for (const event of events) {
       if (classOf(event) === 'fault') this.pending = 'fault';

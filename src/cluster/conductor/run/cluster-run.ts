@@ -8,6 +8,7 @@
 // Events at the same instant run in this order: crashes from the previous µs, commands in submission order, automatic
 // restarts, held and generated requests, messages due at dead nodes, then each node's events, by node number.
 
+import { isLargeCluster } from '../../../base/cluster-size';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../../base/maybe-promise';
@@ -104,6 +105,11 @@ export class ClusterRun {
     const { roster, inFlight, router, links, loads } = this.#state;
     if (!loads.isEmpty) return LOAD_SCENE;
     const isUnpaused = (node: NodeId): boolean => !roster.isPaused(node);
+    const hasRequest = router.hasOpenRequestAt(isUnpaused);
+    const unsettled = links.someCut || roster.someUnavailable;
+    // Somewhere in a large cluster, there is always a Merkle comparison or a suspicion in flight.
+    if (isLargeCluster(roster.records.length) && !hasRequest) return { followedMs: undefined, busy: false, unsettled };
+
     const latencies = inFlight
       .messagesThatSlowPlayback(isUnpaused, MAX_FOLLOWED_MESSAGES)
       .map(({ node, to }) =>
@@ -114,8 +120,8 @@ export class ClusterRun {
       );
     return {
       followedMs: latencies.length === 0 ? undefined : Math.min(...latencies),
-      busy: inFlight.hasPendingMessageTo(isUnpaused) || router.hasOpenRequestAt(isUnpaused),
-      unsettled: links.someCut || roster.someUnavailable,
+      busy: inFlight.hasPendingMessageTo(isUnpaused) || hasRequest,
+      unsettled,
     };
   }
 

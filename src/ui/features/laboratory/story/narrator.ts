@@ -241,7 +241,7 @@ export class Narrator implements StoryNavigator {
     this.current = beat;
     this.shownId = Math.max(this.shownId, beat.id);
     this.shownAtMs = performance.now();
-    this.readAtMs = this.shownAtMs + readingMs(beat);
+    this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : readingMs(beat));
     this.follow = followMessages(beat, this.lab.trace) ?? this.follow;
   }
 
@@ -347,7 +347,9 @@ export class Narrator implements StoryNavigator {
     const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
     const isQueued = this.unread().length > 0;
     const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
-    const leftMs = Math.max(0, this.readAtMs - performance.now());
+    // Without stops, a caption that held the clock would freeze an epidemic just after the moment that it describes.
+    const holds = this.current?.kind !== 'news-spreading';
+    const leftMs = holds ? Math.max(0, this.readAtMs - performance.now()) : 0;
     return {
       seenAt: this.seen.at,
       passes: hasStops ? passingKinds() : undefined,

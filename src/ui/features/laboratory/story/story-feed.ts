@@ -23,7 +23,7 @@ export class StoryFeed {
       this.story = new Story(key, MAX_BEATS, { start: trace.earliestView() });
       this.read = { from: firstIndex, to: firstIndex };
     } else if (hasOtherKey) this.story.key = key;
-    for (let index = Math.max(firstIndex, this.read.to); index < length; index++) {
+    for (let index = Math.max(firstIndex, this.read.to); index < length; index = trace.nextIndex(index)) {
       const event = trace.eventAt(index);
       if (event !== undefined) this.story.add(event, index, trace.eventAt(index + 1));
     }

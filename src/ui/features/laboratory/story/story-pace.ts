@@ -1,5 +1,7 @@
 // How long each caption stays, and the lab time that passes meanwhile.
+
 import { scaleLinear } from 'd3';
+import { isLargeCluster } from '../../../../base/cluster-size';
 import { type LabTime, labTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
@@ -26,8 +28,15 @@ export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {
 /** A round trip takes about this many times as long as the slower of its two messages. */
 const ROUND_TRIP = 2.2;
 
+/** After each count, the news of a failure spreads through a large cluster this slowly, for this much lab time. */
+const SPREAD = { pace: 0.25, us: 1_000_000 };
+
 /** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
 export function followMessages(beat: Beat, trace: TraceLog): { until: LabTime; pace: number } | undefined {
+  const isSpreading = beat.kind === 'marked-down' || beat.kind === 'news-spreading';
+  if (isSpreading && isLargeCluster(trace.latest().nodes.size))
+    return { until: labTime(beat.at + SPREAD.us), pace: SPREAD.pace };
+
   const slowest = Math.max(0, ...flightTimes(beat, trace));
   if (slowest === 0) return undefined;
   const seconds = beat.onlyIn === 'merkle' ? MESSAGE_SECONDS / 3 : MESSAGE_SECONDS; // a descent has many round trips

@@ -1,0 +1,25 @@
+// The events that a cluster emits even if nothing happens to it.
+import type { LabEvent } from './event';
+
+/** Whether the event belongs to heartbeat gossip, or to a comparison of Merkle trees that exchanges no keys. */
+export function isRoutine(event: LabEvent): boolean {
+  switch (event.kind) {
+    case 'HeartbeatRaised':
+    case 'MembershipMerged':
+    case 'AntiEntropyStarted':
+    case 'MerkleLevelCompared':
+      return true;
+    case 'AntiEntropyEnded':
+      return event.outcome !== 'exchanged';
+    case 'MessageSent':
+    case 'MessageDelivered':
+      return isRoutineMessage(event.type);
+    case 'MessageLost':
+      return event.because !== 'hand' && isRoutineMessage(event.type);
+    default:
+      return false;
+  }
+}
+
+export const isRoutineMessage = (type: string): boolean =>
+  type === 'Gossip' || type === 'CompareMerkle' || type === 'AnswerMerkle';
