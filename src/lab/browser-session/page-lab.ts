@@ -10,8 +10,8 @@ import type { CreateOptions, ExecutorName, ObservableLab, Speed } from '../api/l
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
+import { relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
-import { relayLab, watchLab } from '../tabs/watched-lab';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
 import { onPageHidden } from './page-hidden';
@@ -92,6 +92,7 @@ export async function openPageLab(
       return {
         state: 'taken',
         watch: async () => {
+          const { watchLab } = await import('../tabs/watched-lab');
           watched = await watchLab(name, sleep(WATCH_TIMEOUT_MS));
           return watched;
         },
@@ -127,15 +128,19 @@ let replacing: Promise<unknown> = Promise.resolve();
 
 /**
  * Replaces the page's cluster with a new one on empty disks. Invalid settings throw LabError `bad-config` and leave the
- * old cluster running.
+ * old cluster running. So does aborting `signal` while an in-process cluster starts, which throws LabError `closed`.
  */
-export function createPageLab(config: SettingsInput = {}, options: CreateOptions = {}): Promise<ObservableLab> {
-  const replaced = replacing.then(() => replaceLab(config, options));
+export function createPageLab(
+  config: SettingsInput = {},
+  options: CreateOptions = {},
+  signal?: AbortSignal,
+): Promise<ObservableLab> {
+  const replaced = replacing.then(() => replaceLab(config, options, signal));
   replacing = replaced.catch(() => undefined);
   return replaced;
 }
 
-async function replaceLab(config: SettingsInput, options: CreateOptions): Promise<ObservableLab> {
+async function replaceLab(config: SettingsInput, options: CreateOptions, signal?: AbortSignal): Promise<ObservableLab> {
   warnOnSetupOptions('create', options);
   rejectMisplacedOptions(config);
   const { name = DEFAULT_NAME } = options;
@@ -160,9 +165,13 @@ async function replaceLab(config: SettingsInput, options: CreateOptions): Promis
     );
   }
   preloadConductorWorker(); // load the new worker while the old cluster shuts down
-  await closeOwnedLab('The cluster was closed so that another could replace it.');
+  const opening = { name, cluster: { settings, seed, executor } };
+  const closeOld = () => closeOwnedLab('The cluster was closed so that another could replace it.');
+  let started: RingLab | undefined;
+  if (signal === undefined || executor === 'workers') await closeOld();
+  else started = await (await import('./cancellable-start')).startBeforeClosing(opening, signal, closeOld);
   displayedRun = undefined;
-  const lab = await openOwnedLab({ name, cluster: { settings, seed, executor } });
+  const lab = await openOwnedLab(opening, started);
   for (const listener of replacedListeners) listener(lab);
   return lab;
 }
@@ -230,8 +239,8 @@ async function resumeSavedCluster(
   return { lab, notice };
 }
 
-async function openOwnedLab(options: OpenOptions): Promise<RingLab> {
-  const lab = await RingLab.open(options, openWorkerConductor);
+async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<RingLab> {
+  const lab = started ?? (await RingLab.open(options, openWorkerConductor));
   const { name } = options;
   removeLegacyRecord(name);
   const offRelay = relayLab(name, lab);

@@ -23,6 +23,7 @@ const conductorWorker = {
       spares.terminateUnused();
     }
   },
+  save: async (options: OpenOptions): Promise<void> => (await program).saveInWorker(options, new SpareWorkers([])),
   call: (name: CallName, args: CallArguments<CallName>): Promise<CallResult<CallName>> =>
     requireService().call(name, ...args),
   close: (): Promise<void> => requireService().close(),

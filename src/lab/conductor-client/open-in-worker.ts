@@ -1,5 +1,7 @@
 // Wires up the conductor inside its worker: an executor for the nodes and an IndexedDB disk for the journal.
-import type { OpenOptions } from '../../cluster/conductor/conductor-api';
+
+import type { ConductorPorts, OpenOptions } from '../../cluster/conductor/conductor-api';
+import { openSession } from '../../cluster/conductor/open-session';
 import type { SpareWorkers } from '../../cluster/executors/spare-workers';
 import { WorkersExecutor } from '../../cluster/executors/workers-executor';
 import { realClock } from '../../cluster/wall-clock';
@@ -12,18 +14,24 @@ export const openInWorker = (
   options: OpenOptions,
   feed: (part: Feed) => void,
   spares: SpareWorkers,
-): Promise<ConductorService> =>
-  ConductorService.open(options, feed, {
-    executorFor: async ({ executor }, lab, diskOf) => {
-      if (executor === 'workers') return new WorkersExecutor({ lab, clock: realClock, spares });
-      const { createInProcessExecutor } = await import('./in-process');
-      return createInProcessExecutor(diskOf);
-    },
-    journalDisk: (lab) =>
-      indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),
-    freeBytes,
-    clock: realClock,
-  });
+): Promise<ConductorService> => ConductorService.open(options, feed, portsOf(spares));
+
+/** Erases the saved cluster and saves an in-process one in its place, without starting any node. */
+export async function saveInWorker(options: OpenOptions, spares: SpareWorkers): Promise<void> {
+  await openSession(options, portsOf(spares));
+}
+
+const portsOf = (spares: SpareWorkers): ConductorPorts => ({
+  executorFor: async ({ executor }, lab, diskOf) => {
+    if (executor === 'workers') return new WorkersExecutor({ lab, clock: realClock, spares });
+    const { createInProcessExecutor } = await import('./in-process');
+    return createInProcessExecutor(diskOf);
+  },
+  journalDisk: (lab) =>
+    indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),
+  freeBytes,
+  clock: realClock,
+});
 
 async function freeBytes(): Promise<number> {
   // navigator.storage is undefined over plain http, and has no estimate() before Safari 17.

@@ -3,9 +3,15 @@ import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import type { CallResult, ConductorPort, Feed } from './conductor-port';
 import { takeConductorWorker } from './preload-conductor';
 
-/** If a node's storage cannot be opened, terminates the worker and rejects with a LabError. */
-export async function openWorkerConductor(options: OpenOptions, feed: (part: Feed) => void): Promise<ConductorPort> {
+/** If a node's storage cannot be opened, or `signal` aborts first, terminates the worker and rejects with a LabError. */
+export async function openWorkerConductor(
+  options: OpenOptions,
+  feed: (part: Feed) => void,
+  signal?: AbortSignal,
+): Promise<ConductorPort> {
   const { call, terminate } = takeConductorWorker();
+  signal?.addEventListener('abort', terminate);
+  if (signal?.aborted) terminate();
   try {
     return {
       opening: await call('open', options, feed),
@@ -18,5 +24,7 @@ export async function openWorkerConductor(options: OpenOptions, feed: (part: Fee
   } catch (thrown) {
     terminate();
     throw thrown;
+  } finally {
+    signal?.removeEventListener('abort', terminate);
   }
 }

@@ -1,5 +1,5 @@
-// Read-only viewing from a second tab. The tab that owns the cluster relays its trace over a BroadcastChannel.
-import { z } from 'zod';
+// Read-only viewing from a second tab, which receives the trace that the owning tab relays.
+
 import { labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Settings } from '../../protocol/settings';
@@ -10,74 +10,8 @@ import type { ClusterView, ViewName } from '../../trace/views/views';
 import type { EventFilter, ExecutorName, LabListeners, LabStatus, ObservableLab } from '../api/lab-api';
 import { Listeners } from '../api/listeners';
 import { viewOf } from '../api/view-lookup';
+import { channelName, type Relay, relaySchema, VERSION } from './relay';
 import { whenLockReleased } from './tab-lock';
-
-const channelName = (name: string): string => `ringside/${name}/watch`;
-/** Identifies the build, because the bundler puts a content hash in this module's file name. */
-const VERSION = import.meta.url.split('/').at(-1);
-
-// Messages between tabs. Only the common fields of each event are validated.
-const eventSchema = z.custom<LabEvent>(
-  (given) =>
-    z.looseObject({ at: z.number(), node: z.string(), seq: z.number(), kind: z.string() }).safeParse(given).success,
-);
-const statusSchema = z.custom<LabStatus>(
-  (given) =>
-    z.looseObject({ phase: z.string(), transport: z.string(), pace: z.number(), now: z.number() }).safeParse(given)
-      .success,
-);
-const relaySchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('hello') }),
-  z.object({
-    kind: z.literal('snapshot'),
-    version: z.string().optional(),
-    settings: z.unknown(),
-    seed: z.number(),
-    executor: z.enum(['workers', 'in-process']),
-    first: z.number(),
-    events: z.array(eventSchema),
-    status: statusSchema,
-  }),
-  z.object({ kind: z.literal('more'), first: z.number(), events: z.array(eventSchema), status: statusSchema }),
-  z.object({ kind: z.literal('gone') }),
-]);
-type Relay = z.input<typeof relaySchema>;
-
-/** Relays the lab's events once a watching tab sends `hello`. Returns a function that stops relaying. */
-export function relayLab(name: string, lab: ObservableLab): () => void {
-  const channel = new BroadcastChannel(channelName(name));
-  let watched = false;
-  const post = (relay: Relay): void => channel.postMessage(relay);
-  channel.onmessage = ({ data }) => {
-    const relay = relaySchema.safeParse(data);
-    if (!relay.success || relay.data.kind !== 'hello') return;
-    watched = true;
-    const { config: settings, seed, executor, trace } = lab;
-    const events = trace.events();
-    post({
-      kind: 'snapshot',
-      version: VERSION,
-      settings,
-      seed,
-      executor,
-      first: trace.length - events.length,
-      events: [...events],
-      status: lab.status(),
-    });
-  };
-  const relayEvents = (events: readonly LabEvent[]): void => {
-    if (watched)
-      post({ kind: 'more', first: lab.trace.length - events.length, events: [...events], status: lab.status() });
-  };
-  const offEvents = lab.on('events', relayEvents);
-  const offStatus = lab.on('status', () => relayEvents([]));
-  return () => {
-    offEvents();
-    offStatus();
-    if (watched) post({ kind: 'gone' });
-    channel.close();
-  };
-}
 
 /** Requests the trace from the owning tab. Rejects with LabError `nobody-answers` on timeout, or `other-version`. */
 export async function watchLab(name: string, timeout: Promise<void>): Promise<WatchedLab> {
@@ -104,6 +38,7 @@ function connectToOwningTab(name: string, timeout: Promise<void>): Promise<Watch
         );
       } else if (relay.kind === 'snapshot' && lab === undefined) {
         lab = new WatchedLab(channel, settingsFrom(relay.settings), relay.seed, relay.executor, relay.status);
+        lab.trace.isPartialCopy = relay.first > 0;
         lab.appendRelayedEvents(relay.first, relay.events, relay.status);
         resolve(lab);
       } else if (relay.kind === 'more') lab?.appendRelayedEvents(relay.first, relay.events, relay.status);

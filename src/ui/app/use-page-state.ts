@@ -87,10 +87,10 @@ export function usePageState() {
   }, []);
 
   const [replacing, setReplacing] = useState(false);
-  const create = useCallback<Page['create']>(async (config, options) => {
+  const create = useCallback<Page['create']>(async (config, options, signal) => {
     setReplacing(true);
     try {
-      const lab = await withChunkRetry(() => createPageLab(config, options));
+      const lab = await withChunkRetry(() => createPageLab(config, options, signal));
       await lab.speed('auto');
       await lab.play();
     } catch (thrown) {

@@ -12,8 +12,8 @@ export interface Page {
   readonly watching: boolean;
   /** True while a new cluster is being created. The old cluster closes then, which is not an error. */
   readonly replacing: boolean;
-  /** Replaces the cluster. Rejects with a LabError if the config is invalid, leaving the old cluster untouched. */
-  create(config: ConfigInput, options: CreateOptions): Promise<void>;
+  /** Replaces the cluster. Rejects with a LabError if the config is invalid or `signal` aborts; the old one then stays. */
+  create(config: ConfigInput, options: CreateOptions, signal?: AbortSignal): Promise<void>;
   /**
    * Replays a run alongside the main cluster and displays it. Works even if the main cluster is not open. Resolves to
    * false if the user cancels. Rejects with a LabError on failure.

@@ -103,10 +103,13 @@ export function resizedNodes(
   const kept = nodes.slice(0, count);
   const names = new Set(kept.map(({ id }) => id));
   const fresh: NodeFormValues[] = [];
-  const datacenterSize = (dc: string) => [...kept, ...fresh].filter((node) => node.dc === dc).length;
+  const sizes = datacenters.map((dc) => ({ dc, size: kept.filter((node) => node.dc === dc).length }));
   for (let number = 1; kept.length + fresh.length < count; number++) {
-    const [dc] = datacenters.toSorted((a, b) => datacenterSize(a) - datacenterSize(b));
-    if (!names.has(`n${number}`)) fresh.push({ id: `n${number}`, capacity: '1', rack: '', dc });
+    if (names.has(`n${number}`)) continue;
+
+    const [smallest] = sizes.toSorted((a, b) => a.size - b.size);
+    fresh.push({ id: `n${number}`, capacity: '1', rack: '', dc: smallest?.dc });
+    if (smallest !== undefined) smallest.size++;
   }
   return [...kept, ...fresh];
 }

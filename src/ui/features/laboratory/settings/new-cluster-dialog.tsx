@@ -1,5 +1,7 @@
 // Dialog for creating a cluster. Its settings, seed and executor cannot change afterwards.
-import { type FormEvent, useState } from 'react';
+
+import { type FormEvent, useEffect, useState } from 'react';
+import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '../../../../base/cluster-size';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
@@ -7,7 +9,7 @@ import { checkSettings, defaultSettings } from '../../../../lab/settings/validat
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
-import { useLab } from '../../../context/lab-context';
+import { useLab, useViewSelector } from '../../../context/lab-context';
 import { type ConfigInput, usePage } from '../../../context/page-context';
 import { prepareClientsFor } from '../../../state/request-quorum';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
@@ -16,6 +18,7 @@ import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField } fro
 import { isInRange, type NumberSetting } from './setting';
 import { SettingField } from './setting-field';
 import { SettingsForm } from './settings-form';
+import { StartProgress } from './start-progress';
 import { ValidationSummary } from './validation-summary';
 
 const EXECUTORS = [
@@ -38,6 +41,7 @@ const PRESETS: Readonly<Record<string, ConfigInput>> = {
   'Two regions': PAGE_TWO_REGIONS,
   'Three regions': PAGE_THREE_REGIONS,
   Linearizable: { consistency: 'cp' },
+  '1,000 nodes': { nodes: 1000 },
 };
 
 const validateSeed = (typed: string): string | undefined =>
@@ -51,9 +55,15 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const [form, setForm] = useState(() => clusterFormOf(lab.config));
   const [seed, setSeed] = useState(String(lab.seed));
-  const [executor, setExecutor] = useState<ExecutorName>(lab.executor);
+  const [chosenExecutor, setExecutor] = useState<ExecutorName>(lab.executor);
   const [problem, setProblem] = useState<string>();
-  const [busy, setBusy] = useState(false);
+  const [starting, setStarting] = useState<AbortController>();
+  useEffect(() => () => starting?.abort(), [starting]); // closing the dialog cancels the start
+  const busy = starting !== undefined;
+  const isOldClosed = useViewSelector((_, { phase }) => phase === 'closed');
+
+  const isLarge = isLargeCluster(form.nodes.length);
+  const executor = isLarge ? 'in-process' : chosenExecutor;
   const config = configFromForm(form.values, form.nodes);
   const check = checkSettings(config, executor);
 
@@ -70,15 +80,16 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 
   const submit = async (event: FormEvent) => {
     event.preventDefault();
-    setBusy(true);
+    const start = new AbortController();
+    setStarting(start);
     setProblem(undefined);
     try {
-      await create(config, { seed: parseNumberField(seed), executor });
+      await create(config, { seed: parseNumberField(seed), executor }, isLarge ? start.signal : undefined);
       if (check.accepted) prepareClientsFor(check.settings);
       useUiStore.getState().choose({ promptDismissed: true }); // the first screen would hide the chosen settings
     } catch (thrown) {
       setProblem(thrownMessage(thrown));
-      setBusy(false);
+      setStarting(undefined);
     }
   };
 
@@ -86,7 +97,12 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     <>
       <div>
         <p className="mb-1">Executor</p>
-        <SegmentedControl label="Executor" value={executor} options={EXECUTORS} onChange={setExecutor} />
+        <SegmentedControl
+          label="Executor"
+          value={executor}
+          options={isLarge ? EXECUTORS.slice(1) : EXECUTORS}
+          onChange={setExecutor}
+        />
       </div>
       <SettingField
         setting={SEED}
@@ -107,11 +123,23 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       onClose={onClose}
       footer={
         <>
-          <ValidationSummary check={check} problem={problem ?? validateSeed(seed)} />
+          {busy && isLarge ? (
+            <StartProgress nodeCount={form.nodes.length} />
+          ) : (
+            <ValidationSummary check={check} problem={problem ?? validateSeed(seed)} />
+          )}
+          {isLarge && (
+            <p className="basis-full text-ink-2">
+              More than {MAX_SMALL_CLUSTER_SIZE} nodes run as a <b className="font-semibold text-ink">Simulation</b>:
+              the same protocol in one thread, with disks in memory that a reload erases.
+            </p>
+          )}
           <Button className="mr-auto" onClick={resetToDefaults}>
             Defaults
           </Button>
-          <Button onClick={onClose}>Cancel</Button>
+          <Button disabled={busy && isOldClosed} onClick={onClose}>
+            Cancel
+          </Button>
           <Button look="primary" type="submit" form="new-cluster" disabled={busy}>
             {busy ? 'Starting…' : 'Create cluster'}
           </Button>

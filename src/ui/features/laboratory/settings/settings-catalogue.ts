@@ -45,7 +45,7 @@ const switchSetting = (name: string, label: string, description: string): Switch
 export const NODE_COUNT = numberSetting(
   'nodes',
   'Nodes',
-  'How many nodes the cluster starts with; at most 64 in Web Workers.',
+  'How many nodes the cluster starts with. More than 64 run as a Simulation.',
 );
 
 /** The settings, grouped as in the form. A test checks that none is missing. */

@@ -24,6 +24,13 @@ describe('the settings form', () => {
     for (const setting of all) expect(setting.description).toMatch(/\.$/);
   });
 
+  it('spreads any number of nodes evenly over the regions', () => {
+    const settings = defaultSettings(TWO_REGIONS);
+    const nodes = resizedNodes(toNodeFormValues(settings), 1000, ['east', 'west']);
+    const large = settingsFor(configFromForm({ ...toFormValues(settings), nodes: '1000' }, nodes));
+    expect(large.nodes.filter(({ dc }) => dc === 'west')).toHaveLength(500);
+  });
+
   it('reads node names, ring positions and key positions, and shows them again', () => {
     const values = {
       ...toFormValues(defaultSettings()),

@@ -1,5 +1,7 @@
 // The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
+
 import type { ReactNode } from 'react';
+import { MAX_CLUSTER_NODES } from '../../../../base/cluster-size';
 import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
 import { Input, Select } from '../../../components/fields';
 import { Heading } from '../../../components/heading';
@@ -27,7 +29,6 @@ interface SettingsFormProps {
 }
 
 const MAIN_SETTINGS = ['n', 'r', 'w', 'consistency', 'conflicts'];
-const MAX_CUSTOM_NODES = 128;
 const GRID = 'grid gap-x-5 gap-y-3 sm:grid-cols-2 md:grid-cols-3';
 const RING_NUMBERS = [
   {
@@ -53,7 +54,7 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
   const error = check.accepted ? undefined : check.message;
 
   const setValue = (name: string, value: string | boolean) => {
-    const count = Math.min(MAX_CUSTOM_NODES, Math.max(0, Math.floor(Number(value)) || 0));
+    const count = Math.min(MAX_CLUSTER_NODES, Math.max(0, Math.floor(Number(value)) || 0));
     onChange({
       values: { ...values, [name]: value },
       nodes: name === NODE_COUNT.name ? resizedNodes(nodes, count, datacenters) : nodes,

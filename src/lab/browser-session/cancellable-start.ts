@@ -1,0 +1,26 @@
+// Starts an in-process cluster while the old one still runs, so that cancelling a slow start loses nothing.
+import type { OpenOptions } from '../../cluster/conductor/conductor-api';
+import { takeConductorWorker } from '../conductor-client/preload-conductor';
+import { openWorkerConductor } from '../conductor-client/worker-conductor';
+import { RingLab } from '../facade/ring-lab';
+
+/** If `signal` aborts before the nodes have started, rejects with LabError `closed` and does not call `closeOld`. */
+export async function startBeforeClosing(
+  options: OpenOptions,
+  signal: AbortSignal,
+  closeOld: () => Promise<void>,
+): Promise<RingLab> {
+  const lab = await RingLab.open({ ...options, transient: true }, (given, feed) =>
+    openWorkerConductor(given, feed, signal),
+  );
+
+  try {
+    await closeOld();
+    const { call, terminate } = takeConductorWorker();
+    await call('save', options).finally(terminate);
+    return lab;
+  } catch (thrown) {
+    await lab.close();
+    throw thrown;
+  }
+}

@@ -1,0 +1,71 @@
+// The tab that owns the cluster relays its trace to read-only tabs over a BroadcastChannel.
+import { z } from 'zod';
+import type { LabEvent } from '../../trace/events/event';
+import type { LabStatus, ObservableLab } from '../api/lab-api';
+
+export const channelName = (name: string): string => `ringside/${name}/watch`;
+/** Identifies the build, because the bundler puts a content hash in this module's file name. */
+export const VERSION = import.meta.url.split('/').at(-1);
+
+// Messages between tabs. Only the common fields of each event are validated.
+const eventSchema = z.custom<LabEvent>(
+  (given) =>
+    z.looseObject({ at: z.number(), node: z.string(), seq: z.number(), kind: z.string() }).safeParse(given).success,
+);
+const statusSchema = z.custom<LabStatus>(
+  (given) =>
+    z.looseObject({ phase: z.string(), transport: z.string(), pace: z.number(), now: z.number() }).safeParse(given)
+      .success,
+);
+export const relaySchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('hello') }),
+  z.object({
+    kind: z.literal('snapshot'),
+    version: z.string().optional(),
+    settings: z.unknown(),
+    seed: z.number(),
+    executor: z.enum(['workers', 'in-process']),
+    first: z.number(),
+    events: z.array(eventSchema),
+    status: statusSchema,
+  }),
+  z.object({ kind: z.literal('more'), first: z.number(), events: z.array(eventSchema), status: statusSchema }),
+  z.object({ kind: z.literal('gone') }),
+]);
+export type Relay = z.input<typeof relaySchema>;
+
+/** Relays the lab's events once a watching tab sends `hello`. Returns a function that stops relaying. */
+export function relayLab(name: string, lab: ObservableLab): () => void {
+  const channel = new BroadcastChannel(channelName(name));
+  let watched = false;
+  const post = (relay: Relay): void => channel.postMessage(relay);
+  channel.onmessage = ({ data }) => {
+    const relay = relaySchema.safeParse(data);
+    if (!relay.success || relay.data.kind !== 'hello') return;
+    watched = true;
+    const { config: settings, seed, executor, trace } = lab;
+    const events = trace.events();
+    post({
+      kind: 'snapshot',
+      version: VERSION,
+      settings,
+      seed,
+      executor,
+      first: trace.length - events.length,
+      events: [...events],
+      status: lab.status(),
+    });
+  };
+  const relayEvents = (events: readonly LabEvent[]): void => {
+    if (watched)
+      post({ kind: 'more', first: lab.trace.length - events.length, events: [...events], status: lab.status() });
+  };
+  const offEvents = lab.on('events', relayEvents);
+  const offStatus = lab.on('status', () => relayEvents([]));
+  return () => {
+    offEvents();
+    offStatus();
+    if (watched) post({ kind: 'gone' });
+    channel.close();
+  };
+}
