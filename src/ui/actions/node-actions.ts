@@ -6,7 +6,7 @@ import type { DiskLatency } from '../../trace/events/event';
 import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
-import { countText } from '../format/numbers';
+import { countText, nodeListText } from '../format/numbers';
 import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 
@@ -20,17 +20,15 @@ export const nodeActions = (lab: ObservableLab, run: ActionRunner) => ({
 const nodeStateOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(node);
 
 function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
-  const killNode = (node: NodeId) =>
+  const switchNodes = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (nodes: readonly NodeId[]) =>
     run(async () => {
-      await lab.kill(node);
-      faultHistory.push(lab, `kill ${node}`, { kind: 'start', nodes: [node] });
+      await Promise.all(nodes.map((node) => lab[verb](node)));
+      faultHistory.push(lab, `${verb} ${nodeListText(nodes)}`, { kind: inverse, nodes: [...nodes] });
     });
-
-  const startNode = (node: NodeId) =>
-    run(async () => {
-      await lab.start(node);
-      faultHistory.push(lab, `start ${node}`, { kind: 'kill', nodes: [node] });
-    });
+  const killNodes = switchNodes('kill', 'start');
+  const startNodes = switchNodes('start', 'kill');
+  const killNode = (node: NodeId) => killNodes([node]);
+  const startNode = (node: NodeId) => startNodes([node]);
 
   /** Snapshots the disk before changing it, so that undo can restore it. */
   const changeDisk = async (node: NodeId, label: string, act: () => Promise<void>) => {
@@ -42,6 +40,8 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   return {
     killNode,
     startNode,
+    killNodes,
+    startNodes,
     toggleNode: (node: NodeId) => (nodeStateOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
     wipeNode: (node: NodeId) => run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node))),
     /** Flips one bit on the node's disk. A running node is restarted. */

@@ -2,7 +2,7 @@
 import type { ComponentType } from 'react';
 import { prefetchedComponent } from '../browser/lazy-component';
 import type { Stage } from '../state/ui-store';
-import { RingDiagram } from './ring/ring-diagram';
+import { RingDiagram } from './ring-diagram';
 
 const VIEWS: Readonly<Record<Stage, ComponentType>> = {
   ring: RingDiagram,

@@ -10,7 +10,7 @@ import { Player } from '../../features/laboratory/playback/player';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { RingDiagram } from '../../views/ring/ring-diagram';
+import { RingDiagram } from '../../views/ring-diagram';
 import { CourseCard } from './course-card';
 import { ResizablePanel } from './resizable-panel';
 import { StagePanel } from './stage-panel';

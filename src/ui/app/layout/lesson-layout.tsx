@@ -18,7 +18,7 @@ import { StoryList } from '../../features/laboratory/story/story-list';
 import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../session/active-lesson';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { parseStage, useUiStore } from '../../state/ui-store';
-import { RingDiagram } from '../../views/ring/ring-diagram';
+import { RingDiagram } from '../../views/ring-diagram';
 import { StageView } from '../../views/stage-view';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';
 import { CourseCard } from './course-card';

@@ -2,12 +2,14 @@
 // one node's heartbeat and the progress of a suspicion.
 
 import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { type Exchange, HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
 import type { ClusterView } from '../../../trace/views/views';
+import { lazyComponent } from '../../browser/lazy-component';
 import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
@@ -15,7 +17,7 @@ import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
-import { nodesInView } from '../../context/nodes';
+import { nodesInView, useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
@@ -34,6 +36,8 @@ import { MAX_DRAWN_NODES } from './network-layout';
 import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
+const EpidemicView = lazyComponent(async () => (await import('../grid/epidemic-view')).EpidemicView);
+
 const PLAYING_REFRESH_MS = 500;
 /** Widths are in px at the default font size. */
 const MIN_TWO_COLUMN_WIDTH = 700;
@@ -47,10 +51,30 @@ const LOOK_OPTIONS = [
 ] as const;
 
 export function GossipView() {
+  const [look, setLook] = useState<Look>('nodes');
+  const isLarge = isLargeCluster(useNodes().length);
+  const hidesNodes = useHiddenParts().includes('network');
+  if (!isLarge || hidesNodes || look === 'matrix')
+    return <GossipTables chosenLook={look} setLook={setLook} hasGrid={isLarge} />;
+
+  return (
+    <EpidemicView
+      lookControl={<SegmentedControl small label="Tables" value={look} options={LOOK_OPTIONS} onChange={setLook} />}
+    />
+  );
+}
+
+interface GossipTablesProps {
+  readonly chosenLook: Look;
+  readonly setLook: (look: Look) => void;
+  /** Whether the other look is the grid of a large cluster. */
+  readonly hasGrid: boolean;
+}
+
+function GossipTables({ chosenLook, setLook, hasGrid }: GossipTablesProps) {
   const lab = useLab();
   const current = useView();
   const hidden = useHiddenParts();
-  const [chosenLook, setLook] = useState<Look>('nodes');
   const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden.includes('network');
   const look = canDrawNodes ? chosenLook : 'matrix';
   const shown = useThrottledView(look === 'matrix');
@@ -63,7 +87,7 @@ export function GossipView() {
       {...{ shown, index, observer, look }}
       subject={selectedNode}
       onChoose={setChosen}
-      onLook={canDrawNodes ? setLook : undefined}
+      onLook={canDrawNodes || hasGrid ? setLook : undefined}
     />
   );
 }

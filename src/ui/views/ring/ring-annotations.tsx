@@ -29,7 +29,7 @@ interface RingAnnotationsProps {
   readonly view: ClusterView;
   readonly network: Network;
   /** Gives the hash ring the stage, or takes it away. */
-  readonly onEnlarge: (isEnlarged: boolean) => void;
+  readonly onEnlarge: ((isEnlarged: boolean) => void) | undefined;
 }
 
 export function RingAnnotations({ frame, scene, view, network, onEnlarge }: RingAnnotationsProps) {
@@ -76,8 +76,10 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
           isLesson={lesson !== undefined}
         />
       )}
-      {scene.controls !== 'none' && hasToolbar && <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />}
-      <RingButton {...{ frame, scene, hidden, onEnlarge }} />
+      {scene.controls !== 'none' && hasToolbar && onEnlarge && (
+        <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />
+      )}
+      {onEnlarge && <RingButton {...{ frame, scene, hidden, onEnlarge }} />}
       <TokenHandle frame={frame} />
     </>
   );

@@ -8,7 +8,7 @@ import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '../../../../tr
 import type { TrafficMark, TrafficView } from '../../../../trace/views/views';
 import { useLab, useView } from '../../../context/lab-context';
 import { type ActiveLesson, displayedStep } from '../../../session/active-lesson';
-import { RingDiagram } from '../../../views/ring/ring-diagram';
+import { RingDiagram } from '../../../views/ring-diagram';
 import { BusyNodes } from '../../../views/traffic/busy-nodes';
 import { MarkCard } from '../../../views/traffic/mark-card';
 import { absentKinds, MarkLegend } from '../../../views/traffic/mark-legend';

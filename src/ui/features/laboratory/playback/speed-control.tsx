@@ -1,6 +1,8 @@
 // Opens the player's options: speed, step size and Wait.
+
 import { ChevronDown, Hourglass } from 'lucide-react';
-import { prefetchedComponent } from '../../../browser/lazy-component';
+import { isLargeCluster } from '../../../../base/cluster-size';
+import { lazyComponent, prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { Popover } from '../../../components/popover';
 import { useViewSelector } from '../../../context/lab-context';
@@ -8,10 +10,12 @@ import { speedText } from '../../../format/numbers';
 import { useUiStore } from '../../../state/ui-store';
 
 const SpeedPanel = prefetchedComponent(async () => (await import('./speed-panel')).SpeedPanel);
+const ActualSpeed = lazyComponent(async () => (await import('./actual-speed')).ActualSpeed);
 
 export function SpeedControl({ compact }: { readonly compact: boolean }) {
   const speed = speedText(useViewSelector((_, status) => status.speed));
   const waits = useUiStore((ui) => ui.waitsBetweenActions);
+  const isLarge = useViewSelector(({ view }) => isLargeCluster(view.nodes.size));
   return (
     <Popover
       label="Speed"
@@ -25,6 +29,7 @@ export function SpeedControl({ compact }: { readonly compact: boolean }) {
         >
           {waits && <Hourglass aria-hidden size="0.875rem" className="text-accent" />}
           {compact ? speed : `Speed: ${speed}`}
+          {isLarge && <ActualSpeed compact={compact} />}
           {!compact && <ChevronDown aria-hidden size="0.875rem" />}
         </Button>
       }

@@ -1,6 +1,7 @@
 // The actions on the whole cluster, in the picture's top left corner. The small ring has only Heal, except in Traffic.
 
 import { Undo2 } from 'lucide-react';
+import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { ClusterView } from '../../../../trace/views/views';
@@ -28,12 +29,11 @@ import type { RingScene } from '../scene/use-ring-scene';
 interface RingToolbarProps {
   readonly frame: RingFrame;
   readonly scene: RingScene;
-  readonly network: Network;
+  /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
+  readonly network?: Network;
   readonly view: ClusterView;
   readonly onEnlarge: (isEnlarged: boolean) => void;
 }
-
-const MAX_LISTED_NODES = 100;
 
 export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingToolbarProps) {
   const { isCompact, hosts, layout, regions } = frame;
@@ -43,7 +43,7 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const mayCut = useAllows('cut');
   const mayChangeRing = useAllows('ring');
   const lastFault = useLastFault(lab);
-  const cuts = new Set([...view.links.cut.values()].map(({ from, to }) => [from, to].sort().join(' '))).size;
+  const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
   const hasTrafficButton = useShows('traffic-button') && !isCompact;
@@ -51,7 +51,8 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
   const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
   const hasLinks = useShows('course-links');
-  const hasAllCards = isCompact || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
+  const hasAllCards =
+    isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
   const lastChange = view.ring.changes.at(-1);
 
   return (
@@ -60,13 +61,8 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
       className={`absolute flex! ${isSmall ? 'top-1 left-1 gap-1' : 'top-2.5 left-3 gap-1.5'} ${isCompact ? `flex-col ${isFull ? 'w-19' : ''}` : ''}`}
     >
       {hasTrafficButton && <TrafficButton {...look} />}
-      {mayCut && (isFull || cuts > 0) && (
-        <Button
-          {...look}
-          aria-label={cuts === 0 ? 'Heal: no link is cut' : `heal ${countText(cuts, 'link')}`}
-          disabled={disabled || cuts === 0}
-          onClick={() => void healAll()}
-        >
+      {mayCut && (isFull || hasCuts) && (
+        <Button {...look} aria-label={healLabel(view)} disabled={disabled || !hasCuts} onClick={() => void healAll()}>
           Heal
         </Button>
       )}
@@ -90,9 +86,14 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
           Compare levels
         </Button>
       )}
-      {isFull && regions && !isCompact && (
+      {isFull && (regions || network === undefined) && !isCompact && !frame.isHeat && (
         <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
           {isSmall ? 'Ring' : 'Hash ring'}
+        </Button>
+      )}
+      {frame.isHeat && (
+        <Button {...look} aria-label="Show the grid" onClick={() => onEnlarge(false)}>
+          Grid
         </Button>
       )}
       {lastFault !== undefined && (
@@ -116,6 +117,14 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   );
 }
 
+function healLabel({ nodes, links }: ClusterView): string {
+  if (links.cut.size === 0) return 'Heal: no link is cut';
+  if (isLargeCluster(nodes.size)) return 'heal all links'; // counting them would slow every refresh
+
+  const pairs = new Set([...links.cut.values()].map(({ from, to }) => [from, to].sort().join(' ')));
+  return `heal ${countText(pairs.size, 'link')}`;
+}
+
 function compareLevels(): void {
   withChunkRetry(() => import('../../../features/laboratory/compare/comparison-source'))
     .then((source) => source.compareLevels(useRuns.getState().shown))
@@ -126,7 +135,7 @@ function compareLevels(): void {
 function NodeItems({ nodes, view }: { readonly nodes: readonly NodeId[]; readonly view: ClusterView }) {
   return (
     <>
-      {nodes.slice(0, MAX_LISTED_NODES).map((node) => (
+      {nodes.map((node) => (
         <MenuItem
           key={node}
           hint={nodeStatus(node, view).text}
@@ -135,11 +144,6 @@ function NodeItems({ nodes, view }: { readonly nodes: readonly NodeId[]; readonl
           {node}
         </MenuItem>
       ))}
-      {nodes.length > MAX_LISTED_NODES && (
-        <MenuItem hint="Ctrl K" onSelect={() => openDialog('palette')}>
-          Find another node…
-        </MenuItem>
-      )}
     </>
   );
 }

@@ -32,7 +32,6 @@ export interface Token {
 export const TURN = 2 * Math.PI;
 /** Larger clusters draw only cut or modified links and those of the focused node. */
 export const MAX_NODES_WITH_LINKS = 12;
-export const MAX_SINGLE_NODES = 64;
 
 /** A ring with a smaller radius, in px, is not drawn. */
 const MIN_RADIUS = 18;

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
+import { computeHeatSlices } from '../../grid/heat-slices';
 import { layoutRing, pointAtAngle, TURN } from '../geometry/ring-geometry';
-import { computeHeatSlices, SHADES, SLICES, shadeOf, sliceAt } from './heat';
+import { SHADES, SLICES, shadeOf, sliceAt } from './heat';
 
 describe('the ring heat map', () => {
   it('counts keys and requests by token and finds the hottest key', async () => {

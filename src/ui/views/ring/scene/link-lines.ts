@@ -1,17 +1,12 @@
 // Selects the links to draw and computes their geometry and state.
+import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView, LinksView } from '../../../../trace/views/views';
 import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from '../geometry/label-placement';
 import type { LinkLine } from '../geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
-import {
-  distance,
-  interpolatePoint,
-  MAX_NODES_WITH_LINKS,
-  MAX_SINGLE_NODES,
-  type Point,
-} from '../geometry/ring-geometry';
+import { distance, interpolatePoint, MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
 
 export interface ShownLink extends LinkLine {
   readonly id: string;
@@ -60,7 +55,7 @@ export function linksToShow(
   const pairs = nodePairsToDraw(
     nodes,
     usual,
-    nodes.length > MAX_SINGLE_NODES ? NO_LINKS : view.links,
+    isLargeCluster(nodes.length) ? NO_LINKS : view.links,
     nodes.length > MAX_NODES_FOR_FOCUS_LINKS ? undefined : focus,
   );
 

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { isCut } from '../../../../trace/facts/faults';
+import { MAX_OBSERVERS } from '../../../../trace/projections/membership';
 import type { ClusterView, NodeView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
 import { describePendingHints, hintsWaitingFor } from '../../../selectors/held-hints';
@@ -51,7 +52,8 @@ export function nodeStatus(
   hidesBeliefs = false,
 ): NodeStatus {
   const shown = view.nodes.get(node);
-  const peers = peerBeliefs(node, hidesBeliefs ? { ...view, membership: new Map() } : view, sides);
+  const lacksObservers = view.nodes.size > MAX_OBSERVERS; // counts from the membership view would be too low
+  const peers = peerBeliefs(node, hidesBeliefs || lacksObservers ? { ...view, membership: new Map() } : view, sides);
   const role = ringRole(view, node);
   const isLive = shown?.state === 'live';
   const removal = isRemoved(view, node) ? 'removed' : view.ring.leaving.includes(node) ? 'leaving' : role;

@@ -1,6 +1,7 @@
 // The part of the picture that changes only with membership, partitions or the container's size.
 
 import { useContext, useMemo } from 'react';
+import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
 import { ringOf } from '../../../../lab/settings/ring-queries';
@@ -19,7 +20,7 @@ import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
 import { useTheme } from '../../common/use-theme';
 import type { NodeGroup } from '../geometry/node-groups';
-import { clamp, MAX_SINGLE_NODES, type RangeArc, type RingLayout, rangeArcs } from '../geometry/ring-geometry';
+import { clamp, type RangeArc, type RingLayout, rangeArcs } from '../geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
 import type { NetworkLayout } from '../layout/network-layout';
 import { layoutInsideRing } from '../layout/placement-layout';
@@ -158,7 +159,7 @@ export function useRingFrame(
   const { nodes, hosts, departed } = useDrawnNodes(view, step);
   const facts = useRingFacts(config, view, departed);
 
-  const isHeat = nodes.length > MAX_SINGLE_NODES;
+  const isHeat = isLargeCluster(nodes.length);
   const datacenters = useStableValue(isHeat ? [] : datacenterGroups(config, view));
   const sides = useStableValue(
     isHeat ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),

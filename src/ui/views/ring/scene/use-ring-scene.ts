@@ -16,7 +16,7 @@ import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
 import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, TURN } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
-import { computeHeatSlices, type HeatSlice } from './heat';
+import type { HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
 import { hasControls, type RingFrame, useShownBeat } from './use-ring-frame';
@@ -71,8 +71,8 @@ export interface RingScene {
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   readonly selectedKey: SelectedKeyScene | undefined;
-  /** A heat map that replaces the nodes. Set only when there are too many nodes to draw individually. */
-  readonly heat: readonly HeatSlice[] | undefined;
+  /** The heat map that a large cluster draws as its hash ring. */
+  readonly heat?: readonly HeatSlice[] | undefined;
 }
 
 const MAX_KEY_DOTS = 400;
@@ -116,7 +116,6 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
 
   return {
     highlights,
-    heat: frame.isHeat ? computeHeatSlices(frame.ring, view) : undefined,
     dots: isPlain || frame.isHeat || !frame.hasBand ? [] : layoutDots(frame, view),
     beat,
     request: followed,

@@ -1,10 +1,10 @@
-// The main picture: the network, in which each node is a card with its data, beside the clients and the hash ring.
+// The layers of the main picture, and the gestures on them.
 
-import { useCallback, useContext, useEffect, useState } from 'react';
+import { useCallback, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
+import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { type Size, useSize } from '../../browser/use-size';
 import { useActions, useView } from '../../context/lab-context';
 import { useScreen, useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
@@ -16,9 +16,8 @@ import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
 import { RingDrawing } from './ring-drawing';
-import { MovableTokenContext } from './scene/movable-token';
-import { useRingFrame } from './scene/use-ring-frame';
-import { useRingScene } from './scene/use-ring-scene';
+import type { RingFrame } from './scene/use-ring-frame';
+import type { RingScene } from './scene/use-ring-scene';
 
 const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
 const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
@@ -26,27 +25,16 @@ const RingTooltip = prefetchedComponent(async () => (await import('./controls/ri
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-/** `compact` draws the small picture beside another view, with tiles for nodes and no labels. */
-export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
-  const [container, size] = useSize<HTMLDivElement>();
-  // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
-  const [settledSize, setSettledSize] = useState(size);
-  useEffect(() => {
-    const request = requestAnimationFrame(() => setSettledSize(size)); // React commits this after the frame is drawn
-    return () => cancelAnimationFrame(request);
-  }, [size]);
-  const glides = useContext(MovableTokenContext) === undefined && size === settledSize;
-  return (
-    <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
-      <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
-        {size !== undefined && <RingLayers size={size} isCompact={compact} />}
-      </div>
-    </div>
-  );
+interface RingLayersProps {
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  readonly view: ClusterView;
+  /** Gives the hash ring the stage, or takes it away. Without it, the caller draws the toolbar. */
+  readonly onEnlarge?: (isEnlarged: boolean) => void;
 }
 
-function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
-  const { view, live } = useView();
+export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
+  const { live } = useView();
   const theme = useTheme();
   const actions = useActions();
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
@@ -59,15 +47,6 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
 
-  // The user's choice lasts until a ring change begins or ends, or the lesson moves on.
-  const occasion = `${view.ring.change === undefined} ${lesson?.step}`;
-  const [choice, setChoice] = useState<{ readonly occasion: string; readonly isEnlarged: boolean }>();
-  if (choice !== undefined && choice.occasion !== occasion && (lesson !== undefined || !choice.isEnlarged))
-    setChoice(undefined);
-  const enlarge = (isEnlarged: boolean) => setChoice({ occasion, isEnlarged });
-
-  const frame = useRingFrame(size, view, isCompact, choice?.isEnlarged);
-  const scene = useRingScene(frame, view);
   // A tile must not become a card, and move, while its menu is open.
   const network = useNetwork(
     frame,
@@ -81,7 +60,7 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
 
   const click = (target: Target | undefined) => {
     setMenuNode(live && target?.kind === 'node' ? target.node : undefined);
-    if (target?.kind === 'ring') enlarge(true);
+    if (target?.kind === 'ring') onEnlarge?.(true);
     selectTarget(target);
     if (target?.kind !== 'link' || !live) return;
     const { act, from, to } = target.intent;
@@ -131,7 +110,7 @@ function RingLayers({ size, isCompact }: { readonly size: Size; readonly isCompa
           </ul>
         </section>
       </div>
-      <RingAnnotations {...{ frame, scene, network, view }} onEnlarge={enlarge} />
+      <RingAnnotations {...{ frame, scene, network, view }} onEnlarge={onEnlarge} />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
       {hasMessages && (
         <MessageCanvas

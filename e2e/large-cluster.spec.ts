@@ -1,0 +1,58 @@
+// Clusters of more than 64 nodes: the form, the grid and the epidemic.
+import type { Page } from '@playwright/test';
+import { inPage, liveNodes, openPage, openQuiet, showTab } from './support/lab-page';
+import { expect, test } from './support/test';
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const grid = (page: Page) => page.locator('[data-stage]').getByRole('img', { name: /^Grid of/ });
+
+async function createCluster(page: Page, preset: string, nodes: number): Promise<void> {
+  await click(page, 'Cluster');
+  await page.getByRole('menuitem', { name: 'New cluster' }).click();
+  await click(page, preset);
+  await page.getByRole('dialog').getByLabel('Nodes', { exact: true }).fill(String(nodes));
+  await expect(page.getByRole('dialog')).toContainText('More than 64 nodes run as a Simulation');
+  await click(page, 'Create cluster');
+}
+
+test('a cancelled start keeps the old cluster, and a finished one replaces it', async ({ page }) => {
+  await openPage(page);
+  await inPage(page, async (lab) => {
+    await lab.speed(1);
+    await lab.put('cart', 'pen');
+  });
+
+  await createCluster(page, '1,000 nodes', 10_000);
+  await expect(page.getByRole('progressbar', { name: 'Starting the cluster' })).toBeVisible();
+  await click(page, 'Cancel');
+  expect(await inPage(page, async (lab) => (await lab.get('cart')).siblings)).toEqual(['pen']);
+
+  await createCluster(page, 'Two regions', 130);
+  await expect(grid(page)).toHaveAccessibleName(/east: 65 nodes; west: 65 nodes/);
+  await page.reload();
+  await expect(grid(page)).toHaveAccessibleName(/^Grid of 130 nodes/);
+});
+
+test('the grid shows a put, the news of a crash and a block that is cut off', async ({ page }) => {
+  await openQuiet(page);
+  await page.evaluate(async () => void (await window.ringside?.create({ nodes: 70 }, { executor: 'in-process' })));
+  await expect(grid(page)).toHaveAccessibleName(/running: 70/);
+  await click(page, 'Put');
+  await expect(grid(page)).toHaveAccessibleName(/home replica: 3/);
+  await click(page, 'Show the hash ring');
+  await click(page, 'Show the grid');
+  await expect(liveNodes(page).filter({ hasText: 'pen' })).toHaveCount(3);
+
+  await showTab(page, 'Gossip');
+  await page.getByRole('searchbox', { name: 'Find a node' }).fill('n9');
+  await page.locator('[data-stage]').getByRole('button', { name: 'Kill n9' }).click();
+  await inPage(page, (lab) => lab.runFor(14_000));
+  await expect(page.locator('[data-headline]')).toHaveText('69 of 69 running nodes know that n9 is down');
+  await expect(page.getByRole('list', { name: 'Time until all know' })).toHaveText(
+    /10 nodes: all know.*70 nodes.*all know/,
+  );
+
+  await grid(page).dragTo(grid(page), { sourcePosition: { x: 5, y: 5 }, targetPosition: { x: 60, y: 60 } });
+  await click(page, 'Cut off');
+  await expect(grid(page)).toHaveAccessibleName(/Side A: 4 nodes; Side B: 66 nodes/);
+});

@@ -1,0 +1,101 @@
+// Words and colours the spread of the news that a node is down.
+import { type NodeId, usFromMs } from '../../../base/ids';
+import { isDown } from '../../../trace/facts/faults';
+import type { NewsSpread } from '../../../trace/facts/news-spread';
+import { labTimeText, timeSpanText } from '../../../trace/text/units';
+import type { ClusterView } from '../../../trace/views/views';
+import { countText, nodeListText } from '../../format/numbers';
+import { classify, type GridPicture } from './grid-picture';
+
+export interface EpidemicPicture extends GridPicture {
+  readonly headline: string;
+  readonly detail: string;
+  /** Explains the arrows. Empty if there are none. */
+  readonly pathText: string;
+}
+
+export interface EpidemicState {
+  readonly nodes: readonly NodeId[];
+  readonly view: ClusterView;
+  readonly at: number;
+  readonly spread: NewsSpread;
+  /** Whether the subject is down, paused or cut off. */
+  readonly isSilent: boolean;
+  /** The node whose path is drawn. By default it is the last to hear, once all know. */
+  readonly selected: NodeId | undefined;
+}
+
+/** A node has just heard for this share of a gossip interval. */
+const FRESH_SHARE = 0.15;
+
+export function epidemicPicture(state: EpidemicState): EpidemicPicture {
+  const { nodes, view, at, spread, isSilent, selected } = state;
+  const { subject, informed, suspecting, completeUs } = spread;
+  const freshUs = FRESH_SHARE * usFromMs(view.cluster.settings?.gossipIntervalMs ?? 0);
+  const hasNews = isSilent || informed.size > 0;
+
+  const labels = {
+    plain: isSilent ? 'has not heard' : 'running',
+    waiting: 'suspects',
+    strong: 'has just heard',
+    soft: isSilent ? 'heard earlier' : `has ${subject} marked down`,
+    paused: isSilent ? 'unreachable' : 'the node itself',
+  };
+  const classes = classify(nodes, view, labels, (node) => {
+    const hearing = informed.get(node);
+    if (hearing !== undefined) return at - hearing.at < freshUs ? 'strong' : 'soft';
+    if (node === subject && hasNews) return 'paused';
+    return suspecting.has(node) ? 'waiting' : 'plain';
+  });
+
+  const last = completeUs !== undefined && isSilent ? [...informed.keys()].at(-1) : undefined;
+  const traced = selected !== undefined && selected !== subject ? selected : last;
+  const path = traced === undefined ? [] : spread.pathTo(traced);
+  const arrows = path.flatMap(({ from, node }) => (from === undefined ? [] : [[from, node] as const]));
+  const named = [hasNews ? subject : undefined, traced, arrows[0]?.[0]].filter((node) => node !== undefined);
+
+  const pathText = traced === undefined || informed.size === 0 ? '' : describePath(spread, traced, arrows);
+  return { ...summaryOf(state), classes, named, arrows, pathText };
+}
+
+function describePath({ subject, informed }: NewsSpread, node: NodeId, arrows: GridPicture['arrows']): string {
+  const origin = arrows[0]?.[0];
+  if (!informed.has(node)) return `${node} has not marked ${subject} down.`;
+  if (origin === undefined) return `${node} monitors ${subject}, and marked it down itself.`;
+  return `Arrows: the news reached ${node} in ${countText(arrows.length, 'hop')} from ${origin}, a monitor of ${subject}.`;
+}
+
+function summaryOf({ view, at, spread, isSilent }: EpidemicState): Pick<EpidemicPicture, 'headline' | 'detail'> {
+  const { subject, informed, suspecting, audience } = spread;
+  const { fanout = 0, suspectAfterMs = 0 } = view.cluster.settings ?? {};
+  const isDead = isDown(view, subject);
+  const count = `${informed.size.toLocaleString('en')} of ${countText(audience.size, 'running node')}`;
+
+  if (informed.size > 0 && !isSilent)
+    return {
+      headline: `${subject} is running, but is still marked down by ${count}`,
+      detail: 'The news that it is up spreads by gossip too.',
+    };
+  if (informed.size > 0)
+    return {
+      headline: isDead
+        ? `${count} ${informed.size === 1 ? 'knows' : 'know'} that ${subject} is down`
+        : `${subject} is marked down by ${count}`,
+      detail: `Each node that has heard gossips the news to its monitors and to ${countText(fanout, 'random node')}.`,
+    };
+  if (!isSilent)
+    return {
+      headline: `All ${countText(audience.size + 1, 'node')} are running`,
+      detail:
+        'Each cell is a node. A few monitors follow each node’s heartbeat, and the rest hear of a crash by gossip.',
+    };
+
+  const since = view.nodes.get(subject)?.since ?? at;
+  return {
+    headline: `${subject} ${isDead ? `crashed ${labTimeText(at - since)} ago` : 'is unreachable'}, and no node has marked it down`,
+    detail:
+      suspecting.size > 0
+        ? `It is suspected by ${nodeListText([...suspecting])}. Its other monitors must confirm the silence.`
+        : `Only its few monitors follow its heartbeat. They suspect it after ${timeSpanText(usFromMs(suspectAfterMs))} of silence.`,
+  };
+}
