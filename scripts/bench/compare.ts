@@ -1,11 +1,12 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,class,load,traffic,start,scale,calls]
-// [--views ring,…]. `--only long-traffic` takes several minutes a round.
+// [--views ring,…]. `--only thousand` takes a minute a round, and `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
 import { root } from '../install.mjs';
+import { measureTenThousandNodes, measureThousandNodes } from './large-scenes';
 import {
   type Figures,
   measureClassSession,
@@ -97,6 +98,10 @@ if (wanted.includes('long-traffic'))
   await compareVariants('Half an hour of default traffic on workers', {
     current: () => measureLongTraffic(checkouts.current),
   });
+if (wanted.includes('thousand'))
+  await compareVariants('1,000 nodes', { current: () => measureThousandNodes(checkouts.current) });
+if (wanted.includes('ten-thousand'))
+  await compareVariants('10,000 idle nodes at 1×', { current: () => measureTenThousandNodes(checkouts.current) });
 if (wanted.includes('start'))
   await compareVariants('Start-up in a new profile', variantPerCheckout(measurePageStartup));
 if (wanted.includes('scale'))

@@ -22,7 +22,7 @@ interface Bench {
 const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
 
-const withBenchPage = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
+export const withBenchPage = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
   withSite(join(checkout, 'dist'), (address) =>
     withProfile(async (page) => scene(await createBenchPage(page, address))),
   );
@@ -51,7 +51,7 @@ async function createBenchPage(page: Page, address: string): Promise<Bench> {
 }
 
 /** Shows the view in the page's main area (`data-stage`). Older builds lack that area and show views in tabs. */
-async function showView(page: Page, view: View): Promise<void> {
+export async function showView(page: Page, view: View): Promise<void> {
   const name = new RegExp(`^${view}$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
   else if (view !== 'ring') await page.getByRole('tab', { name }).click();
@@ -90,7 +90,7 @@ async function simulateClass(): Promise<void> {
 }
 
 /** Clicks the client tabs in turn until `work` ends. Returns the longest time from a click to the next paint, in ms. */
-async function measureSlowestClick(page: Page, work: Promise<void>): Promise<number> {
+export async function measureSlowestClick(page: Page, work: Promise<unknown>, everyMs = 1500): Promise<number> {
   const boxes = await Promise.all(['laptop', 'phone'].map((name) => page.getByRole('tab', { name }).boundingBox()));
   const durations = await page.evaluateHandle(() => {
     const all = [16]; // the observer reports nothing below 16 ms
@@ -98,7 +98,7 @@ async function measureSlowestClick(page: Page, work: Promise<void>): Promise<num
     observer.observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit);
     return all;
   });
-  for (let i = 0; await Promise.race([work.then(() => false), page.waitForTimeout(1500).then(() => true)]); i++)
+  for (let i = 0; await Promise.race([work.then(() => false), page.waitForTimeout(everyMs).then(() => true)]); i++)
     await page.mouse.click((boxes[i % 2]?.x ?? 0) + 10, (boxes[i % 2]?.y ?? 0) + 10);
   return durations.evaluate((all) => Math.max(...all));
 }
@@ -131,7 +131,7 @@ export const measurePageUnderLoad = (checkout: string, executor: 'workers' | 'in
 
 const TRAFFIC_SAMPLE_MS = 20_000;
 
-const labSeconds = (page: Page): Promise<number> => page.evaluate(() => (window.ringside?.now() ?? 0) / 1e6);
+export const labSeconds = (page: Page): Promise<number> => page.evaluate(() => (window.ringside?.now() ?? 0) / 1e6);
 
 /** Presses Start traffic. A build without that button gets the same demand on its ring. */
 async function startTraffic(page: Page, address: string, preset?: string): Promise<void> {

@@ -70,7 +70,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'failure-detection': {
     problem: 'Is it dead, or only cut off?',
     exercises: ['living-dead'],
-    topics: ['asymmetric-failures'],
+    topics: ['asymmetric-failures', 'thousand-nodes'],
   },
   'merkle-trees': {
     problem: 'A replica has missed some writes',

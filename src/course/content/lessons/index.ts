@@ -34,6 +34,7 @@ import sessionGuarantees from './session-guarantees.json';
 import siblingsAndContext from './siblings-and-context.json';
 import sloppyQuorums from './sloppy-quorums.json';
 import tailLatency from './tail-latency.json';
+import thousandNodes from './thousand-nodes.json';
 import threeWayMerge from './three-way-merge.json';
 import timedOutWrite from './timed-out-write.json';
 import tombstones from './tombstones.json';
@@ -76,6 +77,7 @@ export const LESSONS: readonly unknown[] = [
   dottedVersionVectors,
   failureDetection,
   asymmetricFailures,
+  thousandNodes,
   hintedHandoff,
   hintExpiry,
   readRepair,
