@@ -13,19 +13,10 @@ import type { LabEvent } from '../cluster/wire/lab-event';
 import { recordsIn } from '../trace/projections/all-records';
 import { type Finding, newFinding } from './finding';
 import { exceedsLossBudget, type Plan } from './plan';
-import type { PlanOutcome } from './run-plan';
+import { type PlanOutcome, unexpectedCrashes } from './run-plan';
 
 /** Faults after which a disk's contents differ from what the trace shows. */
 const CORRUPTING_FAULTS: ReadonlySet<string> = new Set(['Damage', 'TearCommit']);
-
-/** A node may crash only with these disk errors. Any other crash is a bug. */
-const DISK_ERROR_CODES: ReadonlySet<string> = new Set([
-  'disk-failed',
-  'disk-quota',
-  'disk-lost',
-  'disk-blocked',
-  'corrupt',
-]);
 
 /** The checks that demand less, or nothing, until the trace proves that repair has had enough time. */
 const REPAIR_CHECKS = ['acknowledged-writes-present', 'convergence', 'hint-accounting', 'resurrection'];
@@ -56,6 +47,10 @@ export interface PlanCheckResult {
 
 export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult {
   const { settings, events } = outcome;
+  // Any other finding could be a consequence of the crash, and would mislead the minimiser.
+  const crashes = unexpectedCrashes(events);
+  if (crashes.length > 0) return { findings: crashes, checked: [], undecided: 0, staleReads: 0, failureCauses: [] };
+
   const run = runFromTrace(events, hiddenDamage(plan));
   const verdicts = requiredVerdicts(run);
   const failures = failuresIn(verdicts);
@@ -63,7 +58,6 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
   return {
     findings: [
       ...outcome.findings,
-      ...unexpectedCrashes(events),
       ...findCrashLoops(plan, events),
       ...unfinishedRequests(plan, outcome),
       ...unreportedResurrections(outcome),
@@ -103,13 +97,6 @@ function strictAssertions(plan: Plan, run: Run): (readonly [name: string, verdic
   }
   return assertions;
 }
-
-const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
-  events.flatMap((event) =>
-    event.kind === 'NodeCrashed' && !DISK_ERROR_CODES.has(event.code)
-      ? [newFinding('no-crash', event.at, `${event.subject} crashed (${event.code}): ${event.reason}`)]
-      : [],
-  );
 
 // Reports a node that keeps crashing on a full disk. A node may crash this way once per plan step that targets it.
 // Beyond that, it must stay up in read-only mode.

@@ -39,11 +39,29 @@ export interface PlanOutcome {
   readonly findings: readonly Finding[];
 }
 
+/** A node may crash only with these disk errors. Any other crash is a bug. */
+const DISK_ERROR_CODES: ReadonlySet<string> = new Set([
+  'disk-failed',
+  'disk-quota',
+  'disk-lost',
+  'disk-blocked',
+  'corrupt',
+]);
+
+export const unexpectedCrashes = (events: readonly LabEvent[]): Finding[] =>
+  events.flatMap((event) =>
+    event.kind === 'NodeCrashed' && !DISK_ERROR_CODES.has(event.code)
+      ? [newFinding('no-crash', event.at, `${event.subject} crashed (${event.code}): ${event.reason}`)]
+      : [],
+  );
+
 /** Runs a plan and returns its trace and findings. Exceptions during the run are reported as findings. */
 export function runPlan(plan: Plan): PlanOutcome {
   const run = new PlanRun(plan);
   try {
     run.injectFaults();
+    if (unexpectedCrashes(run.events).length > 0) return run; // the bug would crash the node again after healing
+
     run.heal();
     if (run.findings.length === 0) run.verifyRecovery(); // final reads on a stuck cluster would only time out
   } catch (thrown) {
