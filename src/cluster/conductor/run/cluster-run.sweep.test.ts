@@ -186,9 +186,17 @@ function checkMessages(events: readonly LabEvent[], until: number): void {
 function checkStamps(events: readonly LabEvent[]): void {
   const lastSeq = new Map<string, number>();
   let last = 0;
-  for (const { at, node, seq } of events) {
+  let derived = 0;
+  for (const { kind, at, node, seq } of events) {
     expect(at).toBeGreaterThanOrEqual(last);
     last = at;
+
+    // These events are outside the trace hash, so they have numbers of their own.
+    if (kind === 'RequestStalled') {
+      derived++;
+      expect(seq).toBe(-derived);
+      continue;
+    }
     expect(seq).toBe((lastSeq.get(node) ?? -1) + 1);
     lastSeq.set(node, seq);
   }
