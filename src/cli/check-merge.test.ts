@@ -2,11 +2,38 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { runSubcommand } from './subcommands';
+import * as thread from './thread';
 
 const casePath = (file: string) => fixturePath('merging', file);
+
+/** The checker's thread as a bundle, as in the package. From source, each thread takes seconds to load. */
+let bundledThread: string | undefined;
+
+async function bundleThread() {
+  const root = join(import.meta.dirname, '../..');
+  const outDir = mkdtempSync(join(root, 'node_modules/.merge-thread-')); // the thread must find tsx
+  const { build } = await import('vite');
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: { ssr: 'src/cli/merge-module.ts', outDir, target: 'node20', minify: false },
+  });
+  writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }');
+
+  bundledThread = pathToFileURL(join(outDir, 'merge-module.js')).href;
+  return () => {
+    bundledThread = undefined;
+    rmSync(outDir, { recursive: true });
+  };
+}
+
+const { spawnThread } = thread;
 
 async function run(name: string, file: string, ...options: string[]) {
   const lines: string[] = [];
@@ -16,6 +43,7 @@ async function run(name: string, file: string, ...options: string[]) {
     process.exitCode = code;
     return undefined as never;
   });
+  vi.spyOn(thread, 'spawnThread').mockImplementation((url, given) => spawnThread(bundledThread ?? url, given));
   await runSubcommand(name, [isAbsolute(file) ? file : casePath(file), ...options], name);
   return { exit: process.exitCode ?? 0, output: lines.join('\n') };
 }
@@ -75,6 +103,8 @@ describe('regression cases', { tags: 'long' }, () => {
 });
 
 describe('the behaviour table of a module', { tags: 'long' }, () => {
+  beforeAll(bundleThread);
+
   /** Each case has the exit code and output of a first run, and for an inconclusive one those of `--accept`. */
   test.each<[string, number, RegExp, RegExp?]>([
     ['accept-passes-lossy', 1, /Remote edit\n {2}books: local empties it, remote adds an item.* kept +lost\n/],
@@ -119,6 +149,8 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
 });
 
 describe('a report that starts from the user’s conflict', { tags: 'long' }, () => {
+  beforeAll(bundleThread);
+
   /** Each case has its exit code, what its output must and must not say, and the same for `--accept`. */
   test.each<[string, number, RegExp, RegExp, [number, RegExp]?]>([
     ['duplicate-called-lost', 1, /^.*\n.*\n {2}duplicated +item "ink" appears 2 times/, / lost {2}|missing/],
