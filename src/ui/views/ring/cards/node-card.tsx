@@ -15,7 +15,7 @@ import type { RingScene } from '../scene/use-ring-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
 import { type CardNote, notesText } from './card-notes';
-import { boxStyle, CARD_FRAME, SMALL_TEXT } from './card-text';
+import { boxStyle, CARD_FRAME, SMALL_TEXT, smallTextEm, textEm } from './card-text';
 
 const LoadBar = prefetchedComponent(async () => (await import('./load-bar')).LoadBar);
 const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
@@ -94,10 +94,13 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
   );
 }
 
+/** The width of a line's padding, its gaps and the heartbeat's mark. */
+const HEARTBEAT_FRAME_EM = 3.5;
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 
 function Card({ content, controls }: { readonly content: CardContent; readonly controls: NodeCardProps['controls'] }) {
-  const { node, heading, rows, load, below, heartbeat } = content;
+  const { node, box, fontPx, heading, rows, load, below, heartbeat } = content;
+  const lineEm = (box.width / fontPx - HEARTBEAT_FRAME_EM) / smallTextEm(fontPx);
 
   return (
     <>
@@ -110,7 +113,7 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
         </span>
         <Notes notes={heading} />
         <span className="-mr-[0.25em] -ml-[0.45em] flex shrink-0 items-center">
-          {heartbeat === 'heading' && <Heartbeat node={node} hasCount={false} />}
+          {heartbeat === 'heading' && <Heartbeat node={node} />}
           {controls !== 'none' && (
             <Buttons node={node} isLive={content.state === 'live'} hasMenu={controls === 'all'} />
           )}
@@ -124,7 +127,7 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
       {below.map((line) => (
         <div key={line[0]?.text} className={`${LINE} h-[1.95em] pr-[0.2em]`}>
           <Notes notes={line} />
-          {heartbeat === 'below' && <Heartbeat node={node} hasCount />}
+          {heartbeat === 'below' && <Heartbeat node={node} freeEm={lineEm - textEm(notesText(line), 400)} />}
         </div>
       ))}
     </>
@@ -151,8 +154,11 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
 }
 
 /** The node's own heartbeat counter. Its mark changes with each beat, which costs no animation frames. */
-function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCount: boolean }) {
+function Heartbeat({ node, freeEm = 0 }: { readonly node: NodeId; readonly freeEm?: number }) {
   const count = useViewSelector(({ view }) => view.membership.get(node)?.get(node)?.heartbeat ?? 0);
+  // Tabular digits are all as wide as a zero.
+  const fits = (text: string) => textEm(text.replace(/\d/g, '0'), 400) <= freeEm;
+  const label = [`heartbeat ${count}`, 'heartbeat', `${count}`].find(fits);
 
   return (
     <span
@@ -162,7 +168,7 @@ function Heartbeat({ node, hasCount }: { readonly node: NodeId; readonly hasCoun
       className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] contain-paint text-ink-2 tabular-nums ${SMALL_TEXT}`}
     >
       <Activity size="1em" className={count % 2 === 0 ? 'text-field-line' : 'stroke-3 text-accent'} />
-      {hasCount && count}
+      {label}
     </span>
   );
 }

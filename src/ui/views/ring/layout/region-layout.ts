@@ -102,7 +102,7 @@ function arrange(
   }));
   const gap = { width: (isCard ? em.cardLinkWidth : em.link.width) * fontPx, height: em.link.height * fontPx };
   if (!areApart(centres, { ...size, width, height, gap })) return undefined;
-  if (hidesLink(centres, width, height, centres.length === 3 ? gap.height : 1)) return undefined;
+  if (hidesLink(centres, width, height, centres.length === 3 ? gap.height : fontPx)) return undefined;
 
   const slots = new Map<NodeId, Box>();
   const panels = groups.map((group: NodeGroup, i): Panel => {

@@ -54,8 +54,8 @@ export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) 
       data-cut={isBroken}
       aria-label={`Link between ${from} and ${to}: ${text}`}
       disabled={!hasControls || !mayCut}
-      className="group pointer-events-auto absolute min-h-0! min-w-0! -translate-1/2 whitespace-nowrap opacity-100!"
-      style={{ left: at.x, top: at.y, fontSize: Math.max(12, 0.9 * fontPx) }}
+      className="group pointer-events-auto relative min-h-0! min-w-0! shrink-0 whitespace-nowrap opacity-100!"
+      style={{ fontSize: Math.max(12, 0.9 * fontPx) }}
     >
       <span className="absolute flex items-center" style={line}>
         <span
@@ -63,17 +63,20 @@ export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) 
         />
       </span>
       <span
-        className={`relative block rounded-full border bg-stage px-[0.5em] py-[0.1em] font-semibold ${isBroken ? 'border-bad text-bad' : 'border-line-strong text-ink-2'}`}
+        className={`relative z-1 block rounded-full border bg-stage px-[0.5em] py-[0.1em] font-semibold ${isBroken ? 'border-bad text-bad' : 'border-line-strong text-ink-2'}`}
       >
         {text}
       </span>
     </button>
   );
 
+  // Centring the button with a transform would make a stacking context, and keep its label beneath the messages.
   return (
-    <Menu align="start" trigger={button}>
-      <LinkItems {...{ from, to, forth, back }} />
-    </Menu>
+    <div className="absolute flex size-0 items-center justify-center" style={{ left: at.x, top: at.y }}>
+      <Menu align="start" trigger={button}>
+        <LinkItems {...{ from, to, forth, back }} />
+      </Menu>
+    </div>
   );
 }
 
