@@ -6,10 +6,10 @@ import { MAX_CLUSTER_NODES } from '../base/cluster-size';
 import { dcField } from '../base/dc-field';
 import { configuredLinks } from '../base/default-link';
 import { type NodeId, nodeId } from '../base/ids';
-import { LabError } from '../base/lab-error';
 import { describeReason } from '../base/reasons';
 import { exactObject, issueText } from '../base/text/exact-object';
 import { type PathLocator, pathText } from '../base/text/locator';
+import { ConfigError, type ConfigProblem } from './config-error';
 import { dcAssignmentError, dcLinkErrors, dcShortageError } from './datacenter-rules';
 import { tokenError, tokensField, withTokens } from './ring/chosen-tokens';
 import { mergeCallSchema, mergeFunctionSchema, mergeImportsSchema } from './versions/merge-function-source';
@@ -19,12 +19,14 @@ export const MAX_WORKER_NODES = 64;
 const MERKLE_BUCKETS: readonly number[] = [4, 8, 16, 32, 64, 128, 256, 512, 1024];
 const NODE_NAME = /^[A-Za-z0-9][A-Za-z0-9_-]{0,31}$/;
 
-const byteCountSchema = (name: string, min: number) =>
+const byteCountSchema = (min: number) =>
   z
     .number()
-    .int(`${name} must be a whole number`)
-    .min(min, `${name} must be at least ${min}`)
-    .max(64 * 1024 * 1024, `${name} must be at most 64 MiB`);
+    .int()
+    .min(min)
+    .max(64 * 1024 * 1024, 'must be at most 64 MiB');
+
+const durationSchema = z.number('must be a number of milliseconds').positive('must be more than 0 ms');
 
 const millisecondsSchema = (what: string) =>
   z.number(`${what} must be a number of milliseconds`).positive(`${what} must be more than 0 ms`);
@@ -148,42 +150,34 @@ const settingsSchema = exactObject('setting', {
   antiEntropy: z.boolean().default(true),
   hintedHandoff: z.boolean().default(true),
   tombstoneReap: z.enum(['confirmed', 'grace-only']).default('confirmed'),
-  gossipIntervalMs: millisecondsSchema('gossipIntervalMs').default(1000),
+  gossipIntervalMs: durationSchema.default(1000),
   fanout: z.number().int().min(1).max(64).default(3),
-  suspectAfterMs: millisecondsSchema('suspectAfterMs').default(5000),
+  suspectAfterMs: durationSchema.default(5000),
   confirmations: z.number().int().min(1).max(64).default(2),
-  hintWindowMs: millisecondsSchema('hintWindowMs').default(3 * 3_600_000),
-  hintLimit: z
-    .number()
-    .int('hintLimit must be a whole number of hints')
-    .min(1, 'hintLimit must be at least 1')
-    .max(1_000_000, 'hintLimit must be at most 1000000')
-    .default(10_000),
-  tombstoneGraceMs: millisecondsSchema('tombstoneGraceMs').default(10 * 86_400_000),
-  antiEntropyIntervalMs: millisecondsSchema('antiEntropyIntervalMs').default(10_000),
+  hintWindowMs: durationSchema.default(3 * 3_600_000),
+  hintLimit: z.number().int('must be a whole number of hints').min(1).max(1_000_000).default(10_000),
+  tombstoneGraceMs: durationSchema.default(10 * 86_400_000),
+  antiEntropyIntervalMs: durationSchema.default(10_000),
   merkleBuckets: z
     .number()
     .min(Math.min(...MERKLE_BUCKETS))
     .max(Math.max(...MERKLE_BUCKETS))
-    .refine(
-      (buckets) => MERKLE_BUCKETS.includes(buckets),
-      `merkleBuckets must be a power of two, ${MERKLE_BUCKETS.join(', ')}`,
-    )
+    .refine((buckets) => MERKLE_BUCKETS.includes(buckets), `must be a power of two, ${MERKLE_BUCKETS.join(', ')}`)
     .default(64),
-  replicaTimeoutMs: millisecondsSchema('replicaTimeoutMs').default(100),
-  requestTimeoutMs: millisecondsSchema('requestTimeoutMs').default(1000),
+  replicaTimeoutMs: durationSchema.default(100),
+  requestTimeoutMs: durationSchema.default(1000),
   link: linkSchema.default({ latency: { minMs: 5, maxMs: 15 }, loss: 0, duplicate: 0 }),
   disk: latencySchema.default({ minMs: 1, maxMs: 1 }),
   durability: z.enum(['strict', 'relaxed']).default('strict'),
   compaction: z.enum(['levelled', 'size-tiered']).default('levelled'),
   compression: z.enum(['none', 'snappy']).default('none'),
-  memtableBytes: byteCountSchema('memtableBytes', 256).default(256 * 1024),
-  cacheBytes: byteCountSchema('cacheBytes', 0).default(1024 * 1024),
+  memtableBytes: byteCountSchema(256).default(256 * 1024),
+  cacheBytes: byteCountSchema(0).default(1024 * 1024),
   serviceRate: z
-    .number('serviceRate must be a number of replica reads and writes per second, or null for unlimited')
-    .int('serviceRate must be a whole number')
-    .min(1, 'serviceRate must be at least 1')
-    .max(100_000, 'serviceRate must be at most 100000')
+    .number('must be a number of replica reads and writes per second, or null for unlimited')
+    .int('must be a whole number')
+    .min(1)
+    .max(100_000)
     .nullable()
     .default(null),
   tokenRange: z
@@ -273,17 +267,15 @@ export function settingsFrom(
 ): Settings {
   const parsed = settingsSchema.safeParse(given ?? {});
   if (!parsed.success) {
-    const reasons = lastIssuePerPath(parsed.error.issues.flatMap(flattenUnionIssues)).map((issue) =>
-      issueMessage(issue, where),
-    );
-    throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
+    const issues = lastIssuePerPath(parsed.error.issues.flatMap(flattenUnionIssues));
+    throw new ConfigError(issues.map((issue) => issueProblem(issue, where)));
   }
   const settings = withMinQuorums({
     ...withDatacenterDefaults(parsed.data, given),
     nodes: withAllTokens(parsed.data, expandNodeSettings(parsed.data.nodes)),
   });
-  const reasons = settingErrors(settings, executor);
-  if (reasons.length > 0) throw new LabError('bad-config', `Invalid configuration: ${reasons.join('; ')}.`);
+  const problems = settingErrors(settings, executor).map((each) => (typeof each === 'string' ? { text: each } : each));
+  if (problems.length > 0) throw new ConfigError(problems);
   return settings;
 }
 
@@ -303,13 +295,21 @@ const lastIssuePerPath = (issues: readonly Issue[]): readonly Issue[] => [
   ...new Map(issues.map((issue) => [issue.path.join('.'), issue])).values(),
 ];
 
-function issueMessage(issue: Issue, where?: PathLocator): string {
+function issueProblem(issue: Issue, where?: PathLocator): ConfigProblem {
   const message = issueText(issue);
   const unknown = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
   const place = where === undefined ? '' : `at ${where([...issue.path, ...unknown])} `;
-  const name = pathText(issue.path);
-  return `${place}${name === '' || message.startsWith(`${name} `) ? message : `${name}: ${message}`}`;
+  const setting = pathText(issue.path);
+  return setting === '' ? { text: `${place}${message}` } : { setting, text: `${place}${setting}: ${message}` };
 }
+
+/** A plain text is a problem that no single field of a form can correct. */
+type Problems = (ConfigProblem | string)[];
+
+const about = (setting: keyof Settings, predicate: string): ConfigProblem => ({
+  setting,
+  text: `${setting} ${predicate}`,
+});
 
 export const nodeSettingsOf = ({ id, capacity, rack, dc, tokens }: z.output<typeof nodeSchema>): NodeSettings => ({
   id: nodeId(id),
@@ -332,7 +332,7 @@ function withAllTokens(s: Omit<Settings, 'nodes'>, given: readonly NodeSettings[
 }
 
 /** An idle replica must be able to respond within the timeout, over the slowest link. */
-function replicaTimeoutErrors(s: Settings): string[] {
+function replicaTimeoutErrors(s: Settings): Problems {
   const slowestMs = Math.max(...configuredLinks(s).map(({ latency }) => latency.maxMs));
   const roundTripMs = 2 * slowestMs + 3 * s.disk.maxMs;
   if (s.replicaTimeoutMs > roundTripMs) return [];
@@ -343,17 +343,20 @@ function replicaTimeoutErrors(s: Settings): string[] {
   const advice = slowestMs === s.link.latency.maxMs ? 'raise it' : `raise it, or lower the latency in ${setting}`;
 
   return [
-    `replicaTimeoutMs is ${s.replicaTimeoutMs} but one round trip${where} can take ${roundTripMs} ms (two network hops and three disk accesses): ${advice}`,
+    about(
+      'replicaTimeoutMs',
+      `is ${s.replicaTimeoutMs} but one round trip${where} can take ${roundTripMs} ms (two network hops and three disk accesses): ${advice}`,
+    ),
   ];
 }
 
-function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[] {
+function settingErrors(s: Settings, executor: 'workers' | 'in-process'): Problems {
   const count = s.nodes.length;
   const names = s.nodes.map((node) => node.id);
   return [
-    ...(s.n > count ? [`n is ${s.n} but there are only ${count} nodes: lower n or add nodes`] : []),
-    ...(s.r > s.n ? [`r is ${s.r} but n is ${s.n}: r must not exceed n`] : []),
-    ...(s.w > s.n ? [`w is ${s.w} but n is ${s.n}: w must not exceed n`] : []),
+    ...(s.n > count ? [about('n', `is ${s.n} but there are only ${count} nodes: lower n or add nodes`)] : []),
+    ...(s.r > s.n ? [about('r', `is ${s.r} but n is ${s.n}: r must not exceed n`)] : []),
+    ...(s.w > s.n ? [about('w', `is ${s.w} but n is ${s.n}: w must not exceed n`)] : []),
     ...(new Set(names).size < count ? ['two nodes have the same name'] : []),
     ...(names.includes(nodeId('lab'))
       ? ["no node may be called 'lab': that is the conductor's name in the trace"]
@@ -370,8 +373,10 @@ function settingErrors(s: Settings, executor: 'workers' | 'in-process'): string[
     ...customFunctionErrors(s),
     ...serviceRateErrors(s),
     ...replicaTimeoutErrors(s),
-    ...(s.requestTimeoutMs < s.replicaTimeoutMs ? ['requestTimeoutMs must be at least replicaTimeoutMs'] : []),
-    ...(s.suspectAfterMs <= s.gossipIntervalMs ? ['suspectAfterMs must be more than gossipIntervalMs'] : []),
+    ...(s.requestTimeoutMs < s.replicaTimeoutMs
+      ? [about('requestTimeoutMs', 'must be at least replicaTimeoutMs')]
+      : []),
+    ...(s.suspectAfterMs <= s.gossipIntervalMs ? [about('suspectAfterMs', 'must be more than gossipIntervalMs')] : []),
   ];
 }
 
@@ -381,12 +386,15 @@ const MIN_OPERATIONS_PER_TIMEOUT = 5;
 export const minServiceRate = ({ requestTimeoutMs }: Settings): number =>
   Math.ceil((MIN_OPERATIONS_PER_TIMEOUT * 1000) / requestTimeoutMs);
 
-function serviceRateErrors(s: Settings): string[] {
+function serviceRateErrors(s: Settings): Problems {
   const min = minServiceRate(s);
   if (s.serviceRate === null || s.serviceRate >= min) return [];
 
   return [
-    `serviceRate is ${s.serviceRate} but must be at least ${min} for queued requests to finish within requestTimeoutMs: raise either`,
+    about(
+      'serviceRate',
+      `is ${s.serviceRate} but must be at least ${min} for queued requests to finish within requestTimeoutMs: raise either`,
+    ),
   ];
 }
 
@@ -419,7 +427,7 @@ function conflictSettingErrors({ conflicts, mergeFunction, consistency, versioni
   ];
 }
 
-function placementErrors({ placement, partitions, nodes }: Settings): string[] {
+function placementErrors({ placement, partitions, nodes }: Settings): Problems {
   const capacity = nodes.reduce((sum, node) => sum + node.capacity, 0);
   return [
     ...(placement === 'consistent-hash' && capacity > nodes.length
@@ -427,7 +435,10 @@ function placementErrors({ placement, partitions, nodes }: Settings): string[] {
       : []),
     ...(placement === 'equal-partitions' && partitions < capacity
       ? [
-          `partitions is ${partitions} but the capacities add up to ${capacity}: each unit of capacity needs a partition`,
+          about(
+            'partitions',
+            `is ${partitions} but the capacities add up to ${capacity}: each unit of capacity needs a partition`,
+          ),
         ]
       : []),
   ];
@@ -453,7 +464,7 @@ function chosenTokenErrors(s: Settings): string[] {
   ];
 }
 
-function datacenterErrors({ nodes, n, replicasPerDc, interDcLink }: Settings): string[] {
+function datacenterErrors({ nodes, n, replicasPerDc, interDcLink }: Settings): Problems {
   const misplaced = dcAssignmentError(replicasPerDc, nodes) ?? dcShortageError(replicasPerDc, nodes);
   if (misplaced !== undefined) return [describeReason(misplaced)];
   if (replicasPerDc === undefined)
@@ -461,5 +472,5 @@ function datacenterErrors({ nodes, n, replicasPerDc, interDcLink }: Settings): s
       ? []
       : ['interDcLink needs datacenters: set replicasPerDc and give each node a dc'];
   const total = totalReplicas(replicasPerDc);
-  return n === total ? [] : [`n is ${n} but replicasPerDc adds up to ${total}: omit n`];
+  return n === total ? [] : [about('n', `is ${n} but replicasPerDc adds up to ${total}: omit n`)];
 }

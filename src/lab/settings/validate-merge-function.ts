@@ -1,5 +1,5 @@
 // Compiles a custom merge function before a cluster is created, so that invalid code is rejected early.
-import { LabError } from '../../base/lab-error';
+import { ConfigError } from '../../protocol/config-error';
 import { formatMergeError } from '../../protocol/versions/custom-merge';
 import { loadMerge, type MergeCode } from '../../sandbox/calls/merge-function';
 import { sandbox } from '../../sandbox/sandbox';
@@ -8,7 +8,7 @@ import { sandbox } from '../../sandbox/sandbox';
 export async function validateMergeFunction(code: MergeCode): Promise<void> {
   const loaded = loadMerge(await sandbox(), code);
   if ('error' in loaded)
-    throw new LabError('bad-config', `Invalid configuration: ${loaded.setting}: ${formatMergeError(loaded.error)}.`);
+    throw new ConfigError([{ setting: loaded.setting, text: `${loaded.setting}: ${formatMergeError(loaded.error)}` }]);
 }
 
 /** Returns a warning if the nodes may call the function with the wrong arguments. */

@@ -1,21 +1,28 @@
 // Validates settings without creating a cluster, for the settings form.
 import { thrownMessage } from '../../base/lab-error';
+import { ConfigError, type ConfigProblem } from '../../protocol/config-error';
 import { type Settings, type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { ExecutorName } from '../api/lab-api';
 
+export { ConfigError, type ConfigProblem, problemsText } from '../../protocol/config-error';
 export { settingBounds } from '../../protocol/settings';
 
 export type SettingsCheck =
   | { readonly accepted: true; readonly settings: Settings }
   /** Carries the error message that `create` would throw. */
-  | { readonly accepted: false; readonly message: string };
+  | { readonly accepted: false; readonly message: string; readonly problems: readonly ConfigProblem[] };
 
 /** Validates a config exactly as `create` does. */
 export function checkSettings(given: unknown, executor: ExecutorName): SettingsCheck {
   try {
     return { accepted: true, settings: settingsFrom(given, executor) };
   } catch (thrown) {
-    return { accepted: false, message: thrownMessage(thrown) };
+    const message = thrownMessage(thrown);
+    return {
+      accepted: false,
+      message,
+      problems: thrown instanceof ConfigError ? thrown.problems : [{ text: message }],
+    };
   }
 }
 

@@ -59,11 +59,13 @@ const nodesOf = ({ received, responders }: StoryRequest): readonly NodeId[] => [
 const valuesOf = ({ siblings = [] }: Response): readonly SiblingSummary[] =>
   siblings.filter(({ value }) => value !== undefined);
 
+const returnsValue = (response: Response): boolean =>
+  response.merged === undefined ? valuesOf(response).length > 0 : response.merged.value !== undefined;
+
 function returnedText(response: Response, facts: ClusterFacts): string {
   const { key, merged } = response;
   if (merged?.value !== undefined) return facts.quoted(key, merged.value, MERGED_CHARACTERS);
-  const values = merged === undefined ? valuesOf(response) : [];
-  return values.length === 0 ? 'no value' : facts.versionsText(key, values);
+  return returnsValue(response) ? facts.versionsText(key, valuesOf(response)) : 'no value';
 }
 
 function describeRead(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
@@ -141,7 +143,7 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     facts.settings?.conflicts === 'last-write-wins'
       ? 'the value with the latest timestamp'
       : 'the newest of these values';
-  const newest = differ && returned !== 'no value' ? [`${node} returns ${best}, ${returned}, to ${client}.`] : [];
+  const newest = differ && returnsValue(response) ? [`${node} returns ${best}, ${returned}, to ${client}.`] : [];
   const text = [...newest, `${quorum} ${returned} to ${client}.`, `${node} returns ${returned} to ${client}.`];
   return [{ kind: 'read-returned', tone: 'success', nodes, text }];
 }

@@ -105,17 +105,26 @@ export function treeNodeName(id: number, { depth, numbersBoxes }: TreeScene): st
   return end - first === 1 ? `bucket ${first}` : `buckets ${first}–${end - 1}`;
 }
 
+const countsDifferingKeys = (scene: TreeScene, id: number): boolean =>
+  treeNodeState(scene, id) === 'differs' && scene.onlyTotals !== true;
+
+/** The number of keys that a node's caption counts. With 0, it counts buckets. */
+function captionedKeys(scene: TreeScene, id: number): number {
+  const { counts, depth } = scene;
+  if (counts === undefined || isEmptyAt(scene, id)) return 0;
+  return sumBucketsUnder(countsDifferingKeys(scene, id) ? counts.differing : counts.keys, id, depth);
+}
+
 /** Returns the two parts of a collapsed node's caption, e.g. `6 keys` and `skipped`. */
 export function captionOf(scene: TreeScene, id: number): readonly [what: string, verb: string] {
-  const { counts, depth } = scene;
+  const { depth } = scene;
   const state = treeNodeState(scene, id);
   if (isEmptyAt(scene, id)) return ['empty', ''];
   const [first, end] = bucketsUnder(id, depth);
-  const countsDiffering = state === 'differs' && scene.onlyTotals !== true;
-  const keys = counts && sumBucketsUnder(countsDiffering ? counts.differing : counts.keys, id, depth);
+  const keys = captionedKeys(scene, id);
   const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
   if (isAboveRepair(scene, id)) return ['repaired', ''];
-  if (!countsDiffering) return [what, state === 'matches' ? 'skipped' : ''];
+  if (!countsDifferingKeys(scene, id)) return [what, state === 'matches' ? 'skipped' : ''];
   if (!keys) return [what, end - first === 1 ? 'differs' : 'to search'];
   return [what, keys === 1 ? 'differs' : 'differ'];
 }
@@ -124,10 +133,14 @@ export function inlineCaption(scene: TreeScene, id: number): { readonly long: st
   const [what, verb] = captionOf(scene, id);
   const long = `${what} ${verb}`.trim();
   if (treeNodeState(scene, id) !== 'differs') return { long, short: what };
+
+  const keys = captionedKeys(scene, id);
+  const hasDifferingKeys = keys > 0 && countsDifferingKeys(scene, id) && !isAboveRepair(scene, id);
   if (levelOf(id) < scene.depth)
-    return { long, short: verb.startsWith('differ') ? `${what.split(' ')[0]} ${verb}` : what };
+    return { long, short: hasDifferingKeys ? `${keys.toLocaleString('en-US')} ${verb}` : what };
+
   const name = treeNodeName(id, scene);
-  return { long: what.includes('key') ? `${name}: ${long}` : name, short: name };
+  return { long: keys > 0 ? `${name}: ${long}` : name, short: name };
 }
 
 /** A tree node's text alternative and tooltip. */

@@ -8,7 +8,7 @@ import { MarkedText } from '../../components/marked-text';
 import { ValueButton } from '../../components/value-button';
 import { MainDiagram } from '../../session/use-screen';
 import { type Entry, isClientTombstone } from './read-steps';
-import { clientKeyOfRecord, recordKeyLabel } from './record-text';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
 
 export interface EntryListProps {
@@ -140,7 +140,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
       <span className={`min-w-0 truncate font-normal ${isTombstone ? 'grow' : 'flex-1'} ${tone} ${struck}`}>
         {description ?? (
           <ValueButton
-            name={key ?? name.replace(/^hint for .*?: /, '')}
+            name={key ?? hintOfRecord(entry.key)?.key ?? name}
             value={entry.value?.siblings[0]?.value}
             tabIndex={-1}
             {...{ others, characters }}

@@ -10,6 +10,12 @@ export function clientKeyOfRecord(key: string): string | undefined {
   return key.slice(2).replace(/(?:\\x[0-9a-f]{2})+/g, decodeHexEscapes);
 }
 
+/** Returns the home replica and the client's key of a hint's record. Undefined for other records. */
+export function hintOfRecord(record: string): { readonly owner: string; readonly key: string } | undefined {
+  const [, owner, key = ''] = /^h\/([^/]+)\/(.*)$/s.exec(record) ?? [];
+  return owner === undefined ? undefined : { owner, key };
+}
+
 /** Labels a record, e.g. `cart:alice` or `hint for n3: cart:alice`. */
 export function recordKeyLabel(key: string): string {
   const prefix = key.slice(0, 2);
@@ -18,8 +24,8 @@ export function recordKeyLabel(key: string): string {
   if (key === 'm/forgotten') return 'metadata: counter floor';
   if (prefix === 'm/' || prefix === 'a/') return `metadata: ${rest}`;
   if (prefix === 'r/') return `purged tombstone: ${rest}`;
-  const slash = rest.indexOf('/');
-  return prefix === 'h/' && slash > 0 ? `hint for ${rest.slice(0, slash)}: ${rest.slice(slash + 1)}` : key;
+  const hint = hintOfRecord(key);
+  return hint === undefined ? key : `hint for ${hint.owner}: ${hint.key}`;
 }
 
 /** Labels both ends of a key range. An end that is not a client's key is labelled just "hints" or "metadata". */

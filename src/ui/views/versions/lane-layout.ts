@@ -18,6 +18,8 @@ export interface Segment extends Span {
   readonly label: string;
   /** Whether the label counts the versions instead of naming them. */
   readonly isCount: boolean;
+  /** Whether the retained trace does not show what the node held. */
+  readonly isUnknown: boolean;
   /** How the versions arrived, or why the node has none. */
   readonly note: string;
   readonly since: LabTime | undefined;
@@ -145,7 +147,7 @@ function segmentsOf({ steps, key, past, home }: KeyModel, node: NodeId, owner: N
     const arrival = isUnchanged && owner === undefined && holding?.how !== 'wiped' ? 'up again' : arrivalText(holding);
     const how = stopped?.why === 'paused' ? 'paused' : 'down';
     const note = stopped === undefined ? arrival : owner === undefined ? how : `${arrival}, ${how}`;
-    return { from, to, holds, label, isCount, note, since: holding?.at, isStopped: stopped !== undefined };
+    return { from, to, holds, label, isCount, isUnknown, note, since: holding?.at, isStopped: stopped !== undefined };
   });
 }
 

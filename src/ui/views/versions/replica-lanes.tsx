@@ -142,7 +142,7 @@ const STATUS_TONES = {
 function LaneRow({ lane, layout: { steps, edges }, model, isRoomy, left, right }: LaneRowProps) {
   const { node, role, status, segments } = lane;
   const hint = model.summary.hints.find(({ holder, owner }) => lane.id === `${holder}>${owner}`);
-  const isUnknown = segments.at(-1)?.label === 'unknown';
+  const isUnknown = segments.at(-1)?.isUnknown === true;
   const state = isUnknown ? undefined : status?.status;
   // A read's marker goes on the node's replica lane. It goes on a hint lane only if the node is not a home replica.
   const isReadable = role !== 'fallback' || !model.home.includes(node);

@@ -51,6 +51,7 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   overruled: 'lost',
   lost: 'lost',
 };
+const SHORT_TAGS: typeof TAGS = { ...TAGS, 'false-sibling': 'false' };
 
 export function VersionBox({
   version,
@@ -83,7 +84,7 @@ export function VersionBox({
   ]
     .filter(Boolean)
     .join(' ');
-  const tag = isAncestor ? 'ancestor' : TAGS[status];
+  const tag = isAncestor ? 'ancestor' : (characters < 16 ? SHORT_TAGS : TAGS)[status];
   const isSibling = status === 'sibling' || status === 'false-sibling';
 
   return (
@@ -107,7 +108,7 @@ export function VersionBox({
           {version.label}
         </span>
         <span className={`truncate ${tag === undefined ? 'text-ink-2' : 'font-semibold'}`}>
-          {(characters < 16 ? tag?.replace(' sibling', '') : tag) ?? version.client}
+          {tag ?? version.client}
         </span>
       </span>
       {clock !== undefined && <ClockText {...clock} characters={characters} />}

@@ -22,7 +22,7 @@ function generate(random: RandomStream): Numbers {
   return { n, quorum: { name: pick(random, ['R', 'W']), size: random.integer(1, n) } };
 }
 
-function pose({ n, quorum }: Numbers, { asks }: Choices): Problem {
+function pose({ n, quorum }: Numbers, { asks }: Choices, whose: 'your' | 'the' = 'your'): Problem {
   check(quorum.size <= n, `${quorum.name} must not exceed N = ${n}`);
   const nodes = letters(n).map(nodeId);
   const reached = (down: readonly NodeId[]): number =>
@@ -51,7 +51,7 @@ function pose({ n, quorum }: Numbers, { asks }: Choices): Problem {
     ? `How large must ${asked} be${asksFailures ? ', and how many replicas may fail' : ''}?`
     : `${asked} = ${least}. How many replicas may fail?`;
   const conventions = [
-    ...(asks(asked === 'R' ? 'reads' : 'writes') ? [`Use your least ${asked} to count the failures.`] : []),
+    ...(asks(asked === 'R' ? 'reads' : 'writes') ? [`Use ${whose} least ${asked} to count the failures.`] : []),
     ...(asked === 'W' ? ['Two write quorums need not overlap.'] : []),
   ];
 
@@ -91,10 +91,9 @@ function pose({ n, quorum }: Numbers, { asks }: Choices): Problem {
 
 /** Version 1 marks every part against the right quorum. */
 function poseVersion1(numbers: Numbers, choices: Choices): Problem {
-  const problem = pose(numbers, choices);
+  const problem = pose(numbers, choices, 'the');
   return {
     ...problem,
-    rules: problem.rules.map((rule) => rule.replace('your least', 'the least')),
     parts: problem.parts.map(({ followFrom: _, ...part }) => part),
   };
 }

@@ -4,6 +4,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { askedTopics, type FormTexts, type ProblemKind } from '../../../../course/problems/problem';
 import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
 import { MAX_WORDING_CHARACTERS } from '../../../../course/problems/problem-options';
+import { ConfigError, problemsText } from '../../../../lab/settings/validate-settings';
 import { pageUrl } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -28,7 +29,7 @@ function preview(kind: ProblemKind, source: ProblemSource): { question?: string;
   try {
     return problemFrom(kind, source);
   } catch (thrown) {
-    return { error: thrownMessage(thrown).replace('Invalid configuration: ', '') };
+    return { error: thrown instanceof ConfigError ? problemsText(thrown.problems) : thrownMessage(thrown) };
   }
 }
 

@@ -103,6 +103,7 @@ function settingSections(settings: Settings) {
       const value = settingValue(settings, setting.name);
       return { name: setting.name, value: valueText(setting, value), description: describeSetting(setting, value) };
     });
+    const isAboutRing = described.some(({ name }) => name === 'placement');
     const isAboutMerging = described.some(({ name }) => name === 'conflicts') && settings.mergeFunction !== undefined;
     const merging = {
       name: 'mergeFunction',
@@ -112,7 +113,7 @@ function settingSections(settings: Settings) {
     return {
       title,
       lines: [
-        ...(title === 'Ring' ? [nodes, ...chosenTokenLines(settings), ...customFunctionLines(settings)] : []),
+        ...(isAboutRing ? [nodes, ...chosenTokenLines(settings), ...customFunctionLines(settings)] : []),
         ...lines,
         ...(isAboutMerging ? [merging] : []),
       ],

@@ -132,11 +132,13 @@ describe('the settings form', () => {
 
   it('uses form labels in validation errors and marks the fields', () => {
     const check = checkSettings({ r: 9, merkleBuckets: 3, link: { loss: 2 } }, 'in-process');
-    const refusal = check.accepted ? '' : check.message;
-    const wrong = all.filter(({ name }) => isErrorAboutSetting(refusal, name)).map(({ name }) => name);
+    const wrong = all.filter(({ name }) => isErrorAboutSetting(check, name)).map(({ name }) => name);
     expect(wrong.toSorted()).toEqual(['link.loss', 'merkleBuckets']);
-    expect(withFormLabels(refusal)).toContain('“Merkle tree buckets” must be a power of two');
+    expect(withFormLabels(check.accepted ? [] : check.problems)).toContain(
+      '“Merkle tree buckets”: must be a power of two',
+    );
     const quorum = checkSettings({ r: 9 }, 'in-process');
-    expect(isErrorAboutSetting(quorum.accepted ? '' : quorum.message, 'r')).toBe(true);
+    expect(isErrorAboutSetting(quorum, 'r')).toBe(true);
+    expect(isErrorAboutSetting(quorum, 'n')).toBe(false);
   });
 });

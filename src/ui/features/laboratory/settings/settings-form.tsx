@@ -51,7 +51,6 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
   const { values, nodes } = form;
   const datacenters = datacentersInForm(values);
   const groups = settingGroupsFor(datacenters);
-  const error = check.accepted ? undefined : check.message;
 
   const setValue = (name: string, value: string | boolean) => {
     const count = Math.min(MAX_CLUSTER_NODES, Math.max(0, Math.floor(Number(value)) || 0));
@@ -66,7 +65,7 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
       key={setting.name}
       setting={setting}
       value={values[setting.name] ?? ''}
-      refused={setting !== NODE_COUNT && isErrorAboutSetting(error, setting.name)}
+      refused={setting !== NODE_COUNT && isErrorAboutSetting(check, setting.name)}
       onChange={(value) => setValue(setting.name, value)}
     />
   );
@@ -88,7 +87,7 @@ export function SettingsForm({ form, check, onChange, children, folded }: Settin
         {groups.map(({ title, settings }) => (
           <Group key={title} title={title}>
             {settings.filter((setting) => !isMain(setting)).map(fieldOf)}
-            {title === 'Datacenters' && (
+            {settings.some(({ name }) => name.startsWith(REPLICAS_PREFIX)) && (
               <DistanceFields values={values} onChange={(json) => setValue('dcLinks', json)} />
             )}
           </Group>

@@ -11,7 +11,7 @@ interface ValidationSummaryProps {
 
 export function ValidationSummary({ check, problem }: ValidationSummaryProps) {
   if (problem !== undefined) return <ErrorList role="alert" error={problem} />;
-  if (!check.accepted) return <ErrorList role="status" error={check.message} />;
+  if (!check.accepted) return <ErrorList role="status" error={withFormLabels(check.problems)} />;
   const { quorum, mode, nodes } = summarizeSettings(check.settings);
   return (
     <p role="status" className="basis-full text-ink-2">
@@ -28,6 +28,6 @@ const ErrorList = ({ role, error }: { readonly role: 'alert' | 'status'; readonl
     tabIndex={0}
     className="max-h-24 min-w-0 basis-full overflow-auto break-words text-bad max-sm:max-h-20"
   >
-    <span role={role}>{withFormLabels(error)}</span>
+    <span role={role}>{error}</span>
   </section>
 );

@@ -1,25 +1,25 @@
 // Rewrites the lab's validation errors to use form labels instead of config names.
+import { ConfigError, type ConfigProblem, type SettingsCheck } from '../../../../lab/settings/validate-settings';
 import { INTER_DC_SETTINGS, SETTING_GROUPS } from './settings-catalogue';
 
-const ALL = SETTING_GROUPS.flatMap((group) => group.settings)
-  .concat(INTER_DC_SETTINGS)
-  .toSorted((a, b) => b.name.length - a.name.length);
+const ALL = SETTING_GROUPS.flatMap((group) => group.settings).concat(INTER_DC_SETTINGS);
 
-/** Matches a setting name at the start of a clause, where validation errors put it. */
-const settingNamePattern = (name: string): RegExp => new RegExp(`(^|: |; )${escapeDots(name)}(?=[ :])`);
+export const isErrorAboutSetting = (check: SettingsCheck, name: string): boolean =>
+  !check.accepted && check.problems.some(({ setting }) => setting === name);
 
-const escapeDots = (name: string): string => name.replaceAll('.', '\\.');
+/** An identifier such as `hintLimit` or `link.loss`, which cannot be mistaken for an ordinary word. */
+const IDENTIFIER = /\b[a-z]+(?:[A-Z]\w*|\.\w+)(?:\.\w+)*/g;
 
-export const isErrorAboutSetting = (error: string | undefined, name: string): boolean =>
-  error !== undefined && settingNamePattern(name).test(error);
+/** N, R and W keep their standard names. */
+function labelOf(name: string): string {
+  const setting = ALL.find((each) => each.name === name);
+  return setting === undefined || name.length === 1 ? name : `“${setting.label}”`;
+}
 
-/** Replaces setting names with their labels, except the standard names N, R and W. */
-export const withFormLabels = (error: string): string =>
-  ALL.reduce((message, { name, label }) => {
-    if (name.length === 1) return message;
-    // Names such as `conflicts` are also ordinary words, so replace those only at the start of a clause.
-    const isWord = /^[a-z]+$/.test(name);
-    return isWord
-      ? message.replace(settingNamePattern(name), `$1“${label}”`)
-      : message.replace(new RegExp(`(?<![\\w.])${escapeDots(name)}(?!\\w)`, 'g'), `“${label}”`);
-  }, error);
+/** Returns the error message, with labels in place of the settings' names. */
+export function withFormLabels(problems: readonly ConfigProblem[]): string {
+  const labelled = problems.map(({ setting = '', text }) => ({
+    text: text.replace(setting, labelOf).replace(IDENTIFIER, labelOf),
+  }));
+  return new ConfigError(labelled).message;
+}

@@ -107,7 +107,7 @@ function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
       <QuorumFields value={check.accepted ? check.settings : quorum} max={nodes.length} onChange={setQuorum} />
       {!check.accepted && (
         <p role="status" className="mt-3 break-words text-bad">
-          {withFormLabels(check.message)}
+          {withFormLabels(check.problems)}
         </p>
       )}
       {check.accepted && availability !== undefined && (

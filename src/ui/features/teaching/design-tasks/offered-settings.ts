@@ -96,6 +96,9 @@ export function initialSettings(comparison: Comparison): TaskSetting[] {
   const conflicts = OFFERED_SETTINGS.filter(({ options }) => options.some(({ config }) => 'conflicts' in config));
   return [
     ...numbers.map((setting) => withSuggestedOptions(setting, comparison)),
-    ...conflicts.map(({ label, options }) => ({ label, options: options.filter((each) => each.label !== 'merge') })),
+    ...conflicts.map(({ label, options }) => ({
+      label,
+      options: options.filter(({ config }) => config.conflicts !== 'merge'),
+    })),
   ];
 }
