@@ -6,6 +6,7 @@ import { dts } from 'rollup-plugin-dts';
 import { build, minify } from 'vite';
 import { isNewerThanSources } from './build.mjs';
 import { root } from './install.mjs';
+import { completeLicenses } from './licenses.mjs';
 
 /** The entry points for `ringside-lab`, `ringside-lab/testing` and `ringside-lab/keyv`. */
 const LIBRARY = {
@@ -18,17 +19,24 @@ const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
 
 /**
- * Minifies Socket.IO, the Redis client and Sucrase (`esm`), which would otherwise be nearly half of lib/. Names are kept for stack traces.
+ * Minifies the chunks that consist mostly of libraries, such as Socket.IO and the Redis client, which would otherwise
+ * be half of lib/. Functions and classes keep their names for stack traces.
  * @type {import('vite').Plugin}
  */
 const minifyLargeLibraries = {
   name: 'minify-large-libraries',
   async generateBundle(_, bundle) {
     for (const file of Object.values(bundle))
-      if (file.type === 'chunk' && ['live-class', 'esm'].includes(file.name))
-        file.code = (await minify(file.fileName, file.code, { mangle: false, module: true })).code;
+      if (file.type === 'chunk' && isMostlyLibraries(file))
+        file.code = (await minify(file.fileName, file.code, { mangle: { keepNames: true }, module: true })).code;
   },
 };
+
+/** @param {import('vite').Rolldown.OutputChunk} chunk */
+function isMostlyLibraries({ modules, code }) {
+  const libraries = Object.entries(modules).filter(([id]) => id.includes('node_modules'));
+  return libraries.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
+}
 
 /** Builds the library if a source has changed since the last build. */
 export async function ensureLibrary() {
@@ -57,6 +65,8 @@ export async function ensureLibrary() {
       },
     },
   });
+  completeLicenses(lib);
+
   const declarations = await rollup({
     input: LIBRARY,
     plugins: [dts({ respectExternal: true })],

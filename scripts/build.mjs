@@ -1,8 +1,9 @@
 // Builds dist/ with Vite. `ensureBuild` and `--if-changed` skip the build when no source has changed.
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMainModule, requirePackages, root } from './install.mjs';
+import { completeLicenses } from './licenses.mjs';
 
 const SOURCES = [
   'index.html',
@@ -11,6 +12,7 @@ const SOURCES = [
   'package-lock.json',
   'tsconfig.json',
   'scripts/build.mjs',
+  'scripts/licenses.mjs',
   'scripts/vite',
   'src',
   'public',
@@ -20,7 +22,7 @@ const SOURCES = [
 const TEST_ONLY = /\.test\.tsx?$|^(testing|fixtures|transcripts)$/;
 
 /** Packages imported by style sheets, which do not appear in source maps. */
-const FONTS = ['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'];
+const STYLE_PACKAGES = ['tailwindcss', '@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'];
 
 export const dist = join(root, 'dist');
 
@@ -45,16 +47,7 @@ function build() {
     });
     if (run.status !== 0) return false;
   }
-  const licensesPath = join(dist, 'licenses.md'); // add what Vite omits: packages used by style sheets, sw.js and join.html
-  const licensed = readFileSync(licensesPath, 'utf8');
-  for (const name of [...bundledPackageNames(), ...FONTS]) {
-    if (licensed.includes(`\n## ${name} - `)) continue;
-    const folder = join(root, 'node_modules', name);
-    const { version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    const text = ['LICENSE', 'README.md'].map((file) => join(folder, file)).find((file) => existsSync(file));
-    const licenseText = text === undefined ? '' : readFileSync(text, 'utf8');
-    appendFileSync(licensesPath, `\n## ${name} - ${version} (${license})\n\n${licenseText}`);
-  }
+  completeLicenses(dist, [...bundledPackageNames(), ...STYLE_PACKAGES]);
   utimesSync(join(dist, 'index.html'), started, started); // backdate, so that edits during the build trigger a rebuild
   return true;
 }

@@ -1,6 +1,7 @@
 // Packs the package, installs it offline into an empty folder, and tests each way of using it.
 
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -33,9 +34,11 @@ const MAX_PACKAGES = 12;
 const MAX_BYTES = 15 * 1024 * 1024;
 
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'ringside package ')));
+const installed = join(home, 'node_modules', 'ringside-lab');
 const command = join(home, 'node_modules', '.bin', 'ringside-lab');
 // Drop the variables set by the parent npm process, which would point the nested npm at this checkout.
-const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$)/.test(name)));
+// With Vitest's NODE_ENV, the page would be built with React's development version.
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$|NODE_ENV$)/.test(name)));
 
 /** Runs a program (by default in the install folder), asserts that it succeeds, and returns its output. */
 function run(program: string, args: readonly string[], cwd = home): string {
@@ -62,9 +65,30 @@ test('the installed package stays within its size budget', () => {
 test('the package includes the license of every library bundled into the page', () => {
   const builtIn = bundledPackageNames();
   expect(builtIn).toContain('react');
-  const licenses = readFileSync(join(home, 'node_modules', 'ringside-lab', 'dist', 'licenses.md'), 'utf8');
+  const licenses = readFileSync(join(installed, 'dist', 'licenses.md'), 'utf8');
   const licensed = [...licenses.matchAll(/^## (\S+) - \d/gm)].map(([, name]) => name);
-  expect(licensed).toEqual(expect.arrayContaining([...builtIn, '@fontsource-variable/inter']));
+  expect(licensed).toEqual(expect.arrayContaining([...builtIn, '@fontsource-variable/inter', 'tailwindcss']));
+});
+
+test.each(['dist', 'lib'])('every entry of %s/licenses.md has the text of its licence', (folder) => {
+  const [, ...entries] = readFileSync(join(installed, folder, 'licenses.md'), 'utf8').split(/^## (?=\S+ - \d)/m);
+  const grant =
+    /Permission (is hereby granted|to use)|Redistribution and use|Grant of Copyright|Licensed under the Apache/i;
+  expect(entries.length).toBeGreaterThan(10);
+  expect(entries.filter((entry) => !grant.test(entry))).toEqual([]);
+});
+
+test('the package has every page of the manual, and everything that they link to', () => {
+  const pagesIn = (folder: string) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /(?<!licenses)\.md$/.test(name));
+  const targets = pagesIn(installed).flatMap((page) => {
+    const prose = readFileSync(join(installed, page), 'utf8').replace(/^```.*?^```$/gms, '');
+    return [...prose.matchAll(/\]\((?![a-z]+:)([^)#\s]+)/g)].map(([, target = '']) => join(dirname(page), target));
+  });
+
+  expect(pagesIn(join(installed, 'docs'))).toEqual(pagesIn(join(root, 'docs')));
+  expect(targets).toContainEqual(expect.stringMatching(/\.png$/));
+  expect(targets.filter((target) => !existsSync(join(installed, target)))).toEqual([]);
 });
 
 test('the CLI runs a script and produces the same trace as the source', async () => {
@@ -165,7 +189,7 @@ test('the CLI serves a working page', async () => {
 });
 
 test('the CLI hosts a live class', async () => {
-  const bin = join(home, 'node_modules', 'ringside-lab', 'lib', 'ringside-lab.js');
+  const bin = join(installed, 'lib', 'ringside-lab.js');
   const redis = hasRedis() ? await startRedis() : undefined; // tests the bundled Redis client
   onTestFinished(() => redis?.stop());
   const server = await startClassProcess([process.execPath, bin, 'class'], redis && ['--redis', redis.url], {

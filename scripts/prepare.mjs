@@ -2,6 +2,7 @@
 // install` and `npm ci` in a checkout, because `npm start` and `npm test` build on demand.
 import { ensureBuild } from './build.mjs';
 import { requirePackages } from './install.mjs';
+import { writePackageFileList } from './package-files.mjs';
 
 const { npm_command: command = '', npm_config_global: isGlobal, INIT_CWD: calledIn } = process.env;
 const onlyInstalls = ['ci', 'install'].includes(command) && calledIn === process.cwd() && isGlobal !== 'true';
@@ -10,4 +11,5 @@ if (!onlyInstalls) {
   if (!ensureBuild()) process.exit(1);
   const { ensureLibrary } = await import('./build-library.mjs');
   await ensureLibrary();
+  writePackageFileList();
 }
