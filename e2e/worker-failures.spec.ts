@@ -1,4 +1,5 @@
 // Background workers that fail to load: the failure is reported, and the cluster keeps working.
+import { readdirSync, readFileSync } from 'node:fs';
 import { guaranteeIndicator, inPage, liveNodes, openPage, openQuiet, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -24,4 +25,45 @@ test('if the worker that restores history fails to load after a reload, the page
   await toast(page).getByRole('button', { name: 'Close toast' }).click();
   await expect(toast(page)).toHaveCount(0);
   await expect(liveNodes(page)).toHaveCount(5);
+});
+
+test.describe('with a bug planted in the protocol', () => {
+  test.use({ ownPage: true });
+
+  test('a failed assertion stops its node, gives the seed and a link, and deletes nothing', async ({
+    page,
+    context,
+  }) => {
+    const invariant = /,["`]a write must keep every sibling/;
+    for (const name of readdirSync('dist/assets').filter((each) => each.endsWith('.js'))) {
+      const code = readFileSync(`dist/assets/${name}`, 'utf8');
+      const failsSecondWrite = '&&(globalThis.writes=(globalThis.writes??0)+1)<2$&';
+      if (!invariant.test(code)) continue;
+      await context.route(`**/${name}`, (route) =>
+        route.fulfill({ contentType: 'text/javascript', body: code.replace(invariant, failsSecondWrite) }),
+      );
+    }
+
+    await openPage(page);
+    const { node, seed } = await inPage(page, async (lab) => {
+      await lab.speed('max');
+      const via = String((await lab.put('planted', 'pen', { w: 3 })).coordinator);
+      await lab.put('planted', 'ink', { via });
+      return { node: via, seed: lab.seed };
+    });
+
+    const banner = page.getByRole('alert').filter({ hasText: `${node} has stopped` });
+    await expect(banner).toContainText(`(rule 9)”, but no data was deleted. Save or share this run (seed ${seed})`);
+    await banner.getByRole('button', { name: 'Share this run…' }).click();
+    await expect(page.getByRole('dialog').getByRole('textbox', { name: /link/i }).first()).toHaveValue(/#run=/);
+    await page.keyboard.press('Escape');
+
+    const read = await page.evaluate(async (via) => {
+      await window.ringside?.partition([[via]]); // only its own disk can supply the value
+      await window.ringside?.start(via);
+      return window.ringside?.get('planted', { via, r: 1 });
+    }, node);
+    expect(read?.siblings).toEqual(['pen']);
+    await expect(banner).toBeHidden();
+  });
 });

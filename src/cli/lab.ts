@@ -16,6 +16,7 @@ import type { DetectedFile } from '../interop/files/detect-file';
 import type { Lab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
 import { create, replay } from '../lab/node-lab';
+import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import {
   captureRun,
   matchesTraceHash,
@@ -51,7 +52,7 @@ const EXPORTS = Object.fromEntries(EXPORT_FORMATS.map((kind) => [kind, { type: '
   { readonly type: 'string' }
 >;
 
-export const run: SubcommandMain = async (args, { usage }) => {
+function parseArguments(args: readonly string[]) {
   const { positionals, values: given } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -82,7 +83,11 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const { 'save-csv': csvFile, ...values } = given;
   if (csvFile !== undefined) values.csv = csvFile;
   if (values['key-column'] !== undefined) values.key = values['key-column'];
+  return { positionals, values };
+}
 
+export const run: SubcommandMain = async (args, { usage }) => {
+  const { positionals, values } = parseArguments(args);
   const [path] = positionals;
   if (positionals.length + values.data.length === 0) throw new LabError('usage', usage);
   if (positionals.length > 1)
@@ -127,8 +132,10 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const story = values.story ? storyOf(lab) : undefined;
   if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
+  const bug = await describeFailedAssertion(lab);
+  if (bug !== undefined) console.error(bug);
   await lab.close();
-  if (hasFailed || report?.passed === false) process.exitCode = 1;
+  if (hasFailed || bug !== undefined || report?.passed === false) process.exitCode = 1;
   const checks = report?.verdicts;
   const end = [`seed ${seed}, lab time ${(now / 1000).toFixed(3)} ms`, `trace ${traceHash}`];
   if (values.json)

@@ -7,8 +7,10 @@ import { LabError, tryIgnoringLabError } from '../base/lab-error';
 import type { Lab } from '../lab/api/lab-api';
 import { create } from '../lab/node-lab';
 import { commandText } from '../lab/runs/command-text';
+import { DEFAULT_PAGE, describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { captureRun, type Run, serialiseRun } from '../lab/runs/run-file';
 import { encodeRunLink } from '../lab/runs/run-link';
+import { warnInConsole } from '../lab/warnings/console';
 import { warnOnSetupOptions } from '../lab/warnings/warnings';
 import type { SettingsInput } from '../protocol/settings';
 
@@ -31,7 +33,6 @@ export type ClusterTest = (lab: Lab) => unknown;
 /** Serialises the run so far as a file that the page and `ringside-lab lab` can open. */
 export const runFile = async (lab: Lab, name?: string): Promise<string> => serialiseRun(await captureRun(lab, name));
 
-const DEFAULT_PAGE = 'http://localhost:4173/';
 const MAX_LISTED_COMMANDS = 50;
 
 /** Usage: `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. Closes the cluster when the test ends. */
@@ -56,6 +57,8 @@ async function runTest(config: SettingsInput, seed: number, page: string, test: 
   } catch (thrown) {
     throw await withReproduction(thrown, lab, page);
   } finally {
+    const bug = lab.status().phase === 'open' ? await describeFailedAssertion(lab, page) : undefined;
+    if (bug !== undefined) warnInConsole(bug);
     await lab.close();
   }
 }

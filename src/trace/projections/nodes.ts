@@ -104,6 +104,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
         ...fieldsToResetOnStop(state, event.subject, at),
         state: 'crashed',
         reason: event.reason,
+        crashCode: event.reasonData?.code,
       });
       return;
     case 'DiskKept':

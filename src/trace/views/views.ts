@@ -80,6 +80,8 @@ export interface NodeView {
   readonly node: NodeId;
   readonly state: 'live' | 'dead' | 'crashed';
   readonly reason: string | undefined;
+  /** The code of the reason for the node's latest crash. */
+  readonly crashCode?: string | undefined;
   readonly since: LabTime;
   readonly capacity: number;
   readonly rack: string | undefined;

@@ -55,7 +55,7 @@ export function LabPage() {
       {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
       {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
       {shows['run-strip'] && <RunStrip />}
-      <StatusBanner />
+      <StatusBanner canShare />
       {isTeaching && <ClassBar />}
       <main className="min-h-0 flex-1" tabIndex={-1}>
         {layout === 'ring-only' && <StagePanel only="ring" />}

@@ -1,4 +1,4 @@
-// Banner shown when the lab is stalled, failed, closed or owned by another tab.
+// Banner shown when the lab is stalled, failed, closed or owned by another tab, or a node's assertion has failed.
 
 import { Eye, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -16,13 +16,14 @@ const PHASE_TITLES = {
   closed: 'The lab is closed',
 } as const;
 
-export function StatusBanner() {
+export function StatusBanner({ canShare = false }: { readonly canShare?: boolean }) {
   const phase = useViewSelector((_, status) => status.phase);
   const problem = useViewSelector((_, status) => status.problem);
   const unsaved = useViewSelector((_, status) => status.unsaved);
   const noDisks = useViewSelector(({ view }, { executor }) =>
     executor === 'workers' ? allCrashedReason(view) : undefined,
   );
+  const broken = useViewSelector(({ view }) => findBrokenNode(view));
   const { watching, replacing, takeOver } = usePage();
   if (phase === 'closed' && replacing) return null;
   if (phase !== 'open') {
@@ -34,6 +35,13 @@ export function StatusBanner() {
       >
         <Button onClick={reloadPage}>Reload</Button>
         <Button onClick={() => openDialog('new-cluster')}>New cluster…</Button>
+      </ErrorBanner>
+    );
+  }
+  if (broken !== undefined) {
+    return (
+      <ErrorBanner title={`${broken.node} has stopped`} problem="Cause:" advice={`${broken.reason}.`}>
+        {canShare && <Button onClick={() => openDialog('share')}>Share this run…</Button>}
       </ErrorBanner>
     );
   }
@@ -71,6 +79,9 @@ const ErrorBanner = ({
     {children}
   </div>
 );
+
+const findBrokenNode = ({ nodes }: ClusterView) =>
+  [...nodes.values()].find(({ state, crashCode }) => state === 'crashed' && crashCode === 'broken-invariant');
 
 /** Returns a crash reason if every node has crashed, otherwise undefined. */
 function allCrashedReason(view: ClusterView): string | undefined {
