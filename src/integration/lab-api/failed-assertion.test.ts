@@ -1,9 +1,9 @@
 // Plants a bug in the protocol, and checks what a user of the command line or the library is told.
 import { afterEach, expect, test, vi } from 'vitest';
-import { assert } from '../base/assert';
-import { withCluster } from '../entrypoints/testing';
-import * as invariants from '../protocol/versions/invariants';
-import { run } from './lab';
+import { assert } from '../../base/assert';
+import { run } from '../../cli/lab';
+import { withCluster } from '../../entrypoints/testing';
+import * as invariants from '../../protocol/versions/invariants';
 
 afterEach(() => {
   vi.restoreAllMocks();
