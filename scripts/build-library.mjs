@@ -19,16 +19,19 @@ const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
 
 /**
- * Minifies the chunks that consist mostly of libraries, such as Socket.IO and the Redis client, which would otherwise
- * be half of lib/. Functions and classes keep their names for stack traces.
+ * Keeps the package within its size budget. For stack traces, functions and classes keep their names, and Ringside's
+ * own chunks keep their line breaks.
  * @type {import('vite').Plugin}
  */
-const minifyLargeLibraries = {
-  name: 'minify-large-libraries',
+const minifyChunks = {
+  name: 'minify-chunks',
   async generateBundle(_, bundle) {
-    for (const file of Object.values(bundle))
-      if (file.type === 'chunk' && isMostlyLibraries(file))
-        file.code = (await minify(file.fileName, file.code, { mangle: { keepNames: true }, module: true })).code;
+    for (const file of Object.values(bundle)) {
+      if (file.type !== 'chunk') continue;
+
+      const codegen = { removeWhitespace: isMostlyLibraries(file) };
+      file.code = (await minify(file.fileName, file.code, { mangle: { keepNames: true }, module: true, codegen })).code;
+    }
   },
 };
 
@@ -47,7 +50,7 @@ export async function ensureLibrary() {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [minifyLargeLibraries],
+    plugins: [minifyChunks],
     ssr: { noExternal: true },
     build: {
       ssr: true,
