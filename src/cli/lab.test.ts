@@ -2,7 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
+import { assert } from '../base/assert';
 import { encodeLessonLink } from '../lab/runs/run-link';
+import * as invariants from '../protocol/versions/invariants';
 import { run } from './lab';
 
 const folder = mkdtempSync(join(tmpdir(), 'ringside-lesson-'));
@@ -101,4 +103,21 @@ test('the lab command prints the beats of a run with --story, as text and as JSO
   expect(
     story.flatMap(({ text, detail = [] }: { text: string; detail?: string | string[] }) => [text, detail].flat()),
   ).toEqual(lines.slice(0, -2).map((line) => line.slice(12)));
+});
+
+test('a failed assertion of a node fails the lab command, with the seed and a link that replays it', async () => {
+  vi.spyOn(invariants, 'assertStorable').mockImplementation(() => assert(false, 'planted'));
+  vi.spyOn(console, 'log').mockReturnValue();
+  const error = vi.spyOn(console, 'error').mockReturnValue();
+  const script = join(folder, 'script.json');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(script, '{ "seed": 41, "steps": [{ "put": ["cart", "pen"] }] }');
+
+  await run([script], { as: 'lab', usage: '' });
+  expect(process.exitCode).toBe(1);
+
+  const report = /has stopped: .*“planted”.*seed 41.*\nReplay this run: (\S+)$/;
+  const [, link = ''] = report.exec(error.mock.lastCall?.[0]) ?? [];
+  await run([link], { as: 'lab', usage: '' });
+  expect(error.mock.calls).toEqual([[expect.stringMatching(report)], [expect.stringMatching(report)]]);
 });
