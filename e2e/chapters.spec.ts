@@ -1,19 +1,15 @@
 // The core course: controls on the picture, checked tasks, progress and review.
 
 import { readFileSync } from 'node:fs';
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { lessonProblem } from '../src/course/lessons/lesson-problem';
-import type { Move } from '../src/course/lessons/task-schema';
-import { firstPartOfWrite } from '../src/course/lessons/write-steps';
 import { answerKey } from '../src/course/problems/marking';
-import type { Problem } from '../src/course/problems/problem';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './support/chapter-steps';
+import { expectVisibleFocus, keyboard, pointer } from './support/input-devices';
 import { expect, test } from './support/test';
 
-const card = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
-const task = (page: Page) => page.locator('[data-task]');
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const status = (page: Page, chapter: number) => page.locator(`[data-chapter="${chapter}"]`);
 const stepsOf = (name: string) => JSON.parse(readFileSync(`src/course/content/lessons/${name}.json`, 'utf8')).steps;
 const topOf = async (page: Page, selector: string) =>
@@ -57,7 +53,7 @@ test('a task explains a miss from the run, can be retried, and counts as solved 
 test('a wrong answer to a chapter’s problem is explained, and new numbers complete the chapter', async ({ page }) => {
   await page.goto('/#chapter=4/6');
   await expect(card(page)).toContainText('Scroll down to answer'); // visible on phones
-  await enterAnswers(page, ['A']);
+  await enterAnswers(page, pointer('click'), ['A']);
   await expect(task(page)).toHaveAttribute('data-task', 'missed');
   await expect(card(page)).not.toContainText('Scroll down to answer');
   await expect(button(page, 'Next')).toBeDisabled();
@@ -65,7 +61,7 @@ test('a wrong answer to a chapter’s problem is explained, and new numbers comp
   await expect(card(page)).toContainText('Preference lists');
   await button(page, 'Back to the lesson').click();
   await button(page, 'Try with new numbers').click();
-  await enterAnswers(page, answerKey(lessonProblem(stepsOf('replication').at(-1).problem, 1)));
+  await enterAnswers(page, pointer('click'), answerKey(lessonProblem(stepsOf('replication').at(-1).problem, 1)));
   await expect(task(page)).toHaveAttribute('data-task', 'solved');
   await button(page, 'Lessons').click();
   await expect(status(page, 4)).toContainText('Task solved');
@@ -161,6 +157,8 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await button(page, 'Apply').click();
   await expect(disks.locator('[data-node=n1]')).toContainText('1,024 tokens');
   await expect(disks).not.toContainText('too full');
+  await page.goto('/#chapter=4/5');
+  await expect(page.locator('[data-ring] [data-part~=token]').filter({ hasText: /cairo\s*at\s8/ })).toBeVisible();
   await page.goto('/#chapter=1/2');
   await expect(page.getByRole('img', { name: /^One server/ })).toBeVisible();
   await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key “price”');
@@ -191,64 +189,6 @@ test('while presenting, an answer key does nothing unless a question is open', a
   await expect(card(page)).toContainText('The get fails');
   await expect(page.getByRole('dialog')).toBeHidden();
 });
-
-interface WrittenControl {
-  readonly type: string;
-  readonly name: string;
-  readonly label: string;
-  readonly options?: readonly unknown[];
-  readonly go?: string;
-}
-
-/** Enters a move with the controls, using `use` to activate each. */
-async function enterMove(
-  page: Page,
-  controls: readonly WrittenControl[],
-  move: Move,
-  use: (target: Locator) => Promise<void>,
-) {
-  for (const { type, name, label, options = [], go } of controls.filter((each) => each.name in move)) {
-    const values = [move[name]].flat();
-    if (type === 'button') await use(button(page, label));
-    if (type === 'choice') await use(button(page, String(values)));
-    if (type === 'crash') await use(button(page, new RegExp(`^(Crash|Restart) ${values}$`)));
-    if (type === 'cut') await use(button(page, new RegExp(`the link between ${values.join(' and ')}$`)));
-    if (type === 'stepper')
-      for (let i = 0; i < options.indexOf(values[0]); i++) await use(button(page, `Increase ${label}`));
-    if (type === 'select') {
-      const index = options.findIndex((option) => (Object(option).value ?? option) === values[0]);
-      await page.getByRole('combobox', { name: label, exact: true }).selectOption({ index });
-    }
-    if (type === 'slider') await slide(page, options.indexOf(values[0]), options.length);
-    if (type === 'checkboxes')
-      for (const value of values) await use(page.getByRole('checkbox', { name: new RegExp(`^${value}\\b`) }));
-    if (go !== undefined) await use(button(page, go));
-  }
-}
-
-async function enterAnswers(page: Page, answers: readonly string[]): Promise<void> {
-  await expect(page.locator('[data-answer]')).toHaveCount(answers.length);
-  for (const [i, answer] of answers.entries()) {
-    const part = page.locator('[data-answer]').nth(i);
-    if ((await part.getByRole('radio').count()) > 0) await part.getByRole('radio', { name: answer }).check();
-    else await part.getByRole('textbox').fill(answer);
-  }
-  await button(page, 'Check').click();
-}
-
-async function solveProblem(page: Page, problem: Problem): Promise<void> {
-  const key = answerKey(problem);
-  const forms = problem.writes?.map((_, i) => key.slice(firstPartOfWrite(i), firstPartOfWrite(i + 1))) ?? [key];
-  for (const answers of forms) await enterAnswers(page, answers);
-}
-
-async function slide(page: Page, position: number, count: number): Promise<void> {
-  const slider = page.getByRole('slider');
-  const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
-  if (await page.evaluate(() => navigator.maxTouchPoints > 0))
-    await slider.tap({ position: { x: 8 + ((width - 16) * position) / (count - 1), y: height / 2 } });
-  else for (const key of ['Home', ...Array<string>(position).fill('ArrowRight')]) await slider.press(key);
-}
 
 test('on a phone, both customers’ cards show their ticket, each with an arrow to its node', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -318,30 +258,52 @@ test('a node keeps its place between a step with controls and one without', asyn
   await expect.poll(place).toBeCloseTo(before, 0);
 });
 
-const BOTH_WAYS = [1, 10, 13];
+const LAPTOP = { width: 1366, height: 650 };
+const LAPTOP_AT_200_PERCENT = { width: 683, height: 325 };
 
-for (const hasTouch of [false, true])
-  test.describe(hasTouch ? 'by touch on a phone' : 'by keyboard', () => {
-    test.use({ hasTouch, ownPage: true, ...(hasTouch && { viewport: { width: 390, height: 780 } }) });
-    // Each chapter is solved once, and every kind of control both ways. ALL_LESSONS=1 solves each both ways.
-    const chapters = [...CHAPTER_NAMES.entries()].filter(
-      ([i]) => process.env.ALL_LESSONS !== undefined || BOTH_WAYS.includes(i + 1) || (i % 2 === 1) === hasTouch,
-    );
-    for (const [i, name] of chapters)
-      test(`the task of chapter ${i + 1} can be solved`, async ({ page }) => {
-        const steps = stepsOf(name);
-        const last = steps.findLastIndex((step: object) => 'task' in step || 'problem' in step);
-        const { task: { controls = [], solution = [], go = undefined } = {}, problem } = steps[last];
-        await page.goto(`/#chapter=${i + 1}/${last + 1}`);
-        await expect(task(page)).toHaveAttribute('data-task', 'open');
-        if (problem !== undefined) await solveProblem(page, lessonProblem(problem, 0));
-        for (const move of solution)
-          await enterMove(page, controls, move, (target) => (hasTouch ? target.tap() : target.press('Space')));
-        if (go !== undefined) await (hasTouch ? button(page, go).tap() : button(page, go).press('Space'));
-        await expect(async () => {
-          if (await button(page, 'Show the result').isVisible())
-            await button(page, 'Show the result').click({ timeout: 1000 });
-          await expect(task(page)).toHaveAttribute('data-task', 'solved', { timeout: 200 });
-        }).toPass();
+for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
+  test.describe(`by keyboard at ${viewport.width}×${viewport.height}`, () => {
+    test.use({ viewport });
+
+    for (const [i, name] of CHAPTER_NAMES.entries())
+      test(`chapter ${i + 1} can be completed, with the focus always visible`, async ({ page }) => {
+        const steps: readonly WrittenStep[] = stepsOf(name);
+        const keys = keyboard(page);
+        await page.goto(`/#chapter=${i + 1}`);
+
+        for (const [j, step] of steps.entries())
+          await test.step(`step ${j + 1}`, async () => {
+            await expect(page.locator('[data-step-start]')).toHaveText(`${j + 1} / ${steps.length}`);
+            await expect(card(page).locator('[aria-busy=true]')).toHaveCount(0);
+            await expect(page).toHaveTitle(new RegExp(`^Chapter ${i + 1}: .*step ${j + 1}`));
+            await expectVisibleFocus(page);
+
+            await solveStep(page, keys, step);
+            await expectVisibleFocus(page);
+            await keys.activate(button(page, 'Next'));
+          });
+
+        await expect(card(page)).toHaveAttribute('data-lesson-done', 'true');
+        await keys.activate(button(page, 'All lessons'));
+        await expect(status(page, i + 1)).toContainText('Task solved');
+        await expectVisibleFocus(page);
       });
   });
+
+/** These chapters' tasks have every kind of control between them. ALL_LESSONS=1 solves all. */
+const BY_TOUCH = [1, 2, 4, 6, 8, 10, 12, 13];
+
+test.describe('by touch on a phone', () => {
+  test.use({ hasTouch: true, ownPage: true, viewport: { width: 390, height: 780 } });
+
+  for (const [i, name] of CHAPTER_NAMES.entries()) {
+    if (process.env.ALL_LESSONS === undefined && !BY_TOUCH.includes(i + 1)) continue;
+
+    test(`the task of chapter ${i + 1} can be solved`, async ({ page }) => {
+      const steps = stepsOf(name);
+      const last = steps.findLastIndex((step: object) => 'task' in step || 'problem' in step);
+      await page.goto(`/#chapter=${i + 1}/${last + 1}`);
+      await solveStep(page, pointer('tap'), steps[last]);
+    });
+  }
+});

@@ -2,7 +2,7 @@
 // beside the diagram in a wide window and above it otherwise. In a low window, as at 200 % zoom, the controls join the
 // text in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { LessonCaption } from '../../features/course/lessons/lesson-caption';
@@ -48,11 +48,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasColumn = isLow ? !isNarrow : mayMoveText && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
   const scrollsWhole = isLow && isNarrow;
 
-  // Feedback makes the text longer, which must not push the focused control out of the window.
-  useEffect(() => {
-    if (isLow && lesson.phase === 'finished')
-      document.querySelector(':focus-visible')?.scrollIntoView({ block: 'nearest' });
-  }, [isLow, lesson.phase]);
+  const column = useFocusKeptInView(isLow);
 
   // A node must keep its place, so a diagram of nodes leaves room for the captions and controls of its other steps.
   const alike = steps.filter(
@@ -92,6 +88,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
       className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'} ${scrollsWhole ? 'scroll-py-2 overflow-y-auto' : ''}`}
     >
       <div
+        ref={column}
         className={
           hasColumn
             ? `flex ${columnWidth} shrink-0 scroll-py-2 flex-col overflow-y-auto border-r border-line bg-panel`
@@ -140,6 +137,27 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
       )}
     </div>
   );
+}
+
+/**
+ * Feedback, tips and new buttons make the lesson's card taller, which must not push the focused control out of a low
+ * window. Returns a ref for the element whose first child is the card.
+ */
+function useFocusKeptInView(isEnabled: boolean) {
+  const column = useRef<HTMLDivElement>(null);
+
+  useEffect(() => {
+    const card = column.current?.firstElementChild;
+    if (!isEnabled || !card) return undefined;
+
+    const resizes = new ResizeObserver(() =>
+      document.querySelector(':focus-visible')?.scrollIntoView({ block: 'nearest' }),
+    );
+    resizes.observe(card);
+    return () => resizes.disconnect();
+  }, [isEnabled]);
+
+  return column;
 }
 
 /** The `nodes` panel gives the ring's cards their buttons. Beside another view, it brings a ring of its own. */

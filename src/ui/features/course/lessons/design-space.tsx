@@ -186,7 +186,7 @@ function Plot({ points, pointed, onPoint }: PlotProps) {
   const label = `${points.length} designs by failed requests and stale reads. ${isCornerEmpty ? 'None has' : 'Some have'} zero of both.`;
 
   return (
-    <div ref={frame} className="relative min-h-56 min-w-0 flex-1">
+    <div ref={frame} className="relative min-h-56 min-w-0 flex-1 low:min-h-44">
       {width > 0 && (
         <svg
           role="img"

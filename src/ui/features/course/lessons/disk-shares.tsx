@@ -20,8 +20,11 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
   const total = sum(disks, ({ size }) => size);
 
   return (
-    <div data-diagram="shares" className="mx-auto flex min-h-0 w-full max-w-4xl flex-1 flex-col gap-2 p-2 sm:p-5">
-      <ul className="flex min-h-0 flex-1 gap-1.5 text-center text-xs leading-tight sm:gap-4 sm:text-base">
+    <div
+      data-diagram="shares"
+      className="mx-auto flex min-h-0 w-full max-w-4xl flex-1 flex-col gap-2 p-2 sm:p-5 low:p-2"
+    >
+      <ul className="flex min-h-0 flex-1 gap-1.5 text-center text-xs leading-tight sm:gap-4 sm:text-base low:text-xs">
         {disks.slice(0, MAX_NODES).map(({ node, size, share }) => {
           const load = (share * total) / size;
           const isOver = load > MAX_IMBALANCE;
@@ -62,7 +65,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
           );
         })}
       </ul>
-      <p className="text-center text-xs text-ink-2 sm:text-sm">
+      <p className="text-center text-xs text-ink-2 sm:text-sm low:text-xs">
         Box: the node’s disk. Fill: its share of the ring. Dashed line: its fair share.
       </p>
     </div>

@@ -23,7 +23,7 @@ export function LessonCaption({ captions }: { readonly captions: readonly TimedC
       aria-live="polite"
       aria-atomic
       data-caption={caption?.kind ?? ''}
-      className={`flex h-[min(3.5rem,8vh)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] ${TONES[caption?.tone ?? 'neutral']}`}
+      className={`flex h-[clamp(2.125rem,8vh,3.5rem)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] ${TONES[caption?.tone ?? 'neutral']}`}
     >
       {caption?.text}
     </p>

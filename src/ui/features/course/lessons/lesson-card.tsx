@@ -62,7 +62,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
       <header className="flex items-center gap-x-3">
         <StepNumber lesson={lesson} />
@@ -304,14 +304,16 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
           <span className="text-ink-2 md:hidden">Scroll down to answer.</span>
         )}
       </div>
-      <IconButton
-        icon={ChevronLeft}
-        framed
-        label="Previous step (←)"
-        disabled={step === 0}
-        onClick={goToPreviousStep}
-      />
-      <MainButton lesson={lesson} narration={narration} />
+      <div className="flex items-center gap-2 max-sm:contents">
+        <IconButton
+          icon={ChevronLeft}
+          framed
+          label="Previous step (←)"
+          disabled={step === 0}
+          onClick={goToPreviousStep}
+        />
+        <MainButton lesson={lesson} narration={narration} />
+      </div>
     </LessonFooter>
   );
 }

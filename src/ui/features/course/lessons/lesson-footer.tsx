@@ -6,7 +6,7 @@ export function LessonFooter({ children }: { readonly children: ReactNode }) {
   return (
     <div
       data-lesson-footer=""
-      className="sticky bottom-0 z-10 flex flex-wrap items-center justify-end gap-2 bg-panel py-2.5 in-[.low-lesson]:static in-[.low-lesson]:py-1.5 max-sm:gap-x-1.5 max-sm:py-1.5"
+      className="sticky bottom-0 z-10 flex flex-wrap items-center justify-end gap-2 bg-panel py-2.5 in-[.low-lesson]:static low:py-1.5 in-[.low-lesson]:py-1.5 max-sm:gap-x-1.5 max-sm:py-1.5"
     >
       {children}
     </div>

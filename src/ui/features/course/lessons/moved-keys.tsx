@@ -19,11 +19,13 @@ export function MovedKeys() {
         ? `to ${gainers.size} nodes`
         : `${toJoiner} to ${joiner}, ${total - toJoiner} between the other nodes`;
   return (
-    <p className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg ${total === 0 ? 'invisible' : ''}`}>
-      <strong className="font-semibold sm:block sm:text-2xl">
+    <p
+      className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg low:pt-1 low:text-sm ${total === 0 ? 'invisible' : ''}`}
+    >
+      <strong className="font-semibold sm:block sm:text-2xl low:inline low:text-sm">
         {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countText(total, 'key')} moved`}
       </strong>
-      <span className="sm:hidden">:</span> {where}
+      <span className="sm:hidden low:inline">:</span> {where}
     </p>
   );
 }

@@ -77,7 +77,7 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
     <div
       key={round}
       data-task={state}
-      className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]"
+      className="relative min-h-0 flex-1 scroll-py-6 overflow-auto break-words [container-type:size]"
     >
       {writes ? (
         <WriteSteps key={typed.length} {...{ problem, writes, typed, isChecked, next }} onAnswer={answer}>

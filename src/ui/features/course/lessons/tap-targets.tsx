@@ -49,7 +49,7 @@ export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
   return (
     <div
       ref={overlay}
-      className={`pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2 border-0 ${isPlaying ? 'opacity-35' : ''}`}
+      className={`pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2 border-0 ${isPlaying ? '*:not-focus-visible:opacity-35' : ''}`}
     >
       {targets.map(({ control, value, label, box, isCut }) => {
         const key = `${control.name} ${value}`;

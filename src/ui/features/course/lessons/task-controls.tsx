@@ -12,6 +12,8 @@ import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
 
 const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11';
+/** A focused button fades less, so that its outline keeps a contrast of 3:1. */
+const FADED = 'aria-disabled:opacity-45 aria-disabled:focus-visible:opacity-75';
 const ROW = 'flex flex-wrap items-center justify-center gap-2';
 
 export const isTapControl = ({ type }: NarratedControl): boolean => ['crash', 'cut', 'node'].includes(type);
@@ -44,7 +46,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
+      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm low:gap-x-3 low:px-2 low:py-1.5 low:text-[0.8125rem] max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
@@ -101,7 +103,7 @@ function Control(props: ControlProps) {
       return (
         <Button
           look="primary"
-          className={`${BUTTON} aria-disabled:opacity-45`}
+          className={`${BUTTON} ${FADED}`}
           aria-disabled={props.disabled}
           onClick={() => !props.disabled && props.onMove({ [name]: true })}
         >
@@ -193,7 +195,7 @@ function Stepper(props: ControlProps) {
       size="square"
       aria-label={`${verb} ${label}`}
       aria-disabled={options[to] === undefined}
-      className="size-9 text-accent! aria-disabled:opacity-35 max-sm:size-11"
+      className={`size-9 text-accent! -outline-offset-2 max-sm:size-11 ${FADED}`}
       onClick={() => moveTo(props, to)}
     >
       <Icon aria-hidden size="1rem" />
@@ -279,7 +281,7 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
           </label>
         ))
       )}
-      <Button type="submit" look="primary" aria-disabled={disabled} className={`${BUTTON} aria-disabled:opacity-45`}>
+      <Button type="submit" look="primary" aria-disabled={disabled} className={`${BUTTON} ${FADED}`}>
         {go ?? 'Run'}
       </Button>
     </form>

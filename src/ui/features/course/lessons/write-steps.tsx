@@ -62,7 +62,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
           Your turn: put {index + 1} of {writes.length}
         </p>
         {problem.wording && <p className="mb-1 whitespace-pre-line">{problem.wording}</p>}
-        <h1 ref={heading} tabIndex={-1} className="scroll-mt-12 text-base leading-snug font-semibold md:text-xl">
+        <h1 ref={heading} tabIndex={-1} className="mt-1 scroll-mt-12 text-base leading-snug font-semibold md:text-xl">
           A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
         </h1>
       </div>

@@ -120,7 +120,7 @@ export function ProblemBody(props: ProblemBodyProps) {
         </div>
       </div>
       <div
-        className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 ${isPinned ? 'max-md:[&_input]:scroll-mt-88' : ''}`}
+        className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 ${isPinned ? 'max-md:[@container(min-height:34rem)]:[&_input]:scroll-mt-88' : ''}`}
       >
         {!isChecked && <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
         {isChecked && (isWithheld ? <RecordedAnswers {...props} /> : <Feedback {...props} />)}
