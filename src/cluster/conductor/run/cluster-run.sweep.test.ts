@@ -192,7 +192,7 @@ function checkStamps(events: readonly LabEvent[]): void {
     last = at;
 
     // These events are outside the trace hash, so they have numbers of their own.
-    if (kind === 'RequestStalled') {
+    if (kind === 'RequestStalled' || kind === 'LoadStalled' || kind === 'KeyResurrected') {
       derived++;
       expect(seq).toBe(-derived);
       continue;
