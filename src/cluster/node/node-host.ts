@@ -237,7 +237,8 @@ export class NodeHost {
   /** Encodes how far the node has run. Each commit stores this watermark. */
   #encodeCurrentWatermark(): Uint8Array {
     const { session, start } = this.#spec;
-    return encodeWatermark({ ...this.#window, session, start, until: this.#now, events: this.#handled });
+    const { from, commands } = this.#window; // a spread is slow enough here to show in the benchmark
+    return encodeWatermark({ from, commands, session, start, until: this.#now, events: this.#handled });
   }
 
   #applyCommands({ commands }: Grant): void {
