@@ -28,7 +28,7 @@ const unmetConditionsText = (unmet: readonly UnmetCondition[], verb: string): st
   unmet
     .map(({ option, level, dc, isHomeOnly, count, needed }) => {
       const replicas = `${isHomeOnly ? 'home ' : ''}replicas${dc === null ? '' : ` in ${dc}`}`;
-      return `${option.toUpperCase()}=${level}: ${count} of ${needed} ${replicas} ${verb}`;
+      return `${option.toUpperCase()}=${level}: ${count} of ${needed} required ${replicas} ${verb}`;
     })
     .join('; ');
 

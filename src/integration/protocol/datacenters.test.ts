@@ -57,7 +57,7 @@ describe('with 80 ms between regions (rules 44, 45)', () => {
       await lab.runFor(12_000);
       await expectLevels(false);
       expect((await lab.get('k', { via: 'n1', r: 'each_quorum' })).reason).toBe(
-        `unavailable: R=each_quorum: 0 of 2 replicas in ${dc} reachable`,
+        `unavailable: R=each_quorum: 0 of 2 required replicas in ${dc} reachable`,
       );
       await lab[repair](dc);
       await lab.runFor(6000);

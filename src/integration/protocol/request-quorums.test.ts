@@ -74,7 +74,10 @@ it('fallbacks count towards R and W, but not towards PR and PW (rule 39)', async
   const [via, second, third] = extendedPreferenceList(lab, 'k');
   await Promise.all([lab.kill(second), lab.kill(third)]);
   const missed = await lab.put('k', 'stored', { via, pw: 'quorum' });
-  expect(missed).toMatchObject({ outcome: 'unknown', reason: expect.stringContaining('PW=quorum: 1 of 2 home') });
+  expect(missed).toMatchObject({
+    outcome: 'unknown',
+    reason: expect.stringContaining('PW=quorum: 1 of 2 required home'),
+  });
   expect(holdersOf(lab, 'k')).toContain(via);
   expect((await lab.get('k', { via, pr: 2 })).outcome).toBe('failed');
   await lab.runFor(10_000);

@@ -19,7 +19,7 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
   const { panels } = network;
   const hasControls = scene.controls !== 'none';
   const hasTiles = frame.regions?.card === undefined;
-  const valuesOf = hasTiles && !scene.hidesUserText ? scene.selectedKey?.name : undefined;
+  const keyName = scene.hidesUserText ? undefined : scene.selectedKey?.name;
 
   return (
     <section aria-label="Regions" className="pointer-events-none absolute inset-0">
@@ -37,7 +37,7 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
       {panels.map((panel) => (
         <RegionPanel
           key={panel.group.name}
-          {...{ panel, view, hasControls, valuesOf }}
+          {...{ panel, view, hasControls, keyName, hasTiles }}
           client={clients
             .filter(({ node }) => panel.group.nodes.includes(node))
             .toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent))

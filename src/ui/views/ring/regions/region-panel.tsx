@@ -13,7 +13,7 @@ import { datacenterNames } from '../../../selectors/datacenters';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { activateClient, addClient, changeForm, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
-import { boxStyle, SMALL_TEXT } from '../cards/card-text';
+import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm, textEm } from '../cards/card-text';
 import { TONE_COLOURS } from '../cards/client-card';
 import { ValueChip } from '../cards/value-chip';
 import type { Panel } from '../layout/network-layout';
@@ -24,8 +24,10 @@ interface RegionPanelProps {
   readonly panel: Panel;
   readonly view: ClusterView;
   readonly hasControls: boolean;
-  /** The key whose values the footer lists, because the nodes are too small to show them. */
-  readonly valuesOf: string | undefined;
+  /** The key whose values are shown. */
+  readonly keyName: string | undefined;
+  /** Tiles are too small to show values, so the footer lists them. */
+  readonly hasTiles: boolean;
   /** The last request of a client in this region. */
   readonly client: ClientAnnotation | undefined;
 }
@@ -34,8 +36,10 @@ const SWITCH =
   'pointer-events-auto flex size-[max(24px,1.7em)] min-h-0! min-w-0! shrink-0 items-center justify-center rounded-full text-ink-2 enabled:hover:bg-raised';
 const LINE = 'flex min-h-[1.8em] min-w-0 items-center gap-x-[0.6em] whitespace-nowrap';
 const MAX_VALUES = 2;
+/** The width of a heading's two switches and its gaps. */
+const SWITCHES_EM = 5.5;
 
-export function RegionPanel({ panel, view, hasControls, valuesOf, client }: RegionPanelProps) {
+export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, client }: RegionPanelProps) {
   const { config } = useLab();
   const { group, heading, region } = panel;
   if (region === undefined) return null;
@@ -49,6 +53,11 @@ export function RegionPanel({ panel, view, hasControls, valuesOf, client }: Regi
   );
   const isSmall = footer.height === 0;
   const fault = isUp ? isCutOff && 'cut off' : 'down';
+
+  const replicas = countText(config.replicasPerDc?.[dc] ?? 0, 'replica');
+  const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
+  const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
+  const note = notes.find((text) => smallTextEm(fontPx) * textEm(text, 400) <= freeEm);
 
   const period = view.traffic.periods.at(-1);
   const traffic = period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
@@ -64,7 +73,7 @@ export function RegionPanel({ panel, view, hasControls, valuesOf, client }: Regi
         <span
           className={`ml-auto ${SMALL_TEXT} ${isSmall ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
         >
-          {fault || (heading.width > 14 * fontPx && countText(config.replicasPerDc?.[dc] ?? 0, 'replica'))}
+          {fault || note}
         </span>
         {hasControls && !isSmall && <Switches {...{ dc, isUp, isCutOff }} />}
       </div>
@@ -73,7 +82,7 @@ export function RegionPanel({ panel, view, hasControls, valuesOf, client }: Regi
           className="absolute flex flex-col justify-center border-t border-line px-[0.25em]"
           style={boxStyle(footer, fontPx)}
         >
-          {valuesOf !== undefined && <Values {...{ view, panel }} name={valuesOf} />}
+          {hasTiles && keyName !== undefined && <Values {...{ view, panel }} name={keyName} />}
           {traffic !== undefined && offeredIn(traffic.counts) > 0 && !client?.isCurrent ? (
             <Figures totals={traffic} />
           ) : (
@@ -161,7 +170,7 @@ function Clients({
   view,
   client,
   hasControls,
-}: Omit<RegionPanelProps, 'panel' | 'valuesOf'> & { readonly dc: string }) {
+}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles'> & { readonly dc: string }) {
   const residents = useUiStore(useShallow((ui) => ui.clients.filter((name) => regionOfClient(ui, name, view) === dc)));
   const hasForm = useShows('requests') && hasControls;
   const link = `pointer-events-auto min-h-0! min-w-0! truncate font-semibold text-accent ${SMALL_TEXT}`;
