@@ -8,7 +8,7 @@ const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('an exercise can be completed by touch', { tag: '@main' }, async ({ page }) => {
+  test('an exercise can be completed by touch', async ({ page }) => {
     await page.goto('/#exercise=two-truths');
     await expect(card(page)).toContainText('0 commands · target 3');
     for (const name of ['Versions', 'Ring', 'Story']) {

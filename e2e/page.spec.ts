@@ -142,9 +142,7 @@ test('dragging a line across links cuts them all, and one undo heals them all', 
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
 });
 
-test('a node can be killed and started from the ring, from its card and with the K key', { tag: '@main' }, async ({
-  page,
-}) => {
+test('a node can be killed and started from the ring, from its card and with the K key', async ({ page }) => {
   await openQuiet(page);
   const isDown = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
   const isLive = () => expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'live');

@@ -31,7 +31,7 @@ async function openPlaying(page: Page): Promise<void> {
   await expect(caption(page)).toContainText('succeeded');
 }
 
-test('the list of beats, Back, Next and the presenter’s keys move the playhead', { tag: '@main' }, async ({ page }) => {
+test('the list of beats, Back, Next and the presenter’s keys move the playhead', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', 'pen');
   await expect(beats(page)).toHaveText([...PUT]);

@@ -102,9 +102,9 @@ test('stepping back 20 events and forward again shows the same states in every v
   }
 });
 
-test('dragging the playhead back shows history and disables actions until returning to the present', {
-  tag: '@main',
-}, async ({ page }) => {
+test('dragging the playhead back shows history and disables actions until returning to the present', async ({
+  page,
+}) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('k', 'early');

@@ -58,7 +58,8 @@ const QUICK = [
   { name: 'unit:quick', title: 'Unit and integration tests in Node', runner: vitestRunner('quick') },
   { name: 'e2e:quick', title: 'Main flows in Chromium', args: ['--grep=@main', ...mainSpecs], ...END_TO_END },
   { name: 'types', title: 'Types' },
-  { name: 'lint', title: 'Lint and format' },
+  // The skipped rules take more than half of the linter's time.
+  { name: 'lint:quick', title: 'Lint and format', args: ['--skip=plugin', '--skip=nursery/noFloatingPromises'] },
 ];
 
 /** @type {readonly Stage[]} */
@@ -89,6 +90,7 @@ const LONG = [
     runner: vitestRunner('quick'),
   },
   // These short stages use the cores that the last browser stages leave idle.
+  { name: 'lint:long', title: 'All lint rules' },
   { name: 'imports', title: 'Import rules' },
   { name: 'dead', title: 'Dead code' },
 ];

@@ -83,7 +83,7 @@ function expectClaimsHold({ designs, metrics, columns, tradeOff = '' }: Summary)
   expect(metrics.some(({ less }) => less === gain)).toBe(true);
 }
 
-test('no verdict contradicts its figures', () => {
+test('no verdict contradicts its figures', { tags: 'long' }, () => {
   const seen = new Set<string>();
 
   fc.assert(

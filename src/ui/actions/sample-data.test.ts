@@ -4,7 +4,9 @@ import { captureRun } from '../../lab/runs/run-file';
 import { encodeRunLink } from '../../lab/runs/run-link';
 import { fillMemtables } from './sample-data';
 
-it('a run that fills the memtables three times fits in a link with room to spare, and has no siblings', async () => {
+it('a run that fills the memtables three times fits in a link with room to spare, and has no siblings', {
+  tags: 'long',
+}, async () => {
   const lab = await create();
   for (const _ of [1, 2, 3]) await fillMemtables(lab);
   await lab.runFor(1000);

@@ -79,7 +79,9 @@ function findDisagreement(page: SimulatedPage): string | undefined {
   return lesson.isLoading && pending.length === 0 ? 'the lesson loads forever' : undefined;
 }
 
-it('the address, the run and the step agree, and no work is lost, however loads and replays end', () => {
+it('the address, the run and the step agree, and no work is lost, however loads and replays end', {
+  tags: 'long',
+}, () => {
   const reached = new Set<number | undefined>();
 
   for (let seed = 1; seed <= 300; seed++) {

@@ -52,7 +52,7 @@ async function responsesOf(lesson: LessonFile): Promise<string[]> {
   return steps.map(({ responses, hints }) => [...responses, ...hints].join(' '));
 }
 
-it('whatever is typed comes back verbatim in the student’s lesson', async () => {
+it('whatever is typed comes back verbatim in the student’s lesson', { tags: 'long' }, async () => {
   const markup = fc.constantFrom(
     '{',
     '}',
