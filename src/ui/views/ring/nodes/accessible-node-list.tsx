@@ -3,13 +3,16 @@
 
 import { useState } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
-import { useActions, useView, useViewSelector } from '../../../context/lab-context';
+import { useActions, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { focusClientForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
+
+const LinkButtons = prefetchedComponent(async () => (await import('./link-buttons')).LinkButtons);
 
 const MAX_NODES = 100;
 
@@ -67,51 +70,5 @@ function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
       </div>
       {open && <LinkButtons node={node} others={nodes.filter((each) => each !== node)} />}
     </li>
-  );
-}
-
-function LinkButtons({ node, others }: { readonly node: NodeId; readonly others: readonly NodeId[] }) {
-  const { view } = useView();
-  const { cutLink, healLink } = useActions();
-  const canAct = useCanAct();
-
-  return (
-    <ul className="mt-1 space-y-1 pl-3">
-      {others.map((other) => {
-        const isOutboundCut = view.links.cut.has(`${node}>${other}`);
-        const isInboundCut = view.links.cut.has(`${other}>${node}`);
-        const state =
-          isOutboundCut && isInboundCut
-            ? 'cut'
-            : isOutboundCut
-              ? `cut towards ${other}`
-              : isInboundCut
-                ? `cut from ${other}`
-                : 'connected';
-        return (
-          <li key={other}>
-            <span>
-              {node} – {other}: {state}
-            </span>
-            <span className="flex flex-wrap gap-1">
-              {isOutboundCut || isInboundCut ? (
-                <Button size="small" disabled={!canAct} onClick={() => void healLink(node, other)}>
-                  Heal {node} – {other}
-                </Button>
-              ) : (
-                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other)}>
-                  Cut {node} – {other}
-                </Button>
-              )}
-              {!isOutboundCut && (
-                <Button size="small" disabled={!canAct} onClick={() => void cutLink(node, other, true)}>
-                  Cut {node} → {other}
-                </Button>
-              )}
-            </span>
-          </li>
-        );
-      })}
-    </ul>
   );
 }
