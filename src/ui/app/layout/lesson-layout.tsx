@@ -27,6 +27,8 @@ const MIN_COLUMN_WIDTH_PX = 1000;
 const MIN_SPLIT_WIDTH_PX = 600;
 const MIN_STACKED_HEIGHT_PX = 440;
 const NODE_STAGES = ['ring', 'gossip', 'system'];
+/** A ring with named tokens and its nodes' cards do not fit in a low window together, so that picture scrolls. */
+const TALL_RING = 'overflow-y-auto *:has-data-token:min-h-120';
 
 interface LessonLayoutProps {
   readonly lesson: ActiveLesson;
@@ -99,7 +101,9 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         {hasControlsInColumn && controls}
         {isBelowText && panels}
       </div>
-      <div className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'}`}>
+      <div
+        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${hasControlsInColumn ? TALL_RING : ''}`}
+      >
         {!showsDetails && problem === undefined && (
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />

@@ -60,7 +60,7 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
   const { centre, outer } = frame.layout;
   const ring = frame.hasBand && !frame.isPlacement ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
   const arrows = requestArrows(
-    frame.stage,
+    frame,
     frame.isHeat ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
     clients,
     ring,

@@ -19,7 +19,7 @@ export function VersionStamp({ keyName, id }: { readonly keyName: string; readon
   if (hasTimestamps && writtenMs !== undefined)
     return (
       <span data-part="timestamp" className="shrink-0 whitespace-nowrap text-ink-2">
-        <span className="max-sm:sr-only">timestamp </span>
+        <span className="max-sm:sr-only @max-[14em]/chips:sr-only">timestamp </span>
         <span className="text-ink tabular-nums">{clockText(Math.round(writtenMs * 1000))}</span>
       </span>
     );

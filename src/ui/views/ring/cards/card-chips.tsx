@@ -12,7 +12,7 @@ import { SMALL_TEXT } from './card-text';
 import { versionsHeld } from './card-values';
 import { ValueChip } from './value-chip';
 
-const ROWS = 'flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
+const ROWS = '@container/chips flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
 
 export function CardChips({ content }: { readonly content: CardContent }) {
   const { node, rows, keyName } = content;
@@ -93,11 +93,11 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
       {...attributes}
       chip={value}
       isStruck={isFormer(value)}
-      className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? 'max-sm:gap-0.5 max-sm:px-0.5' : ''}`}
+      className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? '@max-[14em]/chips:gap-0.5 @max-[14em]/chips:px-0.5' : ''}`}
     >
       {word !== '' && (
         <span
-          className={`shrink-0 ${SMALL_TEXT} ${isBad ? 'text-bad' : 'font-semibold text-ink'} ${hasStamps ? `mr-auto ${status === 'lost' ? '' : 'max-sm:sr-only'}` : ''}`}
+          className={`shrink-0 ${SMALL_TEXT} ${isBad ? 'text-bad' : 'font-semibold text-ink'} ${hasStamps ? `mr-auto ${status === 'lost' ? '' : '@max-[14em]/chips:sr-only'}` : ''} ${status === 'conflict' ? '@max-[9em]/chips:sr-only' : ''}`}
         >
           {` ${word}`}
         </span>

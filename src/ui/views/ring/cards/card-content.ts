@@ -226,7 +226,7 @@ function valueEm({ short, status, stacked }: CardValue, fontPx: number): number 
 }
 
 function labelled(
-  { view, scene }: CardContext,
+  { view, scene, frame }: CardContext,
   node: NodeId,
   value: CardValue,
   sharing: number,
@@ -240,11 +240,14 @@ function labelled(
   const { cause = '', since = 0, holds = [] } = view.versions.get(key)?.holders.get(node) ?? {};
   const isFresh = scene.beat?.key === key && scene.beat.at - since < REPAIR_WORD_US && holds.length === 1;
   const owners = value.owners && nodeListText(value.owners);
-  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : isFresh ? [REPAIR_WORDS[cause] ?? ''] : [];
+  // On a wide card, the clock or timestamp has that word's place.
+  const repairWords = isFresh && frame.stage.shape === 'plain' ? [REPAIR_WORDS[cause] ?? ''] : [];
+  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : repairWords;
 
   const spare = (cardEm - CARD_PADDING_EM) / sharing - valueEm(value, fontPx) - (owners ? 0 : WIDTHS.gap);
   const widthOf = (text: string) => smallTextEm(fontPx) * textEm(text);
-  const fitting = words.find((each) => widthOf(each) <= spare + (each.startsWith('hint') ? WIDTHS.icon : 0)) ?? '';
+  // A hint's full label may take the place of its icon.
+  const fitting = words.find((each, i) => widthOf(each) <= spare + (owners && i === 0 ? WIDTHS.icon : 0)) ?? '';
   return { ...value, word: fitting, hasIcon: fitting === '' || widthOf(fitting) <= spare };
 }
 

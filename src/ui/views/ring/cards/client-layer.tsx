@@ -22,14 +22,14 @@ interface ClientLayerProps {
 }
 
 export function ClientLayer({
-  frame: { stage, layout },
+  frame: { stage, sides, layout },
   network,
   view,
   clients,
   arrows,
   hasQuorums,
 }: ClientLayerProps) {
-  const slots = clientSlots(stage, network.boxes, clients);
+  const slots = clientSlots({ stage, sides }, network.boxes, clients);
 
   return (
     <>

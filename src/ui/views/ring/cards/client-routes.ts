@@ -2,15 +2,17 @@
 import type { NodeId } from '../../../../base/ids';
 import { type Box, centreOf, distanceToBox } from '../geometry/label-placement';
 import { clamp, distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
-import type { StageLayout } from '../layout/stage-layout';
 import type { ClientAnnotation } from '../scene/annotations';
+import type { RingFrame } from '../scene/use-ring-frame';
+
+type Frame = Pick<RingFrame, 'stage' | 'sides'>;
 
 /** The first slot is preferred by this factor, so that a single client stays in it unless its node is much nearer the other. */
 const FIRST_SLOT_BIAS = 1.6;
 
 /** Returns a slot for each client. Two clients take the slots from which their arrows do not cross. */
 export function clientSlots(
-  { clientSlots: slots, shape }: StageLayout,
+  { stage: { clientSlots: slots, shape }, sides }: Frame,
   boxes: ReadonlyMap<NodeId, Box>,
   clients: readonly ClientAnnotation[],
 ): readonly Box[] {
@@ -20,7 +22,8 @@ export function clientSlots(
       return slot && box ? sum + distance(centreOf(slot), centreOf(box)) : sum;
     }, 0);
 
-  const bias = clients.length === 1 && shape === 'plain' ? FIRST_SLOT_BIAS : 1;
+  // During a partition, an arrow from the far slot would seem to cross the cut.
+  const bias = clients.length === 1 && shape === 'plain' && sides.length === 0 ? FIRST_SLOT_BIAS : 1;
   return bias * travel(slots.toReversed()) < travel(slots) - 1 ? slots.toReversed() : slots;
 }
 
@@ -41,12 +44,12 @@ export const pointOnArrow = ({ from, via, end }: Omit<RequestArrow, 'client'>, t
 
 /** Returns an arrow for each current request, bent if it would otherwise pass behind a card or across `obstacles`. */
 export function requestArrows(
-  stage: StageLayout,
+  frame: Frame,
   boxes: ReadonlyMap<NodeId, Box>,
   clients: readonly ClientAnnotation[],
   obstacles: readonly Box[],
 ): readonly RequestArrow[] {
-  const slots = clientSlots(stage, boxes, clients);
+  const slots = clientSlots(frame, boxes, clients);
 
   return clients.flatMap((client, i) => {
     const slot = slots[i];
@@ -64,7 +67,7 @@ export function requestArrows(
     const straight = { from, end, via: interpolatePoint(from, end, 0.5) };
 
     const others = [...[...boxes.values()].filter((box) => box !== target), ...obstacles];
-    const { width, height } = stage.ring;
+    const { width, height } = frame.stage.ring;
     const isBlocked = (at: Point) =>
       at.x < 0 ||
       at.y < 0 ||

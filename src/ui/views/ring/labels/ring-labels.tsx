@@ -216,13 +216,18 @@ function keyLabel({ frame, scene, hidden, isLesson, isAlone }: RingLabelsProps, 
 const tokenName = ({ ring }: RingFrame, { node, token }: Token): string =>
   ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
 
+/** More labels with a name and a number would push each other to the wrong tokens. */
+const MAX_TOKENS_WITH_OWNERS = 16;
+
 function tokenLabels(frame: RingFrame): Label[] {
   const { isAtTokens, indexOf, layout, ring, scale } = frame;
   const labels = tokensToLabel(frame).map(({ token, node }): Label => {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
-    const forms = ring.tokenRange === undefined ? named : [[`${name} at ${number}`], [name, `at ${number}`], [number]];
+    const withOwner =
+      ring.tokens.length > MAX_TOKENS_WITH_OWNERS ? [] : [[`${name} at ${number}`], [name, `at ${number}`]];
+    const forms = ring.tokenRange === undefined ? named : [...withOwner, [number]];
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };
   });

@@ -89,9 +89,9 @@ export function TransferLines({ view: { transfers }, frame, boxes }: TransferLin
 
 /** Returns the SVG path of an arrow along the x axis. `isPaired` shifts it aside for an opposite arrow. */
 function arrowOutline(length: number, width: number, isPaired: boolean): string {
-  const half = width / 2;
-  const wing = width / 2 + 5;
+  const half = Math.min(width, length / 3) / 2; // a short arrow must be thin to keep its shape
+  const wing = half + 5;
   const y = isPaired ? wing : 0;
-  const neck = Math.max(0, length - 1.8 * wing);
+  const neck = Math.max(length / 2, length - 1.8 * wing);
   return `M0 ${y - half}H${neck}V${y - wing}L${length} ${y}L${neck} ${y + wing}V${y + half}H0Z`;
 }
