@@ -53,7 +53,7 @@ function visitOf(event: LabEvent, request: RequestView): readonly (readonly [Nod
     }
     case 'RequestAnswered': {
       if (event.outcome !== 'ok') return [['coordination', `has only ${event.answered} of ${quorum} responses`]];
-      const reply = ['coordination', `waits for ${quorum} responses`] as const;
+      const reply = ['coordination', `takes the request; replies after ${quorum}`] as const;
       const count = event.siblings?.length ?? 0;
       if (op !== 'get' || count === 0) return [reply];
       return [reply, ['conflicts', count === 1 ? 'finds one current version' : `finds ${count} siblings`]];
