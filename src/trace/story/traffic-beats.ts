@@ -97,7 +97,10 @@ export class TrafficBeats {
     const { view } = this.facts;
     const { main, others } = describeCounts(period);
     const text = [`${mainFact(view, period)}.`, `In this period, ${main}.`];
-    const detail = [others, breakdownText(period), slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
+    // A beat never changes, but Traffic and Compare add a later loss to the period of its write.
+    const soFar = period.counts.lost > 0 && 'These are the losses so far; Traffic also counts later ones.';
+    const detail =
+      [others, breakdownText(period), soFar, slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
     this.say('traffic-period', toneOf(period), text, { detail });
   }
 

@@ -81,6 +81,9 @@ export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign
             <LimitRow key={limit.figure} limit={limit} result={shown?.verdict.limits[i]} last={shown?.last} />
           ))}
         </ul>
+        {shown !== undefined && task.seeds > 1 && (
+          <p className="text-xs text-ink-2">Each figure is the worst of the seeds that ran. The plot shows one seed.</p>
+        )}
         <p role="status" className={shown?.verdict.isPassed ? 'font-semibold text-ok' : ''}>
           {runningSeed !== undefined && `Running seed ${runningSeed} of ${task.seeds}…`}
           {shown !== undefined && `${shown.verdict.isPassed ? 'Solved.' : 'Not yet.'} ${verdictText(shown.verdict)}`}

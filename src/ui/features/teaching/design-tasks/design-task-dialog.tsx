@@ -185,7 +185,7 @@ function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
         </Labelled>
         <SettingFields source={source} settings={task.settings} onChange={(settings) => change({ settings })} />
         <LimitFields limits={task.limits} onChange={(limits) => change({ limits })} />
-        <Labelled label="Seeds on which a design must pass. Each has other delays and requests.">
+        <Labelled label="Seeds on which a design must pass. Each seed gives different random requests and delays.">
           <Select
             className="h-8 max-w-20"
             value={task.seeds}
