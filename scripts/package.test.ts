@@ -38,7 +38,9 @@ const installed = join(home, 'node_modules', 'ringside-lab');
 const command = join(home, 'node_modules', '.bin', 'ringside-lab');
 // Drop the variables set by the parent npm process, which would point the nested npm at this checkout.
 // With Vitest's NODE_ENV, the page would be built with React's development version.
-const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$|NODE_ENV$)/.test(name)));
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD$|NODE_ENV$)/.test(name)),
+);
 
 /** Runs a program (by default in the install folder), asserts that it succeeds, and returns its output. */
 function run(program: string, args: readonly string[], cwd = home): string {
