@@ -99,7 +99,7 @@ describe('minimise', () => {
       Mutation,
     ];
     const drawn = Array.from({ length: MAX_SEEDS }, (_, i) =>
-      generatePlan(i + 1, { operations: 60, config: config ?? {} }),
+      generatePlan(i + 1, { operations: 60, config: { ...config, nodes: 3, n: 3, r: 2, w: 2 } }),
     );
     globalThis.ringsideMutation = name;
     const checksOf = (plan: Plan): string[] => {
