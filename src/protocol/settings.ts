@@ -176,8 +176,8 @@ const settingsSchema = exactObject('setting', {
   serviceRate: z
     .number('must be a number of replica reads and writes per second, or null for unlimited')
     .int('must be a whole number')
-    .min(1)
-    .max(100_000)
+    .min(1, 'must be at least 1')
+    .max(100_000, 'must be at most 100000')
     .nullable()
     .default(null),
   tokenRange: z
