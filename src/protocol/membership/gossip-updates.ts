@@ -5,7 +5,10 @@ import { addTime, type LabTime } from '../../base/ids';
 import type { RandomStream } from '../../base/random';
 import type { MembershipRow } from './membership-row';
 
-/** The row limits of one gossip message: rows with a recent status change, and older rows repeated in rotation. */
+/**
+ * The row limits of one gossip message: rows with a recent status change, and older rows repeated in rotation. They
+ * keep a message small even when a partition has marked thousands of nodes down.
+ */
 const MAX_RECENT_ROWS = 192;
 const MAX_ROTATED_ROWS = 64;
 
