@@ -60,6 +60,8 @@ export default defineConfig(({ command }) => ({
     modulePreload: { polyfill: false }, // every browser of the target has it
     rolldownOptions: {
       checks: { bundlerTimings: false },
+      // Radix passes each of its functions to `__name`, which would keep the unused ones in the bundle.
+      treeshake: { manualPureFunctions: ['__name'] },
       output: {
         // Some static servers have no MIME type for .mjs.
         assetFileNames: ({ names }) => `assets/[name]-[hash].${names[0]?.endsWith('.mjs') ? 'js' : '[ext]'}`,
