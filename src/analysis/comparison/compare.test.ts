@@ -175,6 +175,14 @@ test.each([
   await expect(compare({ steps: [] }, options)).rejects.toThrow(message);
 });
 
+test.each([
+  [{ seeds: 101 }, 'from 1 to 100'],
+  [{ designs: [{ keys: 0 }] }, 'from 1 to 1,000,000'],
+])('the error for a number out of range names the range (%#)', (fields, range) => {
+  const saved = serialiseComparison({ scenario: validateScript({ steps: SPLIT }), designs: [{}], ...fields });
+  expect(() => parseComparison(saved)).toThrow(range);
+});
+
 test('a design survives the form and the file, and names only what differs', async () => {
   const scenario = await record(SPLIT, { serviceRate: 50, tokenRange: [0, 999] });
   const settings = (await create({ r: 1 })).config;

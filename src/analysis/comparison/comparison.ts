@@ -27,7 +27,7 @@ export const designSchema = exactObject('field', {
   /** Replaces the R and W that requests have of their own. */
   quorum: z.enum(['cluster', ...QUORUM_NAMES]).optional(),
   /** Replaces the number of keys of each load. */
-  keys: z.int('must be a whole number').min(1).max(1_000_000).optional(),
+  keys: z.int('must be a whole number from 1 to 1,000,000').min(1).max(1_000_000).optional(),
 });
 export type Design = Readonly<z.output<typeof designSchema>>;
 
@@ -40,7 +40,7 @@ const fileSchema = exactObject('field', {
   /** `replicas` plots how many keys differ between replicas, instead of each request. */
   plot: z.enum(['requests', 'replicas']).optional(),
   /** The number of consecutive seeds, starting at the scenario's. */
-  seeds: z.int('must be a whole number').min(1).max(MAX_SEEDS).optional(),
+  seeds: z.int(`must be a whole number from 1 to ${MAX_SEEDS}`).min(1).max(MAX_SEEDS).optional(),
   designs: z
     .array(designSchema, 'must be a list')
     .min(1, 'must have a design')

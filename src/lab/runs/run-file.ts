@@ -96,13 +96,13 @@ const runSchema = exactObject('field', {
   name: z.string().max(200).optional(),
   settings: z.unknown().optional(),
   seed: z.int('must be a whole number of at most 15 digits').default(1),
-  commands: z.array(loggedCommandSchema, 'must be a list').max(MAX_COMMANDS),
+  commands: z.array(loggedCommandSchema, 'must be a list').max(MAX_COMMANDS, `must have at most ${MAX_COMMANDS} commands`),
   until: z.int().min(0).transform(labTime).optional(),
   trace: z
     .string()
     .regex(/^[0-9a-f]{12,64}$/, 'must be a SHA-256 in hex, or its first 12 digits or more')
     .optional(),
-  protocol: z.int('must be a whole number').min(0).optional(),
+  protocol: z.int('must be a whole number').min(0, 'must be at least 0').optional(),
   shown: shownSchema.optional(),
   sessions: sessionsSchema.optional(),
 });
