@@ -2,7 +2,10 @@
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { Action, Exercise } from './exercise';
 
-const ACTION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Action | undefined>> = {
+/** The action that an exercise must allow, or the wording for a command that no exercise can allow. */
+type Permission = Action | { readonly forbidden: string };
+
+const PERMISSION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Permission>> = {
   Kill: 'kill',
   Start: 'kill',
   Wipe: 'wipe',
@@ -15,12 +18,12 @@ const ACTION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Action | u
   Heal: 'cut',
   SetLink: 'slow',
   // Never allowed. Grading replays other seeds, where a specific message or disk fault does not carry over.
-  Message: undefined,
-  FlipBit: undefined,
-  ImportDisk: undefined,
-  SetDisk: undefined,
-  Load: undefined,
-  StopLoad: undefined,
+  Message: { forbidden: 'manipulate individual messages' },
+  FlipBit: { forbidden: 'damage disks' },
+  ImportDisk: { forbidden: 'import disks' },
+  SetDisk: { forbidden: 'change disk settings' },
+  Load: { forbidden: 'generate load' },
+  StopLoad: { forbidden: 'stop load' },
 };
 
 export const ACTION_LABELS: Readonly<Record<Action, string>> = {
@@ -34,15 +37,6 @@ export const ACTION_LABELS: Readonly<Record<Action, string>> = {
   quorum: 'set per-request quorums',
 };
 
-const FORBIDDEN_LABELS: Readonly<Partial<Record<Command['kind'], string>>> = {
-  Message: 'manipulate individual messages',
-  FlipBit: 'damage disks',
-  ImportDisk: 'import disks',
-  SetDisk: 'change disk settings',
-  Load: 'generate load',
-  StopLoad: 'stop load',
-};
-
 /** Returns why a command is forbidden, or undefined if it is allowed. */
 export function forbiddenReason(actions: readonly Action[], command: Command): string | undefined {
   const { kind } = command;
@@ -50,9 +44,10 @@ export function forbiddenReason(actions: readonly Action[], command: Command): s
   // Unless the exercise allows them, per-request quorums are forbidden, because they would bypass its R and W.
   if (kind === 'Request')
     return command.request.quorum && "In this exercise, requests use the cluster's R and W. Omit r, w, pr and pw.";
-  const action = ACTION_OF[kind];
-  if (action !== undefined && actions.includes(action)) return undefined;
-  const what = action === undefined ? FORBIDDEN_LABELS[kind] : ACTION_LABELS[action];
+
+  const permission = PERMISSION_OF[kind];
+  if (typeof permission === 'string' && actions.includes(permission)) return undefined;
+  const what = typeof permission === 'string' ? ACTION_LABELS[permission] : permission.forbidden;
   return `In this exercise you cannot ${what}. ${describeAllowedActions(actions)}`;
 }
 
