@@ -96,7 +96,9 @@ const runSchema = exactObject('field', {
   name: z.string().max(200).optional(),
   settings: z.unknown().optional(),
   seed: z.int('must be a whole number of at most 15 digits').default(1),
-  commands: z.array(loggedCommandSchema, 'must be a list').max(MAX_COMMANDS, `must have at most ${MAX_COMMANDS} commands`),
+  commands: z
+    .array(loggedCommandSchema, 'must be a list')
+    .max(MAX_COMMANDS, `must have at most ${MAX_COMMANDS} commands`),
   until: z.int().min(0).transform(labTime).optional(),
   trace: z
     .string()
