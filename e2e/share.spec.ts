@@ -236,3 +236,22 @@ test.describe('when the browser cannot save', () => {
     await expect(dialog(page, 'Open a run').getByRole('button', { name: 'Open a file…' })).toBeEnabled();
   });
 });
+
+test('a view that is chosen while a link opens is kept', async ({ page }) => {
+  await openQuiet(page);
+  const link = await share(page, 'Empty');
+  await page.keyboard.press('Escape');
+
+  await page.route(
+    /conductor\.worker/,
+    async (route) => {
+      await showTab(page, 'Versions');
+      await route.continue();
+    },
+    { times: 1 },
+  );
+  await page.goto(link);
+
+  await expect(openRun(page)).toContainText('Replayed from the beginning');
+  await expect(viewTab(page, 'Versions')).toBeChecked();
+});

@@ -3,7 +3,7 @@ import type { Run, RunSelection } from '../../../../lab/runs/run-file';
 import type { Page } from '../../../context/page-context';
 import { changeForm } from '../../../state/clients';
 import { labOf, useRuns } from '../../../state/runs';
-import { parseSideTab, parseStage, useUiStore } from '../../../state/ui-store';
+import { parseSideTab, parseStage, type UiState, useUiStore } from '../../../state/ui-store';
 
 export function captureViewState(): RunSelection {
   const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
@@ -22,11 +22,19 @@ export function captureViewState(): RunSelection {
 /** Replays a run and restores its view state. Resolves and rejects like `Page.openRun`. */
 export async function openSharedRun(openRun: Page['openRun'], run: Run, name = run.name): Promise<boolean> {
   const { at, index, key, node, request, tab, stage } = run.shown ?? {};
+
+  // A view that the user chooses while the run is being replayed is meant for that run.
+  const previousRun = useRuns.getState().shown;
+  let chosenStage: UiState['stage'] | undefined;
+  const unsubscribe = useUiStore.subscribe((now, before) => {
+    if (now.stage !== before.stage && useRuns.getState().shown === previousRun) chosenStage = now.stage;
+  });
   const isOpen = await openRun(run, {
     ...(at === undefined ? {} : { at }),
     ...(name === undefined ? {} : { name }),
-  });
+  }).finally(unsubscribe);
   if (!isOpen) return false;
+
   const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
   if (viewPosition !== 'live' && index !== undefined && indexMatchesTime(viewPosition.at, index))
     goTo({ at: viewPosition.at, index });
@@ -35,7 +43,10 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
   const sideTab = parseSideTab(tab);
   // Earlier releases could name a view in `tab`, which they showed beside the ring.
   const formerView = tab === 'load' ? 'traffic' : parseStage(tab);
-  choose({ stage: parseStage(stage) ?? formerView ?? 'ring', ...(sideTab === undefined ? {} : { sideTab }) });
+  choose({
+    stage: chosenStage ?? parseStage(stage) ?? formerView ?? 'ring',
+    ...(sideTab === undefined ? {} : { sideTab }),
+  });
   return true;
 }
 
