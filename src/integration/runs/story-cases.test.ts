@@ -118,7 +118,7 @@ const FURTHER_CASES: Cases = {
     never: /(stale:|misses) “early”/,
   },
   'dc-siblings': {
-    says: ['returns both “b” and “c”', 'sends them the merged versions'],
+    says: ['returns both “b” and “c”', 'sends them the missing versions'],
     never: /are stale|newest version/,
   },
   'restore-older': {

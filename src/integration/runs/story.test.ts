@@ -321,7 +321,7 @@ it('finishes the sentence when a read repairs all three replicas', async () => {
     { settings: { w: 1, hintedHandoff: false, antiEntropy: false } },
   );
   expect(story.filter((text) => text.includes('each lack a sibling'))).toEqual([
-    expect.stringMatching(/sends them the merged versions \(read repair\)\.$/),
+    expect.stringMatching(/sends them the missing versions \(read repair\)\.$/),
   ]);
 });
 

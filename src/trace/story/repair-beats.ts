@@ -190,7 +190,7 @@ export class RepairBeats {
         ? 'the winning version'
         : status === 'stale' && others.length === 0
           ? 'the newest version'
-          : 'the merged versions';
+          : 'the missing versions';
     const repairs =
       stale.length === 1 && to === node ? 'updates itself' : `sends ${agree(stale, 'it', 'them')} ${what}`;
     const repair = `so ${node} ${repairs} (read repair).`;
