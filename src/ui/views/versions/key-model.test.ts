@@ -89,6 +89,15 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
+  it('lists every node of a partition, also those that hold nothing of the key', async () => {
+    const { lab, model } = await open({ nodes: 5, w: 1 }, 1, 'cart:alice');
+    await lab.partition([['n1', 'n2']]);
+    await lab.put('cart:alice', 'pen', { via: 'n1' });
+
+    expect(layoutLanes(model(), 10_000).cuts).toMatchObject([{ label: 'partition: n1 n2 | n3 n4 n5' }]);
+    await lab.close();
+  });
+
   it('uses dots to show that two versions are concurrent although one clock looks newer', async () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['a', 'b']) await lab.put('k', value, { via: 'n1' });

@@ -165,14 +165,30 @@ function groupConsecutive(steps: readonly Step[], isSame: (a: Step, b: Step) => 
   return found;
 }
 
-/** Describes the cuts as they affect the given nodes: `partition: n1 n2 | n5`, or `2 links cut`. */
-function cutText(cut: Step['cut'], nodes: readonly NodeId[], width: number): string {
-  const reachableNodes = (node: NodeId) =>
+/** Returns the names of the nodes on each side, or nothing if the cuts do not divide these nodes into sides. */
+function sideTexts(cut: Step['cut'], nodes: readonly string[]): readonly string[] {
+  const reachableNodes = (node: string) =>
     nodes.filter((other) => !cut.has(`${node}>${other}`) || !cut.has(`${other}>${node}`));
   const sides = [...new Set(nodes.map((node) => reachableNodes(node).join(' ')))];
-  const isSplit = sides.length > 1 && sides.join(' ').split(' ').length === nodes.length;
+  return sides.length > 1 && sides.join(' ').split(' ').length === nodes.length ? sides : [];
+}
+
+/** A partition with more cut links has too many nodes to list. */
+const MAX_LISTED_CUTS = 200;
+
+/** Describes the cuts, as `partition: n1 n2 | n3 n4 n5` if they divide the nodes with `lanes`, or as `2 links cut`. */
+function cutText(cut: Step['cut'], lanes: readonly NodeId[], width: number): string {
   const firstFittingText = (...texts: string[]) => texts.find((text) => widthOf(text) - 12 <= width) ?? 'cut';
-  if (isSplit) return firstFittingText(`partition: ${sides.join(' | ')}`, sides.join(' | '), 'partition');
+
+  const separated = sideTexts(cut, lanes);
+  if (separated.length > 0) {
+    const ends = cut.size > MAX_LISTED_CUTS ? [] : [...cut.keys()].flatMap((link) => link.split('>'));
+    const nodes = [...new Set(ends)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const sides = sideTexts(cut, nodes).join(' | ');
+    const complete = sides === '' ? [] : [`partition: ${sides}`, sides];
+    return firstFittingText(...complete, `partition between ${separated.join(' and ')}`, 'partition');
+  }
+
   const links = [...new Set([...cut.keys()].map((link) => link.split('>').sort().join('–')))];
   return firstFittingText(`${links.slice(0, 20).join(', ')} cut`, `${countText(links.length, 'link')} cut`);
 }
