@@ -30,13 +30,13 @@ export function LevelControl({ isCompact = false }: { readonly isCompact?: boole
   };
 
   return (
-    <div className={`flex items-center gap-1.5 text-xs text-ink-2 ${isCompact ? 'w-20 shrink-0' : ''}`}>
+    <div className="flex items-center gap-1.5 text-xs text-ink-2">
       <Select
         aria-label="Consistency level"
         value={chosen ?? ''}
         options={levels}
         onChange={choose}
-        className={`h-7 min-w-0 px-0.5! font-sans! ${isCompact ? '' : 'w-28! shrink-0'}`}
+        className="h-7 w-auto! shrink-0 px-0.5! font-sans!"
       >
         <option value="">{`R=${r ?? lab.config.r} W=${w ?? lab.config.w}`}</option>
       </Select>

@@ -15,9 +15,10 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const nodes = useNodes();
   const isHidden = !useShows('settings');
-  const isSimplified = !useShows('secondary-controls');
   const hasMode = useShows('mode');
   const regions = datacenterNames(lab.config).length;
+  // With regions, a consistency level takes the place of R and W, and N alone would be obscure.
+  const isSimplified = !useShows('secondary-controls') || regions > 1;
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
@@ -28,7 +29,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isSimplified ? '' : 'max-sm:hidden'}>
+        <span className={isSimplified && regions < 2 ? '' : 'max-sm:hidden'}>
           {regions > 1 && `${regions} regions · `}
           {countText(nodes.length, 'node')} ·{' '}
         </span>
@@ -38,7 +39,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       </span>{' '}
       {!isSimplified && (
         <b className="shrink-0 font-semibold text-ink">
-          {hasSteppers || regions > 1 ? `N${lab.config.n}` : brief.quorum}
+          {hasSteppers ? `N${lab.config.n}` : brief.quorum}
         </b>
       )}
     </button>
