@@ -59,11 +59,12 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
   const { clients } = annotations;
   const { centre, outer } = frame.layout;
   const ring = frame.hasBand && !frame.isPlacement ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
+  const owners = scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? [];
   const arrows = requestArrows(
     frame,
     frame.isHeat ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
     clients,
-    ring,
+    [...ring, ...owners],
   );
 
   return (

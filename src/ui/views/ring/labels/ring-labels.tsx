@@ -17,6 +17,7 @@ import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox }
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, type Token } from '../geometry/ring-geometry';
 import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
+import { regionTextBoxes } from '../regions/region-labels';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
 import { linkLabelBox } from '../scene/link-lines';
 import { MovableTokenContext } from '../scene/movable-token';
@@ -84,7 +85,7 @@ export function RingLabels(props: RingLabelsProps) {
     .map(({ token }) =>
       boxAround(pointAtAngle(frame.layout.centre, frame.layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
     );
-  const arrows = scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
+  const arrows = isLesson || scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
   const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...arrows]);
   const headings = useStableValue(
     panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden),
@@ -92,9 +93,9 @@ export function RingLabels(props: RingLabelsProps) {
   return <LabelLayer {...{ frame, labels, headings, occupied, description }} />;
 }
 
-const ARROW_BOXES = { count: 24, sizePx: 10 };
+const ARROW_BOXES = { count: 48, sizePx: 6 };
 
-/** Covers the requests' arrows. A quorum's name on an arrow would seem to label that request. */
+/** Covers the requests' arrows. A name on an arrow would seem to label that request. */
 function arrowBoxes(arrows: readonly RequestArrow[]): readonly Box[] {
   const { count, sizePx } = ARROW_BOXES;
   return arrows.flatMap((arrow) =>
@@ -105,13 +106,12 @@ function arrowBoxes(arrows: readonly RequestArrow[]): readonly Box[] {
 const CUT_MARK_PX = 22;
 
 /** Returns the areas that labels must not cover: cards, the selected key's marks, cut markers and link labels. */
-function occupiedBoxes({ stage, scale, regions }: RingFrame, { selectedKey }: RingScene, { nodes, links }: Network) {
+function occupiedBoxes({ stage, scale }: RingFrame, { selectedKey }: RingScene, { nodes, links }: Network) {
   const cuts = links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
 
   return [
     ...stage.corners,
     ...stage.clientSlots,
-    ...(regions?.panels.flatMap(({ heading, region }) => (region ? [heading, region.footer] : [])) ?? []),
     ...nodes.map(({ box }) => box),
     ...(selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
@@ -135,7 +135,7 @@ const REACH_PX = 200;
 const LabelLayer = memo(function LabelLayer({ frame, labels, headings, occupied, description }: LabelLayerProps) {
   const { layout } = frame;
   const scale = frame.hasBand && layout.outer < SMALL_RING_PX ? 1 : frame.scale;
-  const boxes = [...occupied, ...headings.map(({ box }) => box)];
+  const boxes = [...occupied, ...regionTextBoxes(frame.regions?.panels ?? []), ...headings.map(({ box }) => box)];
   const obstacles = { boxes, band: frame.hasBand ? layout : undefined };
 
   const place = ({ near, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {

@@ -10,52 +10,29 @@ import type { NetworkLayout, NetworkRequest, Panel } from './network-layout';
 
 export const MAX_REGIONS = 5;
 
-type Anchors = readonly (readonly [x: number, y: number])[];
+/** Where each panel stands, from 0 to 1 across the area. */
+interface Anchors {
+  readonly xs: readonly number[];
+  readonly ys: readonly number[];
+}
 
-/** Where the panels stand, from 0 to 1 across the area. The first that fits is used. */
-const ARRANGEMENTS: Readonly<Record<number, readonly Anchors[]>> = {
-  2: [
-    [
-      [0, 0.5],
-      [1, 0.5],
-    ],
-    [
-      [0.5, 0],
-      [0.5, 1],
-    ],
-  ],
-  3: [
-    [
-      [0, 0],
-      [1, 0],
-      [0.5, 1],
-    ],
-  ],
-  4: [
-    [
-      [0, 0],
-      [1, 0],
-      [1, 1],
-      [0, 1],
-    ],
-  ],
-  5: [
-    [
-      [0, 0.3],
-      [0.5, 0],
-      [1, 0.3],
-      [0.82, 1],
-      [0.18, 1],
-    ],
-  ],
-};
+/** The first that fits, among those with a place for each region, is used. */
+const ARRANGEMENTS: readonly Anchors[] = [
+  { xs: [0, 1], ys: [0.5, 0.5] },
+  { xs: [0.5, 0.5], ys: [0, 1] },
+  { xs: [0, 1, 0.5], ys: [0, 0, 1] },
+  { xs: [0, 1, 1, 0], ys: [0, 0, 1, 1] },
+  { xs: [0, 0.5, 1, 0.82, 0.18], ys: [0.3, 0, 0.3, 1, 1] },
+  { xs: [0, 0.5, 1, 0.86, 0.14], ys: [0.48, 0, 0.48, 1, 1] },
+];
 
 /** In units of the panel's font size. A link has room for its label, and beside cards also for a value on its way. */
 const EM = { line: 1.9, padding: 0.5, minWidth: 11, link: { width: 4.4, height: 2.6 }, cardLinkWidth: 8 };
+const TIGHT_EM = { ...EM, line: 1.6, padding: 0.25, minWidth: 9.4, link: { width: 4.4, height: 1.2 } };
 const COMPACT_EM = { ...EM, line: 1.35, padding: 0.25, minWidth: 5, link: { width: 3.4, height: 2 } };
 const MAX_PANEL_FONT_PX = 20;
 
-/** Tries ever smaller cards, and then tiles. Undefined if not even dots fit. */
+/** Tries ever smaller cards, and then tiles, the smaller of them also in tight panels. Undefined if not even dots fit. */
 export function layoutRegions(request: NetworkRequest): NetworkLayout | undefined {
   // Panels above each other need the height for their links, so their cards have one line.
   const maxLines = request.groups.length > 2 ? 1 : Number.POSITIVE_INFINITY;
@@ -65,24 +42,28 @@ export function layoutRegions(request: NetworkRequest): NetworkLayout | undefine
   const sizes = [...cards.map(({ size }) => size), ...tileSizes(request.nodes, request.fontPx)];
   const largest = Math.max(...request.groups.map(({ nodes }) => nodes.length));
 
+  const arrangements = ARRANGEMENTS.filter(({ xs }) => xs.length === request.groups.length);
+  const spacings = request.isCompact ? [COMPACT_EM] : [EM, TIGHT_EM];
+
   for (const size of sizes)
-    for (const anchors of ARRANGEMENTS[request.groups.length] ?? [])
-      for (let rows = 1; rows <= largest; rows++) {
-        const layout = arrange(request, size, anchors, { rows, columns: Math.ceil(largest / rows) });
-        if (layout !== undefined) return layout;
-      }
+    for (const em of size.lines > 0 || size.fontPx > MIN_FONT_PX ? spacings.slice(0, 1) : spacings)
+      for (const anchors of arrangements)
+        for (let rows = 1; rows <= largest; rows++) {
+          const layout = arrange(request, size, em, anchors, { rows, columns: Math.ceil(largest / rows) });
+          if (layout !== undefined) return layout;
+        }
   return undefined;
 }
 
 function arrange(
   { area, groups, isCompact, fontPx: preferred }: NetworkRequest,
   size: CardSize,
-  anchors: Anchors,
+  em: typeof EM,
+  { xs, ys }: Anchors,
   { rows, columns }: { readonly rows: number; readonly columns: number },
 ): NetworkLayout | undefined {
   const isCard = size.lines > 0;
-  const em = isCompact ? COMPACT_EM : EM;
-  const fontPx = isCompact ? MIN_FONT_PX : Math.min(MAX_PANEL_FONT_PX, isCard ? size.fontPx : preferred);
+  const fontPx = em === EM ? Math.min(MAX_PANEL_FONT_PX, isCard ? size.fontPx : preferred) : MIN_FONT_PX;
   const [line, padding] = [em.line * fontPx, em.padding * fontPx];
 
   // Tiles cannot show values, so the footer has a line for them. A narrow one also needs a second for its figures.
@@ -92,12 +73,12 @@ function arrange(
   const height = line + grid.height - size.gap.height + padding + footerLines * line;
   if (width > area.width || height > area.height) return undefined;
 
-  const centres = anchors.map(([x, y]) => ({
+  const centres = xs.map((x, i) => ({
     x: area.x + width / 2 + x * (area.width - width),
     y:
       area.y +
       height / 2 +
-      y * Math.min(area.height - height, 2.4 * height) +
+      (ys[i] ?? 0) * Math.min(area.height - height, 2.4 * height) +
       Math.max(0, area.height - 3.4 * height) / 2,
   }));
   const gap = { width: (isCard ? em.cardLinkWidth : em.link.width) * fontPx, height: em.link.height * fontPx };

@@ -88,7 +88,7 @@ describe('the ring during a request', () => {
     const inLesson = annotationsOf(lab.trace.latest(), lab.config, { ring: ringOf(lab.config), sides: [] }, KEY, {
       isStill: true,
     });
-    expect(inLesson.clients[0]?.response).toBe('unavailable: only 1 of 2');
+    expect(inLesson.clients[0]?.response).toBe('unavailable: needs 2 replicas, can reach 1');
     expect(shownAt(lab, lab.now()).client).toMatchObject({ tone: 'bad', quorum: undefined });
   });
 

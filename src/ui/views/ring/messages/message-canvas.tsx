@@ -13,7 +13,6 @@ import type { Network } from '../cards/use-network';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
-import { regionTextBoxes } from '../regions/region-labels';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
@@ -128,7 +127,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     blank.current = isBlank;
     if (context === undefined) return;
 
-    const beneath = flows.length === 0 ? undefined : textsBeneath(canvas.current, network);
+    const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
@@ -170,11 +169,6 @@ export function MessageCanvas(props: MessageCanvasProps) {
     <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ ...area, zIndex }} />
   );
 }
-
-const textsBeneath = (canvas: HTMLCanvasElement, { panels }: Network): readonly Box[] => [
-  ...labelsBeneath(canvas),
-  ...regionTextBoxes(panels),
-];
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
 function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {

@@ -1,7 +1,8 @@
 // Where the labels of the links between regions stand. The links draw them, and the messages keep clear of them.
-import { type Box, boxAround } from '../geometry/label-placement';
+import { type Box, boxAround, boxesOverlap } from '../geometry/label-placement';
+import { distanceToSegment } from '../geometry/link-hits';
 import { linkSegment, type Segment } from '../geometry/message-paths';
-import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
+import { interpolatePoint, type Point } from '../geometry/ring-geometry';
 import type { Panel } from '../layout/network-layout';
 
 /** The label stands this far beside or above its link, in em, to leave the line to the messages. */
@@ -9,35 +10,72 @@ const OFFSET_EM = { x: 5.5, y: 1.9 };
 const SIZE_EM = { width: 7.5, height: 1.7 };
 const LONG_LINK_EM = 9;
 
-/** `count` is the number of regions. */
-export function linkLabelPoint(a: Panel, b: Panel, segment: Segment, count: number): Point {
+/** A label with a latency, which is narrower than one with a one-way cut. */
+const LATENCY_WIDTH_EM = 4.4;
+/** The places along a link to try, from its middle outwards. */
+const SPOTS = Array.from({ length: 17 }, (_, i) => 0.5 + (-1) ** i * Math.ceil(i / 2) * 0.05);
+/** A label gains nothing from being further than this from other links. */
+const CLEARANCE_EM = 2.4;
+
+export interface PanelLink {
+  readonly a: Panel;
+  readonly b: Panel;
+  readonly segment: Segment;
+  readonly labelAt: Point;
+}
+
+/** Returns a link for each pair of regions. Where links cross, each label takes the clearest place on its own. */
+export function panelLinks(panels: readonly Panel[]): readonly PanelLink[] {
+  const links = panels.flatMap((a, i) =>
+    panels.slice(i + 1).flatMap((b) => {
+      const segment = linkSegment(a.box, b.box, 0);
+      return segment === undefined ? [] : { a, b, segment };
+    }),
+  );
+  if (panels.length <= 3) return links.map((link) => ({ ...link, labelAt: pointBeside(link, panels.length) }));
+
+  const fontPx = panels[0]?.region?.fontPx ?? 0;
+  const labelBox = (at: Point) => boxAround(at, LATENCY_WIDTH_EM * fontPx, SIZE_EM.height * fontPx);
+  const taken = panels.map(({ box }) => box);
+
+  return links.map((link) => {
+    const others = links.filter((other) => other !== link);
+    const scoreOf = (at: Point) => {
+      const distances = others.map(({ segment: { a, b } }) => distanceToSegment(at, a, b).distance / fontPx);
+      const isCovered = taken.some((box) => boxesOverlap(box, labelBox(at)));
+      return isCovered ? -1 : Math.min(CLEARANCE_EM, ...distances);
+    };
+
+    const spots = SPOTS.map((fraction) => interpolatePoint(link.segment.a, link.segment.b, fraction));
+    const labelAt = spots.reduce((best, at) => (scoreOf(at) > scoreOf(best) ? at : best));
+    taken.push(labelBox(labelAt));
+    return { ...link, labelAt };
+  });
+}
+
+/** `count` is the number of regions, two or three. */
+function pointBeside({ a, b, segment }: Omit<PanelLink, 'labelAt'>, count: number): Point {
   const fontPx = a.region?.fontPx ?? 0;
   const [dx, dy] = [Math.abs(segment.b.x - segment.a.x), Math.abs(segment.b.y - segment.a.y)];
   const isSlanted = Math.min(dx, dy) > fontPx;
-
-  // The diagonals of four or five regions cross in the middle, so their labels move away from it.
-  const isDiagonal = count > 3 && isSlanted && distance(segment.a, segment.b) > LONG_LINK_EM * fontPx;
-  const on = interpolatePoint(segment.a, segment.b, isDiagonal ? 0.25 : 0.5);
+  const on = interpolatePoint(segment.a, segment.b, 0.5);
 
   const [upper, lower] = a.box.y < b.box.y ? [a.box, b.box] : [b.box, a.box];
   const isCompact = a.region?.footer.height === 0;
   if (count === 3 && upper.y !== lower.y && !isCompact)
     return { ...on, x: on.x + Math.sign(upper.x - lower.x) * Math.min(OFFSET_EM.x * fontPx, upper.width / 3) };
 
-  const isAbove = count <= 3 && !isSlanted && dx > LONG_LINK_EM * fontPx;
+  const isAbove = !isSlanted && dx > LONG_LINK_EM * fontPx;
   return isAbove ? { ...on, y: on.y - OFFSET_EM.y * fontPx } : on;
 }
 
 /** Returns the areas of the regions' headings, footers and link labels. */
-export const regionTextBoxes = (panels: readonly Panel[]): readonly Box[] =>
-  panels.flatMap((a, i) => {
-    if (a.region === undefined) return [];
+export function regionTextBoxes(panels: readonly Panel[]): readonly Box[] {
+  const fontPx = panels[0]?.region?.fontPx;
+  if (fontPx === undefined) return [];
 
-    const { footer, fontPx } = a.region;
-    const labels = panels.slice(i + 1).flatMap((b) => {
-      const segment = linkSegment(a.box, b.box, 0);
-      const at = segment && linkLabelPoint(a, b, segment, panels.length);
-      return at === undefined ? [] : boxAround(at, SIZE_EM.width * fontPx, SIZE_EM.height * fontPx);
-    });
-    return [a.heading, footer, ...labels];
-  });
+  return [
+    ...panels.flatMap(({ heading, region }) => (region ? [heading, region.footer] : [])),
+    ...panelLinks(panels).map(({ labelAt }) => boxAround(labelAt, SIZE_EM.width * fontPx, SIZE_EM.height * fontPx)),
+  ];
+}

@@ -1,4 +1,6 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
+import { useMemo } from 'react';
+import { panelLinks } from './region-labels';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { Network } from '../cards/use-network';
 import type { ClientAnnotation } from '../scene/annotations';
@@ -17,23 +19,16 @@ interface RegionLayerProps {
 
 export function RegionLayer({ frame, scene, network, view, clients }: RegionLayerProps) {
   const { panels } = network;
+  const links = useMemo(() => panelLinks(panels), [panels]);
   const hasControls = scene.controls !== 'none';
   const hasTiles = frame.regions?.card === undefined;
   const keyName = scene.hidesUserText ? undefined : scene.selectedKey?.name;
 
   return (
     <section aria-label="Regions" className="pointer-events-none absolute inset-0">
-      {panels.flatMap((a, i) =>
-        panels
-          .slice(i + 1)
-          .map((b) => (
-            <RegionLink
-              key={`${a.group.name} ${b.group.name}`}
-              {...{ a, b, view, hasControls }}
-              count={panels.length}
-            />
-          )),
-      )}
+      {links.map((link) => (
+        <RegionLink key={`${link.a.group.name} ${link.b.group.name}`} {...link} {...{ view, hasControls }} />
+      ))}
       {panels.map((panel) => (
         <RegionPanel
           key={panel.group.name}

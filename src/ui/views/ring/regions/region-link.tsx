@@ -7,27 +7,19 @@ import { Menu } from '../../../components/menu';
 import { ClusterActionMenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useAllows } from '../../../session/use-screen';
-import { linkSegment } from '../geometry/message-paths';
 import { distance, interpolatePoint } from '../geometry/ring-geometry';
-import type { Panel } from '../layout/network-layout';
-import { linkLabelPoint } from './region-labels';
+import type { PanelLink } from './region-labels';
 
-interface RegionLinkProps {
-  readonly a: Panel;
-  readonly b: Panel;
+interface RegionLinkProps extends PanelLink {
   readonly view: ClusterView;
   readonly hasControls: boolean;
-  /** The number of regions. */
-  readonly count: number;
 }
 
 const LATENCIES_MS = [10, 40, 90, 140, 250];
 const HIT_WIDTH_PX = 24;
 
-export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) {
+export function RegionLink({ a, b, segment, labelAt: at, view, hasControls }: RegionLinkProps) {
   const mayCut = useAllows('cut');
-  const segment = linkSegment(a.box, b.box, 0);
-  if (segment === undefined) return null;
 
   const [from, to] = [a.group.name, b.group.name];
   const forth = directionBetween(view, from, to);
@@ -36,7 +28,6 @@ export function RegionLink({ a, b, view, hasControls, count }: RegionLinkProps) 
   const text = stateText(from, to, forth, back);
 
   const fontPx = a.region?.fontPx ?? 0;
-  const at = linkLabelPoint(a, b, segment, count);
   const length = distance(segment.a, segment.b);
   const middle = interpolatePoint(segment.a, segment.b, 0.5);
   const line: CSSProperties = {

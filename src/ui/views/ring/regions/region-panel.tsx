@@ -34,7 +34,7 @@ interface RegionPanelProps {
 
 const SWITCH =
   'pointer-events-auto flex size-[max(24px,1.7em)] min-h-0! min-w-0! shrink-0 items-center justify-center rounded-full text-ink-2 enabled:hover:bg-raised';
-const LINE = 'flex min-h-[1.8em] min-w-0 items-center gap-x-[0.6em] whitespace-nowrap';
+const LINE = 'flex min-h-[1.8em] min-w-0 leading-[1.15] items-center gap-x-[0.6em] whitespace-nowrap';
 const MAX_VALUES = 2;
 /** The width of a heading's two switches and its gaps. */
 const SWITCHES_EM = 5.5;
@@ -57,7 +57,7 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
   const replicas = countText(config.replicasPerDc?.[dc] ?? 0, 'replica');
   const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
   const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
-  const note = notes.find((text) => smallTextEm(fontPx) * textEm(text, 400) <= freeEm);
+  const note = (fault ? [fault] : notes).find((text) => smallTextEm(fontPx) * textEm(text, 400) <= freeEm);
 
   const period = view.traffic.periods.at(-1);
   const traffic = period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
@@ -69,9 +69,9 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
         className="absolute flex items-center gap-[0.4em] pl-[0.25em] whitespace-nowrap"
         style={boxStyle(heading, fontPx)}
       >
-        <b className={`truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>{dc}</b>
+        <b title={dc} className={`mr-auto truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>{dc}</b>
         <span
-          className={`ml-auto ${SMALL_TEXT} ${isSmall ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
+          className={`${SMALL_TEXT} ${isSmall || note === undefined ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
         >
           {fault || note}
         </span>
@@ -205,11 +205,12 @@ function Clients({
 }
 
 function LastRequest({ client, view }: { readonly client: ClientAnnotation; readonly view: ClusterView }) {
-  const { id, name, node, request, response, tone, written, returned } = client;
-  const { op, startedAt = 0, answeredAt } = view.requests.recent.get(id) ?? {};
+  const { id, name, node, request, response, tone, written, returned, quorum } = client;
+  const { op, startedAt = 0, answeredAt, outcome } = view.requests.recent.get(id) ?? {};
   const chips = returned?.chips ?? (written ? [written] : []);
   const took = answeredAt === undefined ? '' : ` in ${durationText((answeredAt - startedAt) / 1000)}`;
-  const outcome = returned === undefined ? response : returned.leadIns.at(-1)?.replace(':', '') || 'ok';
+  const count = outcome === 'unknown' && quorum ? ` · ${quorum.nodes.length} of ${quorum.needed}` : '';
+  const result = returned === undefined ? response + count : returned.leadIns.at(-1)?.replace(':', '') || 'ok';
 
   return (
     <div
@@ -224,7 +225,7 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
         <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[40%]" />
       ))}{' '}
       <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>
-        {outcome}
+        {result}
         {took}
       </span>
     </div>

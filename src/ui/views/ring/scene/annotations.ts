@@ -212,14 +212,14 @@ function clientAnnotationOf(
 /** A lesson has no result line to explain a rejected request, so its card gives the numbers. */
 function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: RequestView): ClientAnnotation {
   if (outcome !== 'failed' || refusal === undefined || refusal.reached.length >= needed) return client;
-  return { ...client, response: `${client.response}: only ${refusal.reached.length} of ${needed}` };
+  return { ...client, response: `${client.response}: needs ${countText(needed, 'replica')}, can reach ${refusal.reached.length}` };
 }
 
 function responseText(request: RequestView, isPlain: boolean): string {
-  const { op, outcome, needed, answered } = request;
+  const { op, outcome } = request;
   if (outcome === 'running') return 'waiting…';
   if (outcome !== 'ok' && isPlain) return 'failed';
-  if (outcome === 'unknown') return needed === 0 ? outcome : `unknown · ${Math.min(answered, needed)} of ${needed}`;
+  if (outcome === 'unknown') return outcome;
   if (outcome === 'failed') return verdictOf(request).text;
   return op === 'get' ? 'not found' : 'ok';
 }
