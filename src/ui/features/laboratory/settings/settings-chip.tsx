@@ -38,9 +38,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
         {!isSimplified && hasMode && ' ·'}
       </span>{' '}
       {!isSimplified && (
-        <b className="shrink-0 font-semibold text-ink">
-          {hasSteppers ? `N${lab.config.n}` : brief.quorum}
-        </b>
+        <b className="shrink-0 font-semibold text-ink">{hasSteppers ? `N${lab.config.n}` : brief.quorum}</b>
       )}
     </button>
   );

@@ -57,7 +57,11 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
   const room = slot.width / fontPx - CLIENT_PADDING_EM;
   const small = smallTextEm(fontPx);
 
-  const outcome = <span className={`line-clamp-2 leading-[1.1] font-semibold whitespace-normal ${SMALL_TEXT} ${TONE_COLOURS[tone]}`}>{response}</span>;
+  const outcome = (
+    <span className={`line-clamp-2 leading-[1.1] font-semibold whitespace-normal ${SMALL_TEXT} ${TONE_COLOURS[tone]}`}>
+      {response}
+    </span>
+  );
   if (written === undefined)
     return (
       <ClientFrame {...placed}>

@@ -69,7 +69,9 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
         className="absolute flex items-center gap-[0.4em] pl-[0.25em] whitespace-nowrap"
         style={boxStyle(heading, fontPx)}
       >
-        <b title={dc} className={`mr-auto truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>{dc}</b>
+        <b title={dc} className={`mr-auto truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>
+          {dc}
+        </b>
         <span
           className={`${SMALL_TEXT} ${isSmall || note === undefined ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
         >

@@ -212,7 +212,10 @@ function clientAnnotationOf(
 /** A lesson has no result line to explain a rejected request, so its card gives the numbers. */
 function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: RequestView): ClientAnnotation {
   if (outcome !== 'failed' || refusal === undefined || refusal.reached.length >= needed) return client;
-  return { ...client, response: `${client.response}: needs ${countText(needed, 'replica')}, can reach ${refusal.reached.length}` };
+  return {
+    ...client,
+    response: `${client.response}: needs ${countText(needed, 'replica')}, can reach ${refusal.reached.length}`,
+  };
 }
 
 function responseText(request: RequestView, isPlain: boolean): string {
