@@ -94,8 +94,8 @@ function Totals({ traffic, goals }: { readonly traffic: TrafficView; readonly go
             data-total={part}
             className={`rounded-lg border-2 py-1 @xl:py-2 ${goals.includes(part) ? 'border-accent bg-panel' : 'border-transparent text-ink-2'}`}
           >
-            <dt className="mx-auto text-xs leading-tight @max-xl:w-min @xl:text-sm">{name}</dt>
-            <dd className={`font-semibold tabular-nums @xl:text-2xl ${tone || ''}`}>
+            <dt className="mx-auto text-xs leading-tight @max-3xl:w-min @xl:text-sm">{name}</dt>
+            <dd className={`font-semibold whitespace-nowrap tabular-nums @xl:text-2xl ${tone || ''}`}>
               {requests + unanswered === 0 ? '–' : value}
             </dd>
           </div>

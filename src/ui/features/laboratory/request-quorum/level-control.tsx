@@ -24,6 +24,7 @@ export function LevelControl({ isCompact = false }: { readonly isCompact?: boole
     (level) => !errorMessageOf(() => checkQuorum(lab.config, { r: level, w: level })),
   );
   const chosen = levels.find((level) => level === r && level === w);
+  const custom = chosen === undefined ? { r, w } : {};
   const choose = (name: string) => {
     setRequestLevel(levels.find((level) => level === name));
     if (sendingLoads(lab.view('loads')).length > 0) void startTraffic();
@@ -36,9 +37,9 @@ export function LevelControl({ isCompact = false }: { readonly isCompact?: boole
         value={chosen ?? ''}
         options={levels}
         onChange={choose}
-        className="h-7 w-auto! shrink-0 px-0.5! font-sans!"
+        className="h-7 w-27! shrink-0 px-0.5! font-sans!"
       >
-        <option value="">{`R=${r ?? lab.config.r} W=${w ?? lab.config.w}`}</option>
+        <option value="">{`R=${custom.r ?? lab.config.r} W=${custom.w ?? lab.config.w}`}</option>
       </Select>
       {!isCompact && chosen !== undefined && <span className="leading-tight">{MEANINGS[chosen]}</span>}
     </div>

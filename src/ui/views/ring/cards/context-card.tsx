@@ -7,6 +7,9 @@ import { SMALL_TEXT } from './card-text';
 import { CLIENT_LINE, ClientFrame, type PlacedClient, TONE_COLOURS } from './client-card';
 import { ValueChip } from './value-chip';
 
+/** A value this short stays whole when its siblings are truncated. */
+const SHORT_VALUE_LENGTH = 4;
+
 export function ContextCard({ view, ...placed }: PlacedClient & { readonly view: ClusterView }) {
   const { client } = placed;
   const { written, returned } = client;
@@ -31,7 +34,7 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
             {' '}
-            <ValueChip chip={chip} className="flex-auto" />
+            <ValueChip chip={chip} className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'} />
           </span>
         ))}
         {lostItems.length > 0 && (

@@ -8,6 +8,13 @@ type Placement = Pick<Ring, 'tokens' | 'nodes' | 'slotOf'>;
 
 export const hasOneTokenPerNode = ({ tokens, nodes }: Placement): boolean => tokens.length === nodes.length;
 
+/** More labels with a name and a number would push each other to the wrong tokens. */
+const MAX_TOKENS_WITH_OWNERS = 16;
+
+/** Whether the enlarged ring has room for the owner's name at each token. */
+export const namesTokenOwners = ({ tokens, slotOf }: Placement): boolean =>
+  slotOf === undefined && tokens.length <= MAX_TOKENS_WITH_OWNERS;
+
 /**
  * Returns each node's angle, in clockwise order. A joining node takes its token from the `next` ring, and a node without
  * a token goes to the top. Under `modulo` placement, each node is centred on its slice of the ring.

@@ -16,6 +16,7 @@ import { tokenLabel } from '../geometry/key-walk';
 import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox } from '../geometry/label-placement';
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, type Token } from '../geometry/ring-geometry';
 import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
+import { namesTokenOwners } from '../geometry/token-positions';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
@@ -216,17 +217,13 @@ function keyLabel({ frame, scene, hidden, isLesson, isAlone }: RingLabelsProps, 
 const tokenName = ({ ring }: RingFrame, { node, token }: Token): string =>
   ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
 
-/** More labels with a name and a number would push each other to the wrong tokens. */
-const MAX_TOKENS_WITH_OWNERS = 16;
-
 function tokenLabels(frame: RingFrame): Label[] {
   const { isAtTokens, indexOf, layout, ring, scale } = frame;
   const labels = tokensToLabel(frame).map(({ token, node }): Label => {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
-    const withOwner =
-      ring.tokens.length > MAX_TOKENS_WITH_OWNERS ? [] : [[`${name} at ${number}`], [name, `at ${number}`]];
+    const withOwner = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`]] : [];
     const forms = ring.tokenRange === undefined ? named : [...withOwner, [number]];
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };

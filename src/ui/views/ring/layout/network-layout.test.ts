@@ -42,6 +42,11 @@ const overlapping = (boxes: readonly Box[]) =>
   boxes.filter((box) => boxes.some((other) => other !== box && boxesOverlap(insetBox(box, 0.5, 0.5), other)));
 
 describe('the network’s layout', () => {
+  it('lines up the sides of a partition like the clients, so that no request crosses it', () => {
+    const axes = STAGES.map((size) => laidOut({ ...size, ring: 'none' }, 3, 2).axis);
+    expect(axes).toEqual(['y', 'y', 'x', 'x']);
+  });
+
   it.each(STAGES)('keeps nodes apart and inside their own side, at $width×$height', { tags: 'long' }, (size) => {
     for (const count of [3, 5, 8, 12, 32, 64])
       for (const sides of [0, 2, 3]) {

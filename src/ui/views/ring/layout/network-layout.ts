@@ -37,6 +37,7 @@ export interface NetworkRequest extends CardStyle {
   readonly featured: readonly NodeId[];
   /** A compact picture has only tiles, and its panels have no headings. */
   readonly isCompact: boolean;
+  readonly clientSlots?: readonly Box[];
 }
 
 /** More groups than this share one area, because each would have a sliver. */
@@ -60,7 +61,7 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
     return undefined;
   };
 
-  const variants = variantsFor(nodes.length, groups.length);
+  const variants = variantsFor(request, groups.length);
   const options = (isCompact ? [] : cardSizes(request))
     .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
     .sort((a, b) => a.cost - b.cost);
@@ -103,9 +104,11 @@ interface Variant extends Pick<NetworkLayout, 'axis'> {
   readonly cost: number;
 }
 
-/** Panels are best above one another, where the clients' arrows reach each. Only two nodes stay side by side. */
-function variantsFor(nodeCount: number, groupCount: number): readonly Variant[] {
-  const [best, other] = nodeCount === 2 ? (['x', 'y'] as const) : (['y', 'x'] as const);
+/** Panels are best lined up like the clients, whose arrows then cross no partition. Two nodes stay side by side. */
+function variantsFor({ nodes, clientSlots = [] }: NetworkRequest, groupCount: number): readonly Variant[] {
+  const [first, second] = clientSlots;
+  const hasClientAboveEach = groupCount === 2 && second !== undefined && first?.y === second.y;
+  const [best, other] = nodes.length === 2 || hasClientAboveEach ? (['x', 'y'] as const) : (['y', 'x'] as const);
   const along = (axis: 'x' | 'y', cost: number) => [
     { axis, mayUseRows: false, cost },
     { axis, mayUseRows: true, cost: cost + (groupCount === 0 ? 0.6 : 0.25) },

@@ -4,7 +4,7 @@ import { boxesOverlap, isBoxInside } from '../geometry/label-placement';
 import { layoutRegions } from './region-layout';
 
 const AREAS = [
-  { x: 0, y: 0, width: 380, height: 360 },
+  { x: 0, y: 0, width: 380, height: 440 },
   { x: 0, y: 0, width: 1040, height: 460 },
   { x: 0, y: 0, width: 1580, height: 760 },
 ];

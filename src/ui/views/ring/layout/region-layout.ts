@@ -23,12 +23,13 @@ const ARRANGEMENTS: readonly Anchors[] = [
   { xs: [0, 1, 0.5], ys: [0, 0, 1] },
   { xs: [0, 1, 1, 0], ys: [0, 0, 1, 1] },
   { xs: [0, 0.5, 1, 0.82, 0.18], ys: [0.3, 0, 0.3, 1, 1] },
-  { xs: [0, 0.5, 1, 0.86, 0.14], ys: [0.48, 0, 0.48, 1, 1] },
+  { xs: [0, 0.5, 1, 0.85, 0.15], ys: [0.46, 0, 0.46, 1, 1] },
 ];
 
 /** In units of the panel's font size. A link has room for its label, and beside cards also for a value on its way. */
 const EM = { line: 1.9, padding: 0.5, minWidth: 11, link: { width: 4.4, height: 2.6 }, cardLinkWidth: 8 };
-const TIGHT_EM = { ...EM, line: 1.6, padding: 0.25, minWidth: 9.4, link: { width: 4.4, height: 1.2 } };
+const TIGHT_EM = { ...EM, line: 1.6, padding: 0.25, minWidth: 12.5, link: { width: 4.4, height: 1.2 } };
+const NARROW_EM = { ...TIGHT_EM, minWidth: 9.4 };
 const COMPACT_EM = { ...EM, line: 1.35, padding: 0.25, minWidth: 5, link: { width: 3.4, height: 2 } };
 const MAX_PANEL_FONT_PX = 20;
 
@@ -43,7 +44,7 @@ export function layoutRegions(request: NetworkRequest): NetworkLayout | undefine
   const largest = Math.max(...request.groups.map(({ nodes }) => nodes.length));
 
   const arrangements = ARRANGEMENTS.filter(({ xs }) => xs.length === request.groups.length);
-  const spacings = request.isCompact ? [COMPACT_EM] : [EM, TIGHT_EM];
+  const spacings = request.isCompact ? [COMPACT_EM] : [EM, TIGHT_EM, NARROW_EM];
 
   for (const size of sizes)
     for (const em of size.lines > 0 || size.fontPx > MIN_FONT_PX ? spacings.slice(0, 1) : spacings)
@@ -73,17 +74,15 @@ function arrange(
   const height = line + grid.height - size.gap.height + padding + footerLines * line;
   if (width > area.width || height > area.height) return undefined;
 
+  // Five panels stand in three rows, and fewer in at most two.
+  const span = Math.min(area.height - height, (groups.length === MAX_REGIONS ? 3.2 : 2.4) * height);
   const centres = xs.map((x, i) => ({
     x: area.x + width / 2 + x * (area.width - width),
-    y:
-      area.y +
-      height / 2 +
-      (ys[i] ?? 0) * Math.min(area.height - height, 2.4 * height) +
-      Math.max(0, area.height - 3.4 * height) / 2,
+    y: area.y + (area.height - span) / 2 + (ys[i] ?? 0) * span,
   }));
   const gap = { width: (isCard ? em.cardLinkWidth : em.link.width) * fontPx, height: em.link.height * fontPx };
   if (!areApart(centres, { ...size, width, height, gap })) return undefined;
-  if (hidesLink(centres, width, height, centres.length === 3 ? gap.height : fontPx)) return undefined;
+  if (hidesLink(centres, width, height, centres.length === 3 ? gap.height : 2 * padding)) return undefined;
 
   const slots = new Map<NodeId, Box>();
   const panels = groups.map((group: NodeGroup, i): Panel => {

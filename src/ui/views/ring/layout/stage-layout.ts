@@ -39,7 +39,7 @@ const STAGE_PX_PER_FONT_PX = 46;
 const TOOLBAR = { height: 48, smallHeight: 34, width: 500, indicatorWidth: 300 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const TITLE_EM = 2.2;
-const MIN_WIDE = { widthEm: 41, ratio: 1.2 };
+const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 56, ratio: 1.2 };
 const MIN_SIDE_RING_PX = 170;
 const CLIENT_LINES = 2;
 
@@ -72,7 +72,9 @@ export function layoutStage(request: StageRequest): StageLayout {
     return { ...style, network: area, ring, clientSlots: [], clientFontPx: fontPx, corners };
   }
 
-  const isWide = !isPair && width >= MIN_WIDE.widthEm * fontPx && width >= MIN_WIDE.ratio * height;
+  // Beside a large ring on a narrow stage, the nodes would form one column and hide the transfers between them.
+  const minWidthEm = request.ring === 'large' && !request.hasClients ? MIN_WIDE.largeRingWidthEm : MIN_WIDE.widthEm;
+  const isWide = !isPair && width >= minWidthEm * fontPx && width >= MIN_WIDE.ratio * height;
   const parts = isWide ? sideBySide(request, area, fontPx, corners) : stacked(request, area, fontPx);
   return { ...style, ...parts, corners };
 }
@@ -143,7 +145,7 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
   const restFrom = (y: number) => ({ ...area, y, height: area.y + area.height - y });
 
   if (ring === 'large') {
-    const square = { ...area, height: Math.min(area.width, 0.6 * area.height) };
+    const square = { ...area, height: Math.min(area.width, 0.56 * area.height) };
     const rest = restFrom(area.y + square.height + gap);
     const client = { width: Math.min(area.width, 16 * clientFontPx), height };
     return { clientFontPx, ...withClientAbove(request, rest, client), ring: layoutRing(request, square, labelsPx) };
@@ -153,6 +155,16 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
     const fitsTwo = 2 * height + gap <= area.height / 3;
     const column = fitsTwo ? 2 * height + gap : height;
     const row = clamp(0.3 * area.height, column, 15 * fontPx);
+    const network = restFrom(area.y + row + gap);
+
+    // With a client on each side of the ring, neither's arrow passes behind the other.
+    const flank = { y: area.y + (row - height) / 2, width: 14 * clientFontPx, height };
+    const between = insetBox({ ...area, height: row }, flank.width, 0);
+    if (fitsTwo && between.width >= row) {
+      const clientSlots = [area.x, between.x + between.width].map((x) => ({ ...flank, x }));
+      return { clientFontPx, clientSlots, network, ring: layoutRing(request, between, labelsPx) };
+    }
+
     const client = {
       x: area.x,
       y: area.y + (row - column) / 2,
@@ -162,7 +174,6 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
     const clientSlots = fitsTwo ? [client, { ...client, y: client.y + height + gap }] : [client];
 
     const beside = { x: client.x + client.width, y: area.y, width: area.width - client.width, height: row };
-    const network = restFrom(area.y + row + gap);
     return { clientFontPx, clientSlots, network, ring: layoutRing(request, beside, labelsPx) };
   }
 

@@ -62,8 +62,11 @@ function pointBeside({ a, b, segment }: Omit<PanelLink, 'labelAt'>, count: numbe
 
   const [upper, lower] = a.box.y < b.box.y ? [a.box, b.box] : [b.box, a.box];
   const isCompact = a.region?.footer.height === 0;
-  if (count === 3 && upper.y !== lower.y && !isCompact)
-    return { ...on, x: on.x + Math.sign(upper.x - lower.x) * Math.min(OFFSET_EM.x * fontPx, upper.width / 3) };
+  if (count === 3 && upper.y !== lower.y && !isCompact) {
+    const outwards = Math.sign(upper.x - lower.x) * Math.min(OFFSET_EM.x * fontPx, upper.width / 3);
+    const belowUpper = upper.y + upper.height + 0.6 * SIZE_EM.height * fontPx;
+    return { x: on.x + outwards, y: Math.max(on.y, belowUpper) };
+  }
 
   const isAbove = !isSlanted && dx > LONG_LINK_EM * fontPx;
   return isAbove ? { ...on, y: on.y - OFFSET_EM.y * fontPx } : on;

@@ -34,7 +34,7 @@ interface RegionPanelProps {
 
 const SWITCH =
   'pointer-events-auto flex size-[max(24px,1.7em)] min-h-0! min-w-0! shrink-0 items-center justify-center rounded-full text-ink-2 enabled:hover:bg-raised';
-const LINE = 'flex min-h-[1.8em] min-w-0 leading-[1.15] items-center gap-x-[0.6em] whitespace-nowrap';
+const LINE = 'flex min-w-0 leading-[1.15] items-center gap-x-[0.6em] whitespace-nowrap';
 const MAX_VALUES = 2;
 /** The width of a heading's two switches and its gaps. */
 const SWITCHES_EM = 5.5;
@@ -81,7 +81,7 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
       </div>
       {!isSmall && (
         <div
-          className="absolute flex flex-col justify-center border-t border-line px-[0.25em]"
+          className="absolute flex flex-col justify-evenly border-t border-line px-[0.25em]"
           style={boxStyle(footer, fontPx)}
         >
           {hasTiles && keyName !== undefined && <Values {...{ view, panel }} name={keyName} />}
@@ -222,10 +222,12 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
       title={`${name}: ${request} via ${node}: ${response}`}
       className={`${LINE} flex-wrap ${SMALL_TEXT}`}
     >
-      <b className="max-w-[40%] truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
-      {chips.map((chip) => (
-        <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[40%]" />
-      ))}{' '}
+      <span className="flex min-w-0 items-center gap-x-[0.35em]">
+        <b className="truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
+        {chips.map((chip) => (
+          <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[8em]" />
+        ))}
+      </span>{' '}
       <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>
         {result}
         {took}

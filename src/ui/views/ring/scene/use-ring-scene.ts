@@ -16,6 +16,7 @@ import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
 import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, TURN } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
+import { namesTokenOwners } from '../geometry/token-positions';
 import type { HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
@@ -195,7 +196,9 @@ function selectedKeyScene(
 
   // Where the tokens have their owners' names already, the walk gives their order.
   const textOf = ({ node, rank }: { node: NodeId; rank: number }) =>
-    frame.isAtTokens ? `${rank}${['st', 'nd', 'rd'][rank - 1] ?? 'th'}` : truncateMiddle(node, MAX_OWNER_CHARACTERS);
+    frame.isAtTokens || (frame.isPlacement && namesTokenOwners(frame.ring))
+      ? `${rank}${['st', 'nd', 'rd'][rank - 1] ?? 'th'}`
+      : truncateMiddle(node, MAX_OWNER_CHARACTERS);
   const fontPx = LABEL_FONT_PX * (frame.layout.outer < SMALL_RING_PX ? 1 : frame.scale);
 
   return {
