@@ -148,6 +148,13 @@ export class TraceLog {
     return thinned.indexAt(thinned.positionOf(index + 1)) ?? this.first;
   }
 
+  /** The reverse of `nextIndex`. */
+  previousIndex(index: number): number {
+    const { thinned } = this;
+    if (thinned === undefined || index > this.first) return index - 1;
+    return thinned.indexAt(thinned.positionOf(index) - 1) ?? thinned.firstIndex - 1;
+  }
+
   /**
    * Returns the matching retained events in order. The time range is inclusive, in µs. Earlier sessions are included
    * only if `from` reaches into them.

@@ -1,17 +1,10 @@
 // The event log, newest last. Clicking an event seeks to it and selects its node.
 import { ToggleGroup } from 'radix-ui';
-import { memo, useLayoutEffect, useRef } from 'react';
+import { memo, useLayoutEffect, useMemo, useRef } from 'react';
 import { nodeId } from '../../../../base/ids';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { LAB, type LabEvent } from '../../../../trace/events/event';
-import {
-  classOf,
-  EVENT_CLASS_NAMES,
-  EVENT_CLASSES,
-  type EventClass,
-  type Severity,
-  severityOf,
-} from '../../../../trace/events/event-class';
+import { EVENT_CLASS_NAMES, EVENT_CLASSES, type Severity, severityOf } from '../../../../trace/events/event-class';
+import { EventFeed } from '../../../../trace/log/event-feed';
 import { describeEvent } from '../../../../trace/text/describe-event';
 import { NodeName } from '../../../components/node-name';
 import { useLab, useView } from '../../../context/lab-context';
@@ -29,7 +22,7 @@ export function EventsTab() {
   const list = useRef<HTMLOListElement>(null);
   const isAtBottom = useRef(true);
   const end = traceIndexOf(lab, position);
-  const feed = recentEventItems(lab.trace, end, new Set(hidden));
+  const feed = useMemo(() => new EventFeed(lab.trace, hidden, lab.config.nodes.length), [lab, hidden]).before(end);
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -58,11 +51,7 @@ export function EventsTab() {
         ))}
       </ToggleGroup.Root>
       {feed.length === 0 ? (
-        <p className="px-3.5 text-ink-2">
-          {end - lab.trace.firstIndex > MAX_SCANNED_EVENTS
-            ? `No matching events among the last ${MAX_SCANNED_EVENTS.toLocaleString('en')}. Go back in time to see earlier ones.`
-            : 'No matching events yet.'}
-        </p>
+        <p className="px-3.5 text-ink-2">No matching events yet.</p>
       ) : (
         <ol
           ref={list}
@@ -91,30 +80,6 @@ export function EventsTab() {
       )}
     </div>
   );
-}
-
-interface FeedItem {
-  /** The event's index in the trace. */
-  readonly index: number;
-  readonly event: LabEvent;
-}
-
-const MAX_ITEMS = 300;
-const MAX_SCANNED_EVENTS = 20_000;
-
-/** Returns the last MAX_ITEMS events before index `end` that pass the filter, oldest first. */
-function recentEventItems(
-  trace: ObservableLab['trace'],
-  end: number,
-  hidden: ReadonlySet<EventClass>,
-): readonly FeedItem[] {
-  const feed: FeedItem[] = [];
-  const first = Math.max(trace.firstIndex, end - MAX_SCANNED_EVENTS);
-  for (let index = end - 1; index >= first && feed.length < MAX_ITEMS; index--) {
-    const event = trace.eventAt(index);
-    if (event !== undefined && !hidden.has(classOf(event))) feed.push({ index, event });
-  }
-  return feed.reverse();
 }
 
 interface EventRowProps {
