@@ -2,7 +2,10 @@
 import { useEffect, useState } from 'react';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 
+const MIN_SHOWN = 0.01;
 const SAMPLE_MS = 2000;
+/** `auto` slows the clock on purpose, so its speed is shown only below this share of the pace that it asks for. */
+const LAGGING_SHARE = 0.7;
 
 export function ActualSpeed({ compact }: { readonly compact: boolean }) {
   const lab = useLab();
@@ -13,13 +16,23 @@ export function ActualSpeed({ compact }: { readonly compact: boolean }) {
     if (!isPlaying) return;
     const sample = () => ({ labMs: lab.now() / 1000, wallMs: performance.now() });
     let before = sample();
+    let slowestPace = lab.status().pace;
+    const stopListening = lab.on('status', ({ pace }) => {
+      slowestPace = Math.min(slowestPace, pace);
+    });
+
     const timer = setInterval(() => {
       const after = sample();
-      setSpeed((after.labMs - before.labMs) / (after.wallMs - before.wallMs));
+      const measured = (after.labMs - before.labMs) / (after.wallMs - before.wallMs);
+      const isIntended =
+        lab.status().speed === 'auto' && (slowestPace < MIN_SHOWN || measured >= LAGGING_SHARE * slowestPace);
+      setSpeed(isIntended ? undefined : measured);
       before = after;
+      slowestPace = lab.status().pace;
     }, SAMPLE_MS);
 
     return () => {
+      stopListening();
       clearInterval(timer);
       setSpeed(undefined);
     };
@@ -29,7 +42,7 @@ export function ActualSpeed({ compact }: { readonly compact: boolean }) {
   return (
     <span data-actual-speed="" className="font-normal text-ink-2 tabular-nums">
       ({!compact && 'actual '}
-      {speed < 0.01 ? '<0.01' : speed.toFixed(2)}×)
+      {speed < MIN_SHOWN ? `<${MIN_SHOWN}` : speed.toFixed(2)}×)
     </span>
   );
 }
