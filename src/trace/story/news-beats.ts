@@ -1,4 +1,4 @@
-// Beats for failure detection in a large cluster. They follow the news of one failure at a time, in counts.
+// Beats for failure detection in a large cluster. They follow the news of one failure at a time.
 import type { NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import { changesFaults } from '../facts/faults';
@@ -8,10 +8,10 @@ import type { Beat } from './beat';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 
+/** Each text stays true until the next, which a count would not. */
 const MILESTONES = [
-  { share: 0.1, words: 'a tenth' },
-  { share: 0.5, words: 'half' },
-  { share: 0.9, words: 'nine tenths' },
+  { share: 0.05, text: (node: NodeId) => `Each node that hears about ${node} tells others, so the count multiplies.` },
+  { share: 0.75, text: (node: NodeId) => `Most nodes already know about ${node}, so the spread slows.` },
 ];
 /** Verdicts that follow each other within this lab time, and without a new fault, belong to one failure. */
 const EPISODE_US = 15_000_000;
@@ -61,7 +61,7 @@ export class NewsBeats {
     if (spread === undefined) return;
     spread.apply(event);
 
-    const { subject, informed, audience, completeUs, firstAt = event.at } = spread;
+    const { subject, informed, audience, completeUs } = spread;
     const milestone = MILESTONES[this.reached];
     if (completeUs !== undefined) {
       const all = countOf(audience.size, 'running node');
@@ -72,12 +72,7 @@ export class NewsBeats {
       );
       this.spread = undefined;
     } else if (milestone !== undefined && informed.size >= milestone.share * audience.size) {
-      const some = `${milestone.words} of the ${countOf(audience.size, 'running node')}`;
-      this.say(
-        'news-spreading',
-        subject,
-        `Gossip about ${subject} reached ${some} in ${labTimeText(event.at - firstAt)}.`,
-      );
+      this.say('news-spreading', subject, milestone.text(subject));
       this.reached++;
     }
   }

@@ -86,7 +86,8 @@ export class ViewSource {
     // A large cluster's gossip is not load: it draws no messages.
     const isLarge = isLargeCluster(this.shown.view.nodes.size);
     const events = isLarge ? all.filter((event) => !isRoutine(event)) : all;
-    this.recent = { events: this.decayedEventCount() + events.length, atMs: performance.now() };
+    const load = isLarge ? events.filter(({ kind }) => kind !== 'VerdictLearned').length : events.length;
+    this.recent = { events: this.decayedEventCount() + load, atMs: performance.now() };
     for (const event of events) {
       if (classOf(event) === 'fault') this.pending = 'fault';
       else if (this.pending === 'background' && severityOf(event) !== 'noise') this.pending = 'activity';

@@ -30,6 +30,7 @@ export const CELL_STYLES = {
 
 const FONT_PX = 13;
 const MIN_CROSSED_PITCH_PX = 9;
+const MIN_CIRCLE_RADIUS_PX = 5;
 const ARROWHEAD = { px: 9, angle: 0.42 };
 /** More arrows than this are drawn as thin lines. */
 const MAX_BOLD_ARROWS = 20;
@@ -49,6 +50,7 @@ export function drawGrid(context: Context, drawing: GridDrawing): void {
   drawHeadings(context, drawing);
   if (drawing.isCompact) return;
 
+  drawCircles(context, drawing);
   drawArrows(context, drawing);
   drawNames(context, drawing);
 }
@@ -96,6 +98,16 @@ function drawHeadings(context: Context, { layout, isPartitioned, isCompact, them
     context.stroke();
   }
   context.setLineDash([]);
+}
+
+function drawCircles(context: Context, { layout, picture, theme }: GridDrawing): void {
+  context.strokeStyle = theme.ink;
+  context.lineWidth = 2;
+  for (const { x, y } of boxesOf(picture.circled?.nodes ?? [], layout).map(centreOf)) {
+    context.beginPath();
+    context.arc(x, y, Math.max(MIN_CIRCLE_RADIUS_PX, layout.pitch / 2), 0, 2 * Math.PI);
+    context.stroke();
+  }
 }
 
 function drawArrows(context: Context, { layout, picture, theme }: GridDrawing): void {

@@ -1,4 +1,7 @@
 // Words and colours the spread of the news that a node is down.
+
+import { monitorsOf } from '../../../analysis/epidemic/monitors';
+import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import { isDown } from '../../../trace/facts/faults';
 import type { NewsSpread } from '../../../trace/facts/news-spread';
@@ -21,7 +24,7 @@ export interface EpidemicState {
   readonly spread: NewsSpread;
   /** Whether the subject is down, paused or cut off. */
   readonly isSilent: boolean;
-  /** The node whose path is drawn. By default it is the last to hear, once all know. */
+  /** The node whose path is drawn. Once all know, the default is the last that the first verdict reached. */
   readonly selected: NodeId | undefined;
 }
 
@@ -48,21 +51,31 @@ export function epidemicPicture(state: EpidemicState): EpidemicPicture {
     return suspecting.has(node) ? 'waiting' : 'plain';
   });
 
-  const last = completeUs !== undefined && isSilent ? [...informed.keys()].at(-1) : undefined;
+  const [first] = informed.keys();
+  const isFromFirst = (node: NodeId) => spread.pathTo(node)[0]?.node === first;
+  const last = completeUs !== undefined && isSilent ? [...informed.keys()].findLast(isFromFirst) : undefined;
   const traced = selected !== undefined && selected !== subject ? selected : last;
   const path = traced === undefined ? [] : spread.pathTo(traced);
   const arrows = path.flatMap(({ from, node }) => (from === undefined ? [] : [[from, node] as const]));
-  const named = [hasNews ? subject : undefined, traced, arrows[0]?.[0]].filter((node) => node !== undefined);
+  const named = [subject, traced, arrows[0]?.[0], first ?? [...suspecting][0]].filter((node) => node !== undefined);
+
+  // On the far side of a partition, further nodes take over as monitors.
+  const detectors = [...informed.values()].filter(({ from }) => from === undefined).map(({ node }) => node);
+  const monitors = new Set([...monitorsOf(subject, nodes, view), ...suspecting, ...detectors]);
+  const circled = { label: `monitors of ${subject}`, nodes: [...monitors] };
 
   const pathText = traced === undefined || informed.size === 0 ? '' : describePath(spread, traced, arrows);
-  return { ...summaryOf(state), classes, named, arrows, pathText };
+  return { ...summaryOf(state), classes, named, circled, arrows, pathText };
 }
 
 function describePath({ subject, informed }: NewsSpread, node: NodeId, arrows: GridPicture['arrows']): string {
   const origin = arrows[0]?.[0];
   if (!informed.has(node)) return `${node} has not marked ${subject} down.`;
   if (origin === undefined) return `${node} monitors ${subject}, and marked it down itself.`;
-  return `Arrows: the news reached ${node} in ${countText(arrows.length, 'hop')} from ${origin}, a monitor of ${subject}.`;
+
+  const [first] = informed.keys();
+  const role = origin === first ? 'the first monitor to mark' : 'another monitor that marked';
+  return `Arrows: ${node} heard in ${countText(arrows.length, 'hop')} from ${origin}, ${role} ${subject} down.`;
 }
 
 function summaryOf({ view, at, spread, isSilent }: EpidemicState): Pick<EpidemicPicture, 'headline' | 'detail'> {
@@ -99,3 +112,19 @@ function summaryOf({ view, at, spread, isSilent }: EpidemicState): Pick<Epidemic
         : `Only its few monitors follow its heartbeat. They suspect it after ${timeSpanText(usFromMs(suspectAfterMs))} of silence.`,
   };
 }
+
+/** Compares the cluster's time with that of the smallest reference run. Undefined until all know in both. */
+export function growthText(small: ReferenceSpread | undefined, own: ReferenceSpread): string | undefined {
+  if (!small?.completeUs || own.completeUs === undefined) return undefined;
+
+  const factorText = (factor: number) => factor.toLocaleString('en', { maximumFractionDigits: 1 });
+  const growth = own.nodes / small.nodes;
+  const size = `With ${factorText(growth)} times as many nodes, the news took`;
+  if (own.completeUs <= small.completeUs) return `${size} no longer in this run.`;
+
+  const stepUs = (own.completeUs - small.completeUs) / Math.log10(growth);
+  return `${size} ${factorText(own.completeUs / small.completeUs)} times as long. Each tenfold growth added about ${secondsText(stepUs)}.`;
+}
+
+/** Times that are compared share one unit. */
+export const secondsText = (us: number): string => `${Number((us / 1e6).toPrecision(2))}\u00a0s`;

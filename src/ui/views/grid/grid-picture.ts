@@ -15,6 +15,8 @@ export interface GridPicture {
   readonly classes: readonly CellClass[];
   /** The nodes whose names are written beside their cells, most important first. */
   readonly named: readonly NodeId[];
+  /** Nodes with a circle around their cells, whatever their class. */
+  readonly circled?: Omit<CellClass, 'tone'>;
   readonly arrows: readonly (readonly [from: NodeId, to: NodeId])[];
 }
 

@@ -1,15 +1,17 @@
 // One run of a large cluster: what the grid and the story say about it, and what its trace retains.
 // @module-tag long
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { create } from '../../../lab/node-lab';
 import type { LabEvent } from '../../../trace/events/event';
 import { isRoutine } from '../../../trace/events/routine';
+import { EventFeed } from '../../../trace/log/event-feed';
 import { NewsHistory } from '../../../trace/log/news-history';
 import { TRACE_LIMITS, TraceLog } from '../../../trace/log/trace-log';
 import { beatsOf } from '../../../trace/story/story';
 import { transferPicture } from './cluster-picture';
-import { epidemicPicture } from './epidemic-picture';
+import { epidemicPicture, growthText } from './epidemic-picture';
 
 const n7 = nodeId('n7');
 let events: readonly LabEvent[];
@@ -92,6 +94,30 @@ describe('the grid', () => {
     }
   });
 
+  it('circles the monitors before the crash, and draws a path from the one that the story names', () => {
+    const trace = traceWithLimit(TRACE_LIMITS.events);
+    const pictureAt = (at: number) => {
+      const view = trace.at(at);
+      const spread = new NewsHistory(trace, n7).seek(trace.indexAfter(at));
+      return epidemicPicture({ view, nodes: [...view.nodes.keys()], at, spread, isSilent: true, selected: undefined });
+    };
+
+    const followers = trace
+      .events({ to: 3e6 })
+      .filter((event) => event.kind === 'MembershipMerged' && event.from === n7);
+    expect(new Set(pictureAt(1e6).circled?.nodes)).toEqual(new Set(followers.map(({ node }) => node)));
+    expect(pictureAt(11e6).arrows[0]?.[0]).toBe(beatsOf(events).find(({ kind }) => kind === 'marked-down')?.nodes[0]);
+  });
+
+  it('states the growth of the time from the measured runs', () => {
+    const textFor = (completeUs?: number) =>
+      growthText({ nodes: 10, points: [], completeUs: 4e5 }, { nodes: 1000, points: [], completeUs });
+
+    expect(textFor(16e5)).toMatch(/100 times as many nodes.* 4 times as long.* 0\.6\ss/);
+    expect(textFor(3e5)).toContain('no longer');
+    expect(textFor()).toBeUndefined();
+  });
+
   it('lights the nodes that stream ranges to a new node', () => {
     const view = traceWithLimit(TRACE_LIMITS.events).latest();
     const senders = events.filter((event) => event.kind === 'MessageSent' && event.type === 'SendRange');
@@ -108,7 +134,7 @@ it('the story of a large cluster counts nodes, and follows one of several failur
 
   expect(texts('gossip-sent')).toEqual([]);
   expect(texts('marked-down')).toHaveLength(2);
-  expect(texts('news-spreading')[1]).toContain('n7 reached half of the 69 running nodes');
+  expect(texts('news-spreading')[1]).toContain('Most nodes already know about n7');
   expect(texts('news-complete')).toEqual([expect.stringContaining('All 69 '), expect.stringContaining('All 66 ')]);
 });
 
@@ -123,6 +149,16 @@ describe('the full trace of a large cluster', () => {
     for (const time of [3e6, 1e6, 12e6]) {
       const { nodes, requests, versions } = whole.at(time);
       expect(trace.at(time)).toMatchObject({ nodes, requests, versions, counts: { events: trace.indexAfter(time) } });
+    }
+  });
+
+  it('still lists old requests and faults in the event feed, also after rewinding', () => {
+    const feed = new EventFeed(traceWithLimit(8000), ['gossip', 'network', 'storage', 'failure', 'ring'], 70);
+    const isOwn = ({ kind }: LabEvent) => kind === 'RequestAnswered' || kind === 'NodeKilled';
+
+    for (const end of [5000, events.length, 20_000, 1000, 20_000]) {
+      const listed = feed.before(end).map(({ event }) => event);
+      expect(listed.filter(isOwn)).toEqual(events.slice(0, end).filter(isOwn));
     }
   });
 

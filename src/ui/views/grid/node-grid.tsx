@@ -1,9 +1,11 @@
 // A grid with one cell for each node, between its legend and the actions on the selected nodes.
+
 import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { useSize } from '../../browser/use-size';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { hasControls, useLessonStepScene } from '../ring/scene/use-ring-frame';
@@ -18,7 +20,7 @@ interface NodeGridProps {
   readonly picture: GridPicture;
   /** A line below the cells. An empty one keeps its space. */
   readonly note?: string;
-  /** A compact grid has only its cells. */
+  /** A compact grid has only its cells and a title. */
   readonly isCompact?: boolean;
 }
 
@@ -39,7 +41,11 @@ export function NodeGrid({ grouping, picture, note, isCompact = false }: NodeGri
 
   return (
     <div className="flex min-h-0 min-w-0 grow flex-col gap-1.5">
-      {!isCompact && <Legend picture={picture} />}
+      {isCompact ? (
+        <p className="truncate text-xs text-ink-2">{compactTitle(grouping, picture)}</p>
+      ) : (
+        <Legend picture={picture} />
+      )}
       <div ref={area} className="relative min-h-0 grow select-none">
         {size && <GridCanvas {...{ size, grouping, picture, selected, isCompact, onSelect, onToggle }} />}
       </div>
@@ -49,12 +55,19 @@ export function NodeGrid({ grouping, picture, note, isCompact = false }: NodeGri
   );
 }
 
+function compactTitle({ nodes, sides }: Grouping, { classes }: GridPicture): string {
+  const down = classes.find(({ tone }) => tone === 'down')?.nodes.length ?? 0;
+  const state = down === 0 ? 'all running' : `${down.toLocaleString('en')} down`;
+  return `${countText(nodes.length, 'node')}${sides.length > 0 ? ` on ${sides.length} sides` : ''}, ${state}`;
+}
+
 function Legend({ picture }: Pick<NodeGridProps, 'picture'>) {
   const theme = useTheme();
+  const height = picture.circled ? 'min-h-[2lh]' : ''; // a long legend wraps as its counts grow, which would move the cells
   const present = picture.classes.filter(({ nodes }) => nodes.length > 0);
 
   return (
-    <ul aria-label="Cells" className="flex flex-wrap gap-x-3.5 text-ink-2 max-sm:text-xs">
+    <ul aria-label="Cells" className={`flex flex-wrap content-end gap-x-3.5 text-ink-2 max-sm:text-xs ${height}`}>
       {present.map(({ tone, label, nodes }) => (
         <li key={tone} className="flex items-center gap-1">
           <span
@@ -64,6 +77,12 @@ function Legend({ picture }: Pick<NodeGridProps, 'picture'>) {
           {label}: <b className="font-semibold text-ink tabular-nums">{nodes.length.toLocaleString('en')}</b>
         </li>
       ))}
+      {picture.circled && (
+        <li className="flex items-center gap-1">
+          <span className="size-3 rounded-full border-2 border-ink" />
+          {picture.circled.label}
+        </li>
+      )}
     </ul>
   );
 }

@@ -7,11 +7,11 @@ import { usFromMs } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { SpreadCurve } from '../../../trace/facts/news-spread';
-import { labTimeText } from '../../../trace/text/units';
 import { type Size, useSize } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { useTheme } from '../common/use-theme';
+import { growthText, secondsText } from './epidemic-picture';
 
 interface Series extends ReferenceSpread {
   readonly line: { readonly stroke: string; readonly strokeWidth: number; readonly strokeDasharray?: string };
@@ -20,26 +20,29 @@ interface Series extends ReferenceSpread {
 const OWN_LINE = { stroke: 'var(--accent)', strokeWidth: 3 };
 const REFERENCE_LINE = { stroke: 'var(--ink-2)', strokeWidth: 1.5 };
 /** In px at the default text size. */
-const MARGIN = { left: 44, right: 18, top: 22, bottom: 38 };
+const MARGIN = { left: 44, right: 18, top: 10, bottom: 38 };
 /** The time axis covers at least this many gossip intervals, so that it rarely changes while a curve grows. */
 const MIN_INTERVALS = 2;
+/** Each curve is named where it reaches this share, one below the other. */
+const LABEL_SHARES = [0.88, 0.62, 0.3];
 const MAX_DRAWN_POINTS = 200;
 
 export function SpreadChart({ curve, nodeCount }: { readonly curve: SpreadCurve; readonly nodeCount: number }) {
   const lab = useLab();
   const [area, size] = useSize<HTMLDivElement>();
   const { spreads, error } = useReferenceSpreads(lab);
+  const own = { nodes: nodeCount, points: curve.points, completeUs: curve.completeUs };
   const series: readonly Series[] = [
     ...spreads.map((spread, i) => ({
       ...spread,
       line: { ...REFERENCE_LINE, ...(i === 0 && { strokeDasharray: '4 3' }) },
     })),
-    { nodes: nodeCount, points: curve.points, completeUs: curve.completeUs, line: OWN_LINE },
+    { ...own, line: OWN_LINE },
   ];
   const method = `Grey: the median of five runs with the same gossip settings${lab.config.replicasPerDc ? ', in one region' : ''}.`;
 
   return (
-    <div data-part="plot" className="flex min-h-64 flex-col gap-1">
+    <div data-part="plot" className="flex min-h-64 flex-col gap-1 max-sm:min-h-96">
       <h3 className="font-semibold">Share of nodes that know</h3>
       <div ref={area} className="relative max-h-[28rem] min-h-32 grow">
         {size && <Plot size={size} series={series} minUs={MIN_INTERVALS * usFromMs(lab.config.gossipIntervalMs)} />}
@@ -55,10 +58,11 @@ export function SpreadChart({ curve, nodeCount }: { readonly curve: SpreadCurve;
             </svg>
             {countText(nodes, 'node')}
             {line === OWN_LINE && ' (this cluster)'}
-            {completeUs !== undefined && `: all know after ${labTimeText(completeUs)}`}
+            {completeUs !== undefined && `: all know after ${secondsText(completeUs)}`}
           </li>
         ))}
       </ul>
+      <p className="min-h-10 font-semibold">{growthText(spreads[0], own)}</p>
       <p className="text-xs text-ink-2">
         {error ?? (spreads.length === 0 ? 'Running smaller clusters for comparison…' : method)}
       </p>
@@ -124,16 +128,22 @@ function Plot({
       {series.map((each) => (
         <g key={`${each.nodes} ${each.line.stroke}`} fill={each.line.stroke}>
           <path d={pathOf(each)} fill="none" strokeLinejoin="round" {...each.line} />
-          {each.completeUs !== undefined && (
-            <>
-              <circle cx={x(each.completeUs)} cy={y(1)} r="3.5" />
-              <text x={x(each.completeUs)} y={y(1) - 8} fontWeight="600">
-                {each.nodes.toLocaleString('en')}
-              </text>
-            </>
-          )}
+          {each.completeUs !== undefined && <circle cx={x(each.completeUs)} cy={y(1)} r="3.5" />}
         </g>
       ))}
+      <g fontWeight="600" stroke="var(--bg)" strokeWidth="5" strokeLinejoin="round" paintOrder="stroke">
+        {series.map(({ nodes, points, line }, i) => {
+          const share = LABEL_SHARES[i] ?? 0;
+          const point = points.find((each) => each.share >= share);
+          return (
+            point && (
+              <text key={`${nodes} ${line.stroke}`} x={x(point.us)} y={y(share)} fill={line.stroke}>
+                {countText(nodes, 'node')}
+              </text>
+            )
+          );
+        })}
+      </g>
     </svg>
   );
 }

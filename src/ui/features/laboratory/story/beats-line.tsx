@@ -30,6 +30,7 @@ export function BeatsLine({ line: { beats, title }, currentId, isLater }: BeatsL
   const [chosen, setChosen] = useState<boolean>();
   const isCurrent = currentId !== undefined;
   const isOpen = chosen ?? isCurrent;
+  const hasList = chosen ?? (isCurrent && beats.length > 1);
   const last = beats.at(-1);
   if (last === undefined) return null;
   return (
@@ -44,7 +45,10 @@ export function BeatsLine({ line: { beats, title }, currentId, isLater }: BeatsL
             onClick={ignoreDoubleClick(() => setChosen(chosen !== true))}
             className={HEADING_CLASS}
           >
-            <Disclosure isOpen={isOpen} />
+            {/* A line that opened by itself lists neither the caption's beat, nor any beat in a short story list. */}
+            <span className={chosen || !hasList ? '' : '[@container(max-height:13rem)]:-rotate-90'}>
+              <Disclosure isOpen={hasList} />
+            </span>
             <span className="line-clamp-2">
               <span className={isOpen ? 'font-semibold' : ''}>{title}</span>
               {!isOpen && <span className={TONES[last.tone] || 'text-ink-2'}>: {last.text}</span>}

@@ -1,4 +1,5 @@
 // Chooses the caption, and at the `auto` speed holds the live clock until each caption has been read.
+import { isLargeCluster } from '../../../../base/cluster-size';
 import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
@@ -40,6 +41,8 @@ const UNPACED_UPDATE_MS = 250;
 /** Extends a hold that ends in a pause, so that the lab cannot run on before the pause reaches it. */
 const PAUSE_MARGIN_MS = 300;
 const PACING_CHOICES = ['selectedKey', 'waitsBetweenActions', 'dialog'] as const;
+/** In a large cluster these replace the caption at once, because the grid already shows what they describe. */
+const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
@@ -287,8 +290,12 @@ export class Narrator implements StoryNavigator {
     const unread = this.unread();
     const isPlaying = transport === 'playing';
     if (isPlaying && this.pauseAfter?.what !== 'beat') this.isStepping = false;
-    const beat = isPaced && isPlaying ? unread[0] : unread.at(-1);
-    const dueMs = !isPlaying ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
+    const isNews =
+      NEWS_KINDS.includes(unread.at(-1)?.kind ?? '') &&
+      isLargeCluster(this.lab.config.nodes.length) &&
+      this.feed.story.isInProgress(this.lab.now()) !== 'request';
+    const beat = isPaced && isPlaying && !isNews ? unread[0] : unread.at(-1);
+    const dueMs = !isPlaying || isNews ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
     // A pause keeps the caption that is being read, unless the lab is then moved by other means.
     const isKept = this.isStepping || (transport === 'paused' && beat?.at === this.pausedAt());
     if (beat !== undefined && !isKept && performance.now() >= dueMs) this.show(beat);

@@ -28,8 +28,8 @@ export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {
 /** A round trip takes about this many times as long as the slower of its two messages. */
 const ROUND_TRIP = 2.2;
 
-/** After each count, the news of a failure spreads through a large cluster this slowly, for this much lab time. */
-const SPREAD = { pace: 0.25, us: 1_000_000 };
+/** After each beat, the news of a failure spreads through a large cluster this slowly, for this much lab time. */
+const SPREAD = { pace: 0.2, us: 1_000_000 };
 
 /** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
 export function followMessages(beat: Beat, trace: TraceLog): { until: LabTime; pace: number } | undefined {
