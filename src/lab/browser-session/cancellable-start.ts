@@ -1,17 +1,17 @@
 // Starts an in-process cluster while the old one still runs, so that cancelling a slow start loses nothing.
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { takeConductorWorker } from '../conductor-client/preload-conductor';
-import { openWorkerConductor } from '../conductor-client/worker-conductor';
+import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
 
-/** If `signal` aborts before the nodes have started, rejects with LabError `closed` and does not call `closeOld`. */
+/** If `control` aborts before the nodes have started, rejects with LabError `closed` and does not call `closeOld`. */
 export async function startBeforeClosing(
   options: OpenOptions,
-  signal: AbortSignal,
+  control: StartControl,
   closeOld: () => Promise<void>,
 ): Promise<RingLab> {
   const lab = await RingLab.open({ ...options, transient: true }, (given, feed) =>
-    openWorkerConductor(given, feed, signal),
+    openWorkerConductor(given, feed, control),
   );
 
   try {

@@ -8,7 +8,7 @@ import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import { parseExecutor, parseSeed } from '../api/arguments';
 import type { CreateOptions, ExecutorName, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
-import { openWorkerConductor } from '../conductor-client/worker-conductor';
+import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
 import { relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
@@ -128,19 +128,23 @@ let replacing: Promise<unknown> = Promise.resolve();
 
 /**
  * Replaces the page's cluster with a new one on empty disks. Invalid settings throw LabError `bad-config` and leave the
- * old cluster running. So does aborting `signal` while an in-process cluster starts, which throws LabError `closed`.
+ * old cluster running. So does aborting `control` while an in-process cluster starts, which throws LabError `closed`.
  */
 export function createPageLab(
   config: SettingsInput = {},
   options: CreateOptions = {},
-  signal?: AbortSignal,
+  control?: StartControl,
 ): Promise<ObservableLab> {
-  const replaced = replacing.then(() => replaceLab(config, options, signal));
+  const replaced = replacing.then(() => replaceLab(config, options, control));
   replacing = replaced.catch(() => undefined);
   return replaced;
 }
 
-async function replaceLab(config: SettingsInput, options: CreateOptions, signal?: AbortSignal): Promise<ObservableLab> {
+async function replaceLab(
+  config: SettingsInput,
+  options: CreateOptions,
+  control?: StartControl,
+): Promise<ObservableLab> {
   warnOnSetupOptions('create', options);
   rejectMisplacedOptions(config);
   const { name = DEFAULT_NAME } = options;
@@ -168,8 +172,8 @@ async function replaceLab(config: SettingsInput, options: CreateOptions, signal?
   const opening = { name, cluster: { settings, seed, executor } };
   const closeOld = () => closeOwnedLab('The cluster was closed so that another could replace it.');
   let started: RingLab | undefined;
-  if (signal === undefined || executor === 'workers') await closeOld();
-  else started = await (await import('./cancellable-start')).startBeforeClosing(opening, signal, closeOld);
+  if (control === undefined || executor === 'workers') await closeOld();
+  else started = await (await import('./cancellable-start')).startBeforeClosing(opening, control, closeOld);
   displayedRun = undefined;
   const lab = await openOwnedLab(opening, started);
   for (const listener of replacedListeners) listener(lab);

@@ -20,6 +20,9 @@ type FeedListener = (part: Feed) => void | PromiseLike<void>;
 /** Backpressure limit on events that the façade has not consumed, about as many as a page handles in one frame. */
 const MAX_PENDING_EVENTS = 1000;
 
+/** A large partition has an event for each link. They are sent in parts of this size, so the page can respond between. */
+const MAX_LINK_EVENTS = 5000;
+
 export class ConductorService implements ConductorPort {
   private readonly conductor: Conductor;
   private opened: OpenedSession | undefined;
@@ -96,6 +99,18 @@ export class ConductorService implements ConductorPort {
     const { events, replies } = this;
     this.events = [];
     this.replies = [];
+
+    let start = 0;
+    let links = 0;
+    events.forEach(({ kind }, index) => {
+      if ((kind !== 'LinkCut' && kind !== 'LinkHealed') || ++links % MAX_LINK_EVENTS !== 0) return;
+      this.send(events.slice(start, index), []);
+      start = index;
+    });
+    this.send(events.slice(start), replies);
+  }
+
+  private send(events: readonly LabEvent[], replies: readonly TimedReply[]): void {
     this.part += 1;
     const fed = this.feed({ part: this.part, events, replies, status: this.conductor.state() });
     this.unconsumed += events.length;

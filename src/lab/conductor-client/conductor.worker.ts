@@ -7,17 +7,22 @@ import { SpareWorkers } from '../../cluster/executors/spare-workers';
 import { serveWorker } from '../workers/worker-rpc';
 import type { CallArguments, CallName, CallResult, Feed, OpenResult } from './conductor-port';
 import type { ConductorService } from './conductor-service';
+import { type PackedCommand, packLinks, unpackLinks } from './packed-links';
 
 let service: ConductorService | undefined;
 const program = import('./open-in-worker');
 
 const conductorWorker = {
-  async open(options: OpenOptions, feed: (part: Feed) => void): Promise<OpenResult> {
+  async open(
+    options: OpenOptions,
+    feed: (part: Feed) => void,
+    onProgress?: (started: number) => void,
+  ): Promise<OpenResult> {
     const { executor: wanted, settings } = options.resume?.earlier?.cluster ?? options.cluster;
     const spares = new SpareWorkers(wanted === 'workers' ? settings.nodes.map(({ id }) => id) : []);
     try {
       const { openInWorker } = await program;
-      service = await openInWorker(options, feed, spares);
+      service = await openInWorker(options, feed, spares, onProgress);
       return service.opening;
     } finally {
       spares.terminateUnused();
@@ -26,6 +31,10 @@ const conductorWorker = {
   save: async (options: OpenOptions): Promise<void> => (await program).saveInWorker(options, new SpareWorkers([])),
   call: (name: CallName, args: CallArguments<CallName>): Promise<CallResult<CallName>> =>
     requireService().call(name, ...args),
+  async submit(commands: readonly PackedCommand[]) {
+    const { value, part } = await requireService().call('submit', commands.map(unpackLinks));
+    return { value: value.map(({ at, command }) => ({ at, command: packLinks(command) })), part };
+  },
   close: (): Promise<void> => requireService().close(),
 };
 

@@ -10,22 +10,34 @@ import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import type { Feed } from './conductor-port';
 import { ConductorService } from './conductor-service';
 
-export const openInWorker = (
+const PROGRESS_REPORTS = 50;
+
+/** `onProgress` reports how many nodes of an in-process cluster have started. */
+export function openInWorker(
   options: OpenOptions,
   feed: (part: Feed) => void,
   spares: SpareWorkers,
-): Promise<ConductorService> => ConductorService.open(options, feed, portsOf(spares));
+  onProgress?: (started: number) => void,
+): Promise<ConductorService> {
+  const total = options.cluster.settings.nodes.length;
+  let started = 0;
+  const onBoot = () => {
+    const left = total - ++started;
+    if (left >= 0 && left % Math.ceil(total / PROGRESS_REPORTS) === 0) onProgress?.(started);
+  };
+  return ConductorService.open(options, feed, portsOf(spares, onBoot));
+}
 
 /** Erases the saved cluster and saves an in-process one in its place, without starting any node. */
 export async function saveInWorker(options: OpenOptions, spares: SpareWorkers): Promise<void> {
   await openSession(options, portsOf(spares));
 }
 
-const portsOf = (spares: SpareWorkers): ConductorPorts => ({
+const portsOf = (spares: SpareWorkers, onBoot?: () => void): ConductorPorts => ({
   executorFor: async ({ executor }, lab, diskOf) => {
     if (executor === 'workers') return new WorkersExecutor({ lab, clock: realClock, spares });
     const { createInProcessExecutor } = await import('./in-process');
-    return createInProcessExecutor(diskOf);
+    return createInProcessExecutor(diskOf, onBoot);
   },
   journalDisk: (lab) =>
     indexedDbDisk({ name: journalDatabaseName(lab), startTimer: realClock.after, onError: () => undefined }),

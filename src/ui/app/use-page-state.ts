@@ -87,10 +87,10 @@ export function usePageState() {
   }, []);
 
   const [replacing, setReplacing] = useState(false);
-  const create = useCallback<Page['create']>(async (config, options, signal) => {
+  const create = useCallback<Page['create']>(async (config, options, control) => {
     setReplacing(true);
     try {
-      const lab = await withChunkRetry(() => createPageLab(config, options, signal));
+      const lab = await withChunkRetry(() => createPageLab(config, options, control));
       await lab.speed('auto');
       await lab.play();
     } catch (thrown) {

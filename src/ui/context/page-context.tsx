@@ -1,6 +1,8 @@
 // React context for page-level operations: replacing the cluster, opening runs and taking over from another tab.
+
 import { createContext, useContext } from 'react';
 import type { CreateOptions, RingsideGlobal } from '../../lab/api/lab-api';
+import type { StartControl } from '../../lab/conductor-client/worker-conductor';
 import type { Run } from '../../lab/runs/run-file';
 import type { OpenRunOptions } from '../state/runs';
 import { useViewSelector } from './lab-context';
@@ -12,8 +14,8 @@ export interface Page {
   readonly watching: boolean;
   /** True while a new cluster is being created. The old cluster closes then, which is not an error. */
   readonly replacing: boolean;
-  /** Replaces the cluster. Rejects with a LabError if the config is invalid or `signal` aborts; the old one then stays. */
-  create(config: ConfigInput, options: CreateOptions, signal?: AbortSignal): Promise<void>;
+  /** Replaces the cluster. Rejects with a LabError if the config is invalid or `control` aborts; the old one stays. */
+  create(config: ConfigInput, options: CreateOptions, control?: StartControl): Promise<void>;
   /**
    * Replays a run alongside the main cluster and displays it. Works even if the main cluster is not open. Resolves to
    * false if the user cancels. Rejects with a LabError on failure.

@@ -11,6 +11,7 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { type ConfigInput, usePage } from '../../../context/page-context';
+import { countText } from '../../../format/numbers';
 import { prepareClientsFor } from '../../../state/request-quorum';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
@@ -18,7 +19,6 @@ import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField } fro
 import { isInRange, type NumberSetting } from './setting';
 import { SettingField } from './setting-field';
 import { SettingsForm } from './settings-form';
-import { StartProgress } from './start-progress';
 import { ValidationSummary } from './validation-summary';
 
 const EXECUTORS = [
@@ -59,6 +59,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const [problem, setProblem] = useState<string>();
   const [starting, setStarting] = useState<AbortController>();
   useEffect(() => () => starting?.abort(), [starting]); // closing the dialog cancels the start
+  const [started, setStarted] = useState(0);
   const busy = starting !== undefined;
   const isOldClosed = useViewSelector((_, { phase }) => phase === 'closed');
 
@@ -81,10 +82,12 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     const start = new AbortController();
+    const control = { signal: start.signal, onProgress: setStarted };
     setStarting(start);
+    setStarted(0);
     setProblem(undefined);
     try {
-      await create(config, { seed: parseNumberField(seed), executor }, isLarge ? start.signal : undefined);
+      await create(config, { seed: parseNumberField(seed), executor }, isLarge ? control : undefined);
       if (check.accepted) prepareClientsFor(check.settings);
       useUiStore.getState().choose({ promptDismissed: true }); // the first screen would hide the chosen settings
     } catch (thrown) {
@@ -124,7 +127,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       footer={
         <>
           {busy && isLarge ? (
-            <StartProgress nodeCount={form.nodes.length} />
+            <StartProgress started={started} total={form.nodes.length} />
           ) : (
             <ValidationSummary check={check} problem={problem ?? validateSeed(seed)} />
           )}
@@ -158,5 +161,17 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
         <SettingsForm form={form} check={check} onChange={changeForm} folded={runFields} />
       </form>
     </DialogFrame>
+  );
+}
+
+function StartProgress({ started, total }: { readonly started: number; readonly total: number }) {
+  return (
+    <div className="flex basis-full flex-wrap justify-between gap-x-3 gap-y-1">
+      <p role="status">Starting {countText(total, 'node')}. Cancel keeps the current cluster.</p>
+      <span className="text-ink-2 tabular-nums">
+        {started > 1 ? `${started.toLocaleString('en')} started` : 'Building the hash ring…'}
+      </span>
+      <progress aria-label="Starting the cluster" max={total} value={started} className="h-1.5 w-full accent-accent" />
+    </div>
   );
 }
