@@ -1,4 +1,6 @@
 // Projects each node's membership table from that node's own gossip events.
+import { isLargeCluster } from '../../base/cluster-size';
+import { getOrInsert } from '../../base/collections';
 import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
@@ -12,9 +14,18 @@ export const MAX_OBSERVERS = 512;
 export type MembershipState = Map<NodeId, ReadonlyMap<NodeId, MemberStatusView>>;
 type Change = readonly [subject: NodeId, belief: Partial<MemberStatusView>];
 
+/**
+ * For each state, the long rows that no copy shares, by observer. They change in place, because after a large partition
+ * each gets hundreds of verdicts.
+ */
+const ownedRows = new WeakMap<MembershipState, Map<NodeId, Map<NodeId, MemberStatusView>>>();
+
 export const membershipProjection: Projection<MembershipState> = {
   initial: () => new Map(),
-  copy: (state) => new Map(state),
+  copy(state) {
+    ownedRows.delete(state);
+    return new Map(state);
+  },
   weight: (state) => [...state.values()].reduce((sum, row) => sum + row.size, state.size),
   apply(state: MembershipState, event: LabEvent, { cluster }): void {
     if (event.kind === 'NodeStarted') {
@@ -89,13 +100,22 @@ function membershipChangesFrom(
 
 function updateRow(state: MembershipState, observer: NodeId, at: LabTime, changes: readonly Change[]): void {
   if (!state.has(observer) && state.size >= MAX_OBSERVERS) return;
-  const row = new Map(state.get(observer));
+  const row = writableRow(state, observer);
   for (const [subject, change] of changes) {
     const entry = row.get(subject);
     if (entry === undefined && row.size >= MAX_OBSERVERS) continue;
     row.set(subject, { ...(entry ?? initialEntry(at)), ...change });
   }
   setBounded(state, observer, row, MAX_OBSERVERS);
+}
+
+function writableRow(state: MembershipState, observer: NodeId): Map<NodeId, MemberStatusView> {
+  const row = state.get(observer);
+  if (!isLargeCluster(row?.size ?? 0)) return new Map(row);
+
+  const owned = getOrInsert(ownedRows, state, () => new Map());
+  if (owned.get(observer) !== row) owned.delete(observer);
+  return getOrInsert(owned, observer, () => new Map(row));
 }
 
 const initialEntry = (at: LabTime): MemberStatusView => ({

@@ -83,3 +83,14 @@ describe('the trace’s suspicions projection', () => {
     expect(suspicions[0]?.subject).toBe('m1');
   });
 });
+
+it('ends old and new suspicions once the list is full', () => {
+  const trace = new TraceBuilder();
+  for (let i = 0; i <= MAX_SUSPICIONS; i++)
+    trace.by('n1', { kind: 'VerdictLearned', of: node(`m${i}`), incarnation: 1, from: node('n2') });
+  const recovered = [node('m5'), node(`m${MAX_SUSPICIONS}`)];
+  for (const of of recovered) trace.by('n1', { kind: 'NodeSeenUp', of, incarnation: 2, was: 'down' });
+
+  const { suspicions } = foldOf(trace.events).suspicions;
+  expect(suspicions.filter(({ ended }) => ended).map(({ subject }) => subject)).toEqual(recovered);
+});

@@ -41,7 +41,7 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
   switch (event.kind) {
     case 'NodeSuspected': {
       const silence = { lastRoseAt: event.lastRoseAt as LabTime, suspectedAt: at };
-      pushBounded(state.suspicions, { ...newSuspicion(believer, event.of, at), ...silence }, MAX_SUSPICIONS);
+      addSuspicion(state, { ...newSuspicion(believer, event.of, at), ...silence });
       return;
     }
     case 'SuspicionConfirmed': {
@@ -68,7 +68,7 @@ function applyFailureDetectorEvent(state: SuspicionsState, event: LabEvent, beli
     case 'VerdictLearned': {
       const verdict = { at, incarnation: event.incarnation, from: event.from };
       if (updateSuspicion(state, believer, event.of, () => ({ verdict }))) return;
-      pushBounded(state.suspicions, { ...newSuspicion(believer, event.of, at), verdict }, MAX_SUSPICIONS);
+      addSuspicion(state, { ...newSuspicion(believer, event.of, at), verdict });
       return;
     }
 
@@ -106,6 +106,30 @@ const newSuspicion = (believer: NodeId, subject: NodeId, at: LabTime): Suspicion
   ended: undefined,
 });
 
+/**
+ * For each full state, the subjects of the latest believer's suspicions, including any evicted since. After a large
+ * partition one message brings a node hundreds of changes, and searching the whole list for each is slow.
+ */
+const latestBelievers = new WeakMap<SuspicionsState, { readonly believer: NodeId; readonly subjects: Set<NodeId> }>();
+
+function addSuspicion(state: SuspicionsState, suspicion: SuspicionView): void {
+  pushBounded(state.suspicions, suspicion, MAX_SUSPICIONS);
+  const latest = latestBelievers.get(state);
+  if (latest?.believer === suspicion.believer) latest.subjects.add(suspicion.subject);
+}
+
+function mayHaveSuspicion(state: SuspicionsState, believer: NodeId, subject: NodeId): boolean {
+  if (state.suspicions.length < MAX_SUSPICIONS) return true;
+
+  let latest = latestBelievers.get(state);
+  if (latest?.believer !== believer) {
+    const own = state.suspicions.filter((suspicion) => suspicion.believer === believer);
+    latest = { believer, subjects: new Set(own.map((suspicion) => suspicion.subject)) };
+    latestBelievers.set(state, latest);
+  }
+  return latest.subjects.has(subject);
+}
+
 /** Updates `believer`'s open suspicion of `subject`. Returns false if there is none. */
 function updateSuspicion(
   state: SuspicionsState,
@@ -113,6 +137,8 @@ function updateSuspicion(
   subject: NodeId,
   change: (suspicion: SuspicionView) => Partial<SuspicionView>,
 ): boolean {
+  if (!mayHaveSuspicion(state, believer, subject)) return false;
+
   const index = state.suspicions.findLastIndex(
     (suspicion) => suspicion.believer === believer && suspicion.subject === subject && suspicion.ended === undefined,
   );
