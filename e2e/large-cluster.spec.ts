@@ -1,5 +1,7 @@
 // Clusters of more than 64 nodes: the form, the grid and the epidemic.
+
 import type { Page } from '@playwright/test';
+import { seriousViolations } from './support/accessibility';
 import { inPage, liveNodes, openPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -27,10 +29,21 @@ test('a cancelled start keeps the old cluster, and a finished one replaces it', 
   await click(page, 'Cancel');
   expect(await inPage(page, async (lab) => (await lab.get('cart')).siblings)).toEqual(['pen']);
 
+  const hasProgressed = page.waitForFunction(() => document.querySelector('progress')?.value === 130);
   await createCluster(page, 'Two regions', 130);
+  await hasProgressed;
   await expect(grid(page)).toHaveAccessibleName(/east: 65 nodes; west: 65 nodes/);
   await page.reload();
   await expect(grid(page)).toHaveAccessibleName(/^Grid of 130 nodes/);
+
+  await inPage(page, (lab) => lab.pause());
+  await page.getByRole('searchbox', { name: 'Find a node' }).fill('n1-n60');
+  await click(page, 'Cut off');
+  await expect(grid(page)).toHaveAccessibleName(/Side A: 60 nodes; Side B: 70 nodes/);
+  await click(page, 'heal all links');
+  await expect(grid(page)).toHaveAccessibleName(/east: 65 nodes/);
+  await click(page, 'undo');
+  await expect(grid(page)).toHaveAccessibleName(/Side A: 60 nodes/);
 });
 
 test('the grid shows a put, the news of a crash and a block that is cut off', async ({ page }) => {
@@ -51,6 +64,7 @@ test('the grid shows a put, the news of a crash and a block that is cut off', as
   await expect(page.getByRole('list', { name: 'Time until all know' })).toHaveText(
     /10 nodes: all know.*70 nodes.*all know/,
   );
+  expect(await seriousViolations(page.locator('[data-stage]'), 'all')).toEqual([]);
 
   await grid(page).dragTo(grid(page), { sourcePosition: { x: 5, y: 5 }, targetPosition: { x: 60, y: 60 } });
   await click(page, 'Cut off');

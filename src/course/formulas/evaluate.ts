@@ -7,6 +7,7 @@ import { preferenceListOf, type Ring, ringOf } from '../../lab/settings/ring-que
 import { ownedShares } from '../../protocol/ring/ring';
 import type { LabEvent } from '../../trace/events/event';
 import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
+import { CutMatrix } from '../../trace/views/cut-matrix';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { scoreDay } from '../design/busiest-day';
 import { type Expression, isEventKind, isViewName } from './expression';
@@ -113,6 +114,7 @@ function evaluateArithmetic(operator: string, left: number, right: number): numb
 
 function isInCollection(item: unknown, list: unknown): boolean {
   if (list instanceof Map) return list.has(item);
+  if (list instanceof CutMatrix) return list.has(String(item));
   if (Array.isArray(list)) return list.some((one) => areValuesEqual(one, item));
   throw new LabError('bad-claim', `${formatForError(list)} is not a list`);
 }
@@ -196,6 +198,7 @@ const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'];
 
 /** Returns a field, map entry or list element by name. Throws LabError `bad-claim`. */
 function getMember(value: unknown, name: unknown): unknown {
+  if (value instanceof CutMatrix) return getMember(new Map(value), name);
   if (value instanceof Map)
     return value.has(name) ? value.get(name) : getListMember([...value.values()], name, [...value.keys()]);
   if (Array.isArray(value)) return getListMember(value, name);

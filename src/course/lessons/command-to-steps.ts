@@ -102,9 +102,10 @@ export function escapeBraces<Given extends Json>(given: Given): Json {
 
 function cutSteps(links: readonly Link[]): readonly object[] {
   const nodes = [...new Set(links.map(({ from }) => from))];
+  const directions = new Set(links.map(({ from, to }) => `${from}>${to}`));
   const groups: NodeId[][] = [];
   for (const node of nodes) {
-    const group = groups.find(([first]) => !links.some(({ from, to }) => from === first && to === node));
+    const group = groups.find(([first]) => !directions.has(`${first}>${node}`));
     if (group === undefined) groups.push([node]);
     else group.push(node);
   }

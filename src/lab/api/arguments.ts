@@ -1,5 +1,7 @@
 // Validates Lab API arguments: node names, links, durations and speeds. Invalid input throws a LabError (rule 1).
+
 import { z } from 'zod';
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Link, MessageFate } from '../../cluster/conductor/commands/command';
@@ -45,10 +47,25 @@ export function linksBetween(nodes: readonly NodeId[], a: unknown, b: unknown, o
 
 export function selectLinks(nodes: readonly NodeId[], a?: unknown, b?: unknown): Link[] {
   if (a !== undefined && b !== undefined) return linksBetween(nodes, a, b, false);
-  const all = nodes.flatMap((from) => nodes.map((to) => ({ from, to })));
   const one = a ?? b;
-  const node = one === undefined ? undefined : requireNode(nodes, one);
-  return all.filter(({ from, to }) => from !== to && (node === undefined || from === node || to === node));
+  if (one !== undefined) return linksAcrossGroups(nodes, [[one]]);
+  return linksFromEach(nodes, (from) => nodes.filter((to) => to !== from));
+}
+
+/** Returns the given links without repeats, in the order of `selectLinks`. */
+export function sortLinks(nodes: readonly NodeId[], lists: readonly Iterable<Link>[]): Link[] {
+  const places = new Map(nodes.map((node, place) => [node, place]));
+  const receivers = new Map(nodes.map((node) => [node, new Set<NodeId>()]));
+  for (const links of lists) for (const { from, to } of links) receivers.get(from)?.add(to);
+
+  const byPlace = (a: NodeId, b: NodeId) => (places.get(a) ?? 0) - (places.get(b) ?? 0);
+  return linksFromEach(nodes, (from) => [...(receivers.get(from) ?? [])].sort(byPlace));
+}
+
+function linksFromEach(nodes: readonly NodeId[], receiversOf: (from: NodeId) => readonly NodeId[]): Link[] {
+  const links: Link[] = [];
+  for (const from of nodes) for (const to of receiversOf(from)) links.push({ from, to });
+  return links;
 }
 
 /** Returns every link between different groups. Nodes not listed in any group form one extra group. */
@@ -68,7 +85,11 @@ export function linksAcrossGroups(nodes: readonly NodeId[], groups: unknown): Li
       groupOf.set(node, i);
     }
   });
-  return selectLinks(nodes).filter(({ from, to }) => groupOf.get(from) !== groupOf.get(to));
+
+  const outsiders = new Map<number | undefined, readonly NodeId[]>();
+  const outsidersOf = (node: NodeId) =>
+    getOrInsert(outsiders, groupOf.get(node), () => nodes.filter((other) => groupOf.get(other) !== groupOf.get(node)));
+  return linksFromEach(nodes, outsidersOf);
 }
 
 export function parseSeed(input: unknown): number {

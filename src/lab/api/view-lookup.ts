@@ -7,6 +7,9 @@ import type { ClusterView, ViewName } from '../../trace/views/views';
 /** Throws LabError `past-not-kept` if the trace no longer covers `at`, or `no-such-view` for an unknown name. */
 export function viewOf<Name extends ViewName>(trace: TraceLog, name: Name, at: number | undefined): ClusterView[Name] {
   const views = clusterViewAt(trace, at);
+  const { links } = views;
+  // Callers may clone or compare the result, so they get a plain map.
+  if (name === 'links' && !(links.cut instanceof Map)) return { ...views[name], cut: new Map(links.cut) };
   if (Object.hasOwn(views, name)) return views[name];
   const names = Object.keys(views);
   throw new LabError(

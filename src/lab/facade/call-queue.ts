@@ -12,7 +12,7 @@
 
 import { type LabTime, labTime, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
+import type { Command, Link, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
 import { LinkInterner } from '../../cluster/conductor/commands/link-interner';
 import type { WakeConditions } from '../../cluster/conductor/conductor-api';
 import { realClock } from '../../cluster/wall-clock';
@@ -62,6 +62,8 @@ export class CallQueue {
   #last: Promise<unknown> = Promise.resolve();
   /** Commands submitted in the same tick form one batch and share one lab time. */
   #batch: (Batch & { readonly done: Promise<void> }) | undefined;
+  /** The batches whose events may not be in the trace yet. */
+  readonly #unapplied = new Set<Batch>();
   /** Requests awaited in the same tick, which share one run of the clock. */
   #awaited: Set<RequestId> | undefined;
   /** Number of unfinished calls that advance the clock. */
@@ -107,6 +109,10 @@ export class CallQueue {
         return this.#sendBatchWithRetry(port, batch);
       });
       this.#batch = { ...batch, done };
+
+      const forget = () => this.#unapplied.delete(batch);
+      this.#unapplied.add(batch);
+      done.then(forget, forget);
     }
     const { commands, refusals, done } = this.#batch;
     commands.push(command);
@@ -117,6 +123,13 @@ export class CallQueue {
       () => throwIfRejected(refusals.get(command)),
       (thrown: unknown) => throwIfRejected(refusals.get(command) ?? thrown),
     );
+  }
+
+  /** Returns the links of each `Cut` that is queued, or that a replay may not have reached. */
+  upcomingCuts(): readonly (readonly Link[])[] {
+    const queued = [...this.#unapplied].flatMap(({ commands }) => commands);
+    const logged = this.log.filter(({ at }) => at >= this.ports.now()).map(({ command }) => command);
+    return [...queued, ...logged].filter((command) => command.kind === 'Cut').map(({ links }) => links);
   }
 
   /** Submits a named client's request. If the clock is advancing, the request is sent when the clock next stops. */

@@ -31,6 +31,7 @@ import {
   requireNode,
   requireZipBytes,
   selectLinks,
+  sortLinks,
 } from '../api/arguments';
 import { buildDelete, buildGet, buildPut, parseClientName, type RequestBuilder } from '../api/client-requests';
 import type { ClockPatch, DiskPatch, LinkPatch } from '../api/fault-options';
@@ -70,6 +71,9 @@ import { PendingOperations } from './pending-operations';
 
 /** `whenIdle` gives up after this much lab time, because a hint for an unreachable owner may be retried forever. */
 const IDLE_LIMIT_MS = 120_000;
+
+/** In a larger cluster, `heal()` names only the links that are cut, because a run file takes at most a million. */
+const MAX_NODES_TO_HEAL_ALL = 1000;
 
 /** The maximum number of pending items listed in one warning; the rest are only counted. */
 const MAX_LISTED = 5;
@@ -165,7 +169,7 @@ export class RingLab implements ObservableLab {
     lab = new RingLab(port, trace);
     for (const part of early) lab.handleFeed(part);
     await lab.queue.progress.waitForPosition(port.opening.part);
-    for (const [name, { link }] of lab.view('links').changed) lab.links.set(name, link);
+    for (const [name, { link }] of lab.trace.latest().links.changed) lab.links.set(name, link);
     append(lab.queue.log, options.log ?? []);
     // Continue numbering after the replayed commands, so that new ids are unique.
     lab.loads.skipUsedNames(options.log ?? []);
@@ -250,7 +254,14 @@ export class RingLab implements ObservableLab {
   }
 
   heal(a?: string, b?: string): Promise<void> {
-    return this.submitCommand(() => ({ kind: 'Heal', links: selectLinks(this.nodes.names, a, b) }));
+    return this.submitCommand(() => {
+      const { names } = this.nodes;
+      if ((a ?? b) !== undefined || names.length <= MAX_NODES_TO_HEAL_ALL)
+        return { kind: 'Heal', links: selectLinks(names, a, b) };
+
+      const cuts = [this.trace.latest().links.cut.values(), ...this.queue.upcomingCuts()];
+      return { kind: 'Heal', links: sortLinks(names, cuts) };
+    });
   }
 
   partition(groups: readonly (readonly string[])[]): Promise<void> {

@@ -67,7 +67,8 @@ function linksText(links: readonly Link[]): string {
   if (names.length > 2 && links.length === names.length * (names.length - 1)) return `all links of ${names.join(', ')}`;
   const left = links.filter(({ to }) => to === links[0]?.to).map(({ from }) => from);
   const right = links.filter(({ from }) => from === links[0]?.from).map(({ to }) => to);
-  const hasLink = (from: NodeId, to: NodeId) => links.some((link) => link.from === from && link.to === to);
+  const directions = new Set(links.map(({ from, to }) => `${from}>${to}`));
+  const hasLink = (from: NodeId, to: NodeId) => directions.has(`${from}>${to}`);
   const all = left.length * right.length;
   if (left.every((a) => right.every((b) => hasLink(a, b)))) {
     if (links.length === all) return `${left.join(', ')} → ${right.join(', ')}`;

@@ -1,7 +1,9 @@
 // The table of faults: which are in force at one time, which events change them, and what they prevent. The compiler
 // rejects a new lab event, or a new field of a node or of the links, until this file says whether it is a fault.
+
 import type { LabTime, NodeId } from '../../base/ids';
 import type { ConductorEvent, LabEvent } from '../events/event';
+import { CutMatrix } from '../views/cut-matrix';
 import type { ClusterView, LinksView, NodeView } from '../views/views';
 
 /** The fields of a node that describe no fault. */
@@ -91,7 +93,7 @@ export const isResponsive = (view: Pick<Cluster, 'nodes'>, node: NodeId): boolea
 
 /** Whether the link is cut in this direction. */
 export const isCut = ({ links }: Pick<Cluster, 'links'>, from: NodeId, to: NodeId): boolean =>
-  links.cut.has(`${from}>${to}`);
+  links.cut instanceof CutMatrix ? links.cut.isCut(from, to) : links.cut.has(`${from}>${to}`);
 
 /** Returns the fault that keeps `to` from handling a message that `from` sends now, if there is one. */
 export function obstacleBetween(view: Cluster, from: NodeId, to: NodeId): 'down' | 'cut' | 'paused' | undefined {

@@ -1,10 +1,13 @@
 // When each fault began and ended. It runs the same projections as the trace log and reads their result through the
 // fault table, so that a bar on the timeline, in Gossip or in Versions cannot contradict the ring.
+
 import type { LabTime, NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { changesFaults, faultsOfNode, type NodeFaultKind, stopsNode } from '../facts/faults';
 import { applyEvent, type FoldState, initialState } from '../projections/cluster-fold';
+import { linksProjection } from '../projections/links';
 import { pushWithLimit } from '../views/bounded';
+import { type CutLink, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { GrowingTrace } from './trace-log';
 
 /** A period in which a node is down or degraded. `to` is undefined while it lasts. */
@@ -38,6 +41,7 @@ export class FaultHistory {
   readonly cuts: CutBar[] = [];
   private state: FoldState = initialState();
   private readonly openDowntimes = new Map<NodeId, Downtime[]>();
+  /** Only the first MAX_LISTED_LINKS links of a large partition get a bar. */
   private readonly openCuts = new Map<string, CutBar>();
   /** The downtimes that the latest page reload interrupted. One that is reported again continues. */
   private interrupted: Downtime[] = [];
@@ -47,11 +51,11 @@ export class FaultHistory {
   private first = Number.POSITIVE_INFINITY;
   private next = 0;
   private changedUntil = 0;
-  private snapshots: { cut?: ReadonlyMap<string, CutBar>; stopped?: ReadonlyMap<NodeId, Downtime> } = {};
+  private snapshots: { cut?: ReadonlyMap<string, CutLink>; stopped?: ReadonlyMap<NodeId, Downtime> } = {};
 
   /** The links that are cut now, by `n1>n2`. The map is never modified, and is replaced only if a link changes. */
-  get cut(): ReadonlyMap<string, CutBar> {
-    this.snapshots.cut ??= new Map(this.openCuts);
+  get cut(): ReadonlyMap<string, CutLink> {
+    this.snapshots.cut ??= linksProjection.copy(this.state.links).cut;
     return this.snapshots.cut;
   }
 
@@ -101,19 +105,29 @@ export class FaultHistory {
   // A fault that began in the dropped part of the trace is recorded from the trace's first retained time.
   private skipToStart(trace: GrowingTrace): void {
     const { cluster, nodes, links } = trace.earliestView() as FoldState;
-    const copied = { cut: new Map(links.cut), changed: new Map(links.changed) };
+    const copied = linksProjection.copy(links);
     this.state = { ...initialState(), cluster: { ...cluster }, nodes: new Map(nodes), links: copied };
     [this.first, this.next, this.changedUntil] = [trace.firstIndex, trace.firstIndex, trace.firstIndex];
     const at = trace.beginsAt as LabTime;
     for (const node of new Set([...this.openDowntimes.keys(), ...nodes.keys()])) this.updateNode(node, at);
-    for (const link of new Set([...this.openCuts.keys(), ...links.cut.keys()])) this.updateLink(link, at);
+    for (const link of this.openCuts.keys()) this.updateLink(link, at);
+    for (const link of links.cut.keys()) {
+      if (this.openCuts.size >= MAX_LISTED_LINKS) break;
+      this.updateLink(link, at);
+    }
+    delete this.snapshots.cut;
   }
 
   private apply(event: LabEvent): void {
     const { at, kind } = event;
+    const cutBefore = this.state.links.cut.size;
     applyEvent(this.state, event, NAMES);
-    if (kind === 'LinkCut' || kind === 'LinkHealed') this.updateLink(`${event.from}>${event.to}`, at);
-    else if (kind === 'LabOpened') {
+    if (this.state.links.cut.size !== cutBefore) delete this.snapshots.cut;
+
+    if (kind === 'LinkCut' || kind === 'LinkHealed') {
+      const mayHaveBar = kind === 'LinkCut' ? this.openCuts.size < MAX_LISTED_LINKS : this.openCuts.size > 0;
+      if (mayHaveBar) this.updateLink(`${event.from}>${event.to}`, at);
+    } else if (kind === 'LabOpened') {
       this.interrupted = [...this.openDowntimes.values()].flat();
       for (const node of this.state.nodes.keys()) this.updateNode(node, at, true);
     } else if ('subject' in event) this.updateNode(event.subject, at, kind === 'NodeAdded');
@@ -151,7 +165,6 @@ export class FaultHistory {
     const cut = this.state.links.cut.get(link);
     const bar = this.openCuts.get(link);
     if ((cut === undefined) === (bar === undefined)) return;
-    delete this.snapshots.cut;
     if (bar !== undefined) bar.until = at;
     this.openCuts.delete(link);
     if (cut === undefined) return;

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { foldOf } from '../testing/plain-view';
 import { sampleSettings } from '../testing/sample-settings';
 import { node, TraceBuilder } from '../testing/trace-builder';
-import { MAX_LINKS } from './links';
 
 const n1 = node('n1');
 const n2 = node('n2');
@@ -37,12 +36,5 @@ describe('the trace’s links projection', () => {
     expect(
       foldOf(trace.by('lab', { kind: 'LinkChanged', from: n1, to: n2, link: settings.link }).events).links.changed.size,
     ).toBe(0);
-  });
-
-  it('keeps at most 100,000 links', { tags: 'long' }, () => {
-    const trace = new TraceBuilder();
-    for (let i = 0; i <= MAX_LINKS; i++) trace.by('lab', { kind: 'LinkCut', from: n1, to: node(`m${i}`) });
-    const { cut } = foldOf(trace.events).links;
-    expect([cut.size, cut.has('n1>m0'), cut.has('n1>m1')]).toEqual([100_000, false, true]);
   });
 });

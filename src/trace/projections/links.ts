@@ -1,34 +1,33 @@
 // Projects the directed links that are cut or differ from the cluster's default.
 
 import { defaultLink } from '../../base/default-link';
-import type { LabTime, NodeId } from '../../base/ids';
+import type { NodeId } from '../../base/ids';
 import type { LabEvent, LinkSettings } from '../events/event';
 import { setBounded } from '../views/bounded';
+import { type CutLink, CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { ClusterView } from '../views/views';
 import type { Projection } from './projection';
 
-/** Enough for every directed link of a 316-node cluster. Beyond this limit the oldest link faults are evicted. */
-export const MAX_LINKS = 100_000;
+/** Enough for every directed link of a 316-node cluster. Beyond this limit the oldest link settings are evicted. */
+const MAX_CHANGED_LINKS = 100_000;
 
 export interface LinksState {
-  readonly cut: Map<string, { readonly from: NodeId; readonly to: NodeId; readonly since: LabTime }>;
+  /** A matrix from when more than MAX_LISTED_LINKS are cut until all have healed. */
+  cut: Map<string, CutLink> | CutMatrix;
   readonly changed: Map<string, { readonly from: NodeId; readonly to: NodeId; readonly link: LinkSettings }>;
 }
 
 export const linksProjection: Projection<LinksState> = {
   initial: () => ({ cut: new Map(), changed: new Map() }),
-  copy: (state) => ({ cut: new Map(state.cut), changed: new Map(state.changed) }),
-  weight: (state) => state.cut.size + state.changed.size,
+  copy: ({ cut, changed }) => ({ cut: cut instanceof Map ? new Map(cut) : cut.copy(), changed: new Map(changed) }),
+  weight: ({ cut, changed }) => (cut instanceof Map ? cut.size : cut.rowCount) + changed.size,
   apply(state: LinksState, event: LabEvent, whole: ClusterView): void {
     switch (event.kind) {
-      case 'LinkCut': {
-        const key = linkKey(event.from, event.to);
-        if (!state.cut.has(key))
-          setBounded(state.cut, key, { from: event.from, to: event.to, since: event.at }, MAX_LINKS);
+      case 'LinkCut':
+        cutLink(state, { from: event.from, to: event.to, since: event.at });
         return;
-      }
       case 'LinkHealed':
-        state.cut.delete(linkKey(event.from, event.to));
+        healLink(state, event.from, event.to);
         return;
       case 'LinkChanged': {
         const key = linkKey(event.from, event.to);
@@ -36,18 +35,42 @@ export const linksProjection: Projection<LinksState> = {
         const defaults =
           settings && defaultLink(settings, whole.nodes.get(event.from)?.dc, whole.nodes.get(event.to)?.dc);
         if (defaults !== undefined && sameLink(defaults, event.link)) state.changed.delete(key);
-        else setBounded(state.changed, key, { from: event.from, to: event.to, link: event.link }, MAX_LINKS);
+        else setBounded(state.changed, key, { from: event.from, to: event.to, link: event.link }, MAX_CHANGED_LINKS);
         return;
       }
       case 'NodeLeft':
-        for (const links of [state.cut, state.changed])
-          for (const [key, { from, to }] of links)
-            if (from === event.subject || to === event.subject) links.delete(key);
+        for (const { from, to } of state.cut.values())
+          if (from === event.subject || to === event.subject) healLink(state, from, to);
+        for (const [key, { from, to }] of state.changed)
+          if (from === event.subject || to === event.subject) state.changed.delete(key);
         return;
       default:
     }
   },
 };
+
+function cutLink(state: LinksState, link: CutLink): void {
+  const { cut } = state;
+  if (cut instanceof CutMatrix) {
+    cut.add(link.from, link.to, link.since);
+    return;
+  }
+
+  const key = linkKey(link.from, link.to);
+  if (!cut.has(key)) cut.set(key, link);
+  if (cut.size > MAX_LISTED_LINKS) state.cut = new CutMatrix(cut.values());
+}
+
+function healLink(state: LinksState, from: NodeId, to: NodeId): void {
+  const { cut } = state;
+  if (cut instanceof Map) {
+    cut.delete(linkKey(from, to));
+    return;
+  }
+
+  cut.remove(from, to);
+  if (cut.size === 0) state.cut = new Map();
+}
 
 const linkKey = (from: NodeId, to: NodeId): string => `${from}>${to}`;
 

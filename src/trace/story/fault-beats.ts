@@ -1,13 +1,15 @@
 // Beats for injected faults, their repair, and the life cycle of nodes.
+
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { EventOf, LabEvent } from '../events/event';
 import { wholeDatacenters } from '../facts/datacenters';
 import { isCut } from '../facts/faults';
-import { sidesBetween } from '../facts/partition';
+import { exactSidesOf, type Sides } from '../facts/partition';
 import { describeEvent } from '../text/describe-event';
 import { MESSAGE_NAMES } from '../text/message-names';
 import { countText } from '../text/units';
+import { CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { Beat } from './beat';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -17,8 +19,8 @@ import { agree, nodesText, shortReason } from './wording';
 const MAX_NAMED_LINKS = 16;
 
 export class FaultBeats {
-  /** The links that the latest beat changed, as `n1>n2`, and the number of node pairs among them. */
-  private links = { changed: new Set<string>(), pairs: 0 };
+  /** The links that the latest beat changed, and the number of node pairs among them. */
+  private links = { changed: new CutMatrix(), pairs: 0 };
   /** The text of the latest beat that further nodes can join. */
   private grouped = '';
 
@@ -153,18 +155,21 @@ export class FaultBeats {
     const { from, to } = event;
     const isCutting = event.kind === 'LinkCut';
     const kind = isCutting ? 'link-cut' : 'link-healed';
+    const isLast = next?.kind !== event.kind || next.at !== event.at;
     const beat = this.list.current(({ topic }) => topic === 'fault');
     const earlier = beat?.kind === kind ? beat : undefined;
-    if (earlier === undefined) this.links = { changed: new Set(), pairs: 0 };
+    if (earlier === undefined) this.links = { changed: new CutMatrix(), pairs: 0 };
+
     const { changed } = this.links;
-    const isBothWays = changed.has(`${to}>${from}`);
-    if (!isBothWays && !changed.has(`${from}>${to}`)) this.links.pairs++;
-    changed.add(`${from}>${to}`);
+    const isBothWays = changed.isCut(to, from);
+    if (!isBothWays && !changed.isCut(from, to)) this.links.pairs++;
+    changed.add(from, to, event.at);
+    if (!isLast && changed.size > MAX_LISTED_LINKS) return; // the last link words the beat
+
     const { pairs } = this.links;
     const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
-    const links = pairs === 1 ? `The link ${which} is` : `${pairs} links are`;
-    const [smaller, larger] =
-      (isCutting && (next?.kind !== 'LinkCut' || next.at !== event.at) ? this.sides() : undefined) ?? [];
+    const links = pairs === 1 ? `The link ${which} is` : `${countText(pairs, 'link')} are`;
+    const [smaller, larger] = (isCutting && isLast ? this.sides() : undefined) ?? [];
     const whole =
       !isCutting && pairs > 1 && this.facts.view.links.cut.size === 0
         ? ['The network heals: no link is cut any more.']
@@ -190,7 +195,7 @@ export class FaultBeats {
   private oneWayText(): readonly string[] {
     const { changed } = this.links;
     if (changed.size < 2 || changed.size > MAX_NAMED_LINKS) return [];
-    const links = [...changed].map((link) => link.split('>') as [NodeId, NodeId]);
+    const links = [...changed.values()].map(({ from, to }) => [from, to] as const);
     const from = [...new Set(links.map(([node]) => node))];
     const to = [...new Set(links.map(([, node]) => node))];
     if (from.length * to.length !== links.length || links.some(([a, b]) => isCut(this.facts.view, b, a))) return [];
@@ -198,11 +203,10 @@ export class FaultBeats {
   }
 
   /** Returns the two sides, the smaller first, if exactly the links between them are cut. */
-  private sides(): readonly (readonly NodeId[])[] | undefined {
-    const { view } = this.facts;
-    const sides = sidesBetween([...view.nodes.keys()], view.links.cut, () => true);
+  private sides(): Sides | undefined {
+    const sides = exactSidesOf(this.facts.view);
     const [first = [], second = []] = sides;
-    if (sides.length !== 2 || view.links.cut.size !== 2 * first.length * second.length) return undefined;
+    if (sides.length !== 2) return undefined;
     return second.length < first.length ? [second, first] : sides;
   }
 }

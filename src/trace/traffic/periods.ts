@@ -1,10 +1,12 @@
 // Divides a run into periods, at each change of its faults, membership or load.
+
 import type { NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { cutOffDatacenters, wholeDatacenters } from '../facts/datacenters';
 import { changesFaults, faultsOfNode, isGone } from '../facts/faults';
 import { sidesOf } from '../facts/partition';
 import { pushBounded } from '../views/bounded';
+import { MAX_LISTED_LINKS } from '../views/cut-matrix';
 import { isLoadRunning } from '../views/load-views';
 import type { ClusterView, Conditions, NodeFault, TrafficPeriod } from '../views/views';
 import { NO_TOTALS } from './outcomes';
@@ -31,6 +33,8 @@ export const mayChangeConditions = (event: LabEvent): boolean =>
 /** Begins a period if the event has changed the conditions. All changes of one instant begin one period. */
 export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: ClusterView): void {
   const last = periods.at(-1);
+  if (last?.from === event.at && changesCuts(event) && view.links.cut.size > MAX_LISTED_LINKS) return; // see completeSides
+
   const conditions = withDatacenters(conditionsAfter(event, view, last?.conditions), view);
   const wiped = event.kind === 'DiskWiped' ? [event.subject] : [];
   if (last && wiped.length === 0 && !ADJUSTMENTS.has(event.kind) && areSame(last.conditions, conditions)) return;
@@ -55,13 +59,13 @@ export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: C
 
 export const changesCuts = ({ kind }: LabEvent): boolean => kind === 'LinkCut' || kind === 'LinkHealed';
 
-/** Finds the sides of a large cluster. Call it after the last of the links that change at one instant. */
+/** Finds a large cluster's sides and cuts. Call it after the last of the links that change at one instant. */
 export function completeSides(periods: TrafficPeriod[], view: ClusterView): void {
   const last = periods.at(-1);
   if (last === undefined || view.nodes.size <= MAX_NODES_WITH_SIDES) return;
   periods[periods.length - 1] = {
     ...last,
-    conditions: withDatacenters({ ...last.conditions, sides: presentSides(view) }, view),
+    conditions: withDatacenters({ ...last.conditions, cutLinks: view.links.cut.size, sides: presentSides(view) }, view),
   };
 }
 

@@ -24,7 +24,7 @@ import { toValueInput } from '../format/values';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
-import { applyUndo, faultHistory } from '../state/fault-history';
+import { applyUndo, faultHistory, snapshotLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
@@ -35,6 +35,7 @@ import { keepPause } from '../state/user-playback';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
 import type { ActionRunner } from './action-runner';
 import { nodeActions } from './node-actions';
+import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
 import { fillMemtables, SAMPLES, type Sample } from './sample-data';
 
@@ -287,9 +288,9 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
   /** Applies a link change and records an undo that restores the previous set of cuts. */
   const changeLinks = (label: string, act: () => Promise<unknown>) =>
     run(async () => {
-      const cut = [...lab.view('links').cut.keys()];
+      const undo = snapshotLinks(lab);
       await act();
-      faultHistory.push(lab, label, { kind: 'links', cut });
+      faultHistory.push(lab, label, undo);
     });
 
   /** Acts on every link between two regions, at one lab time. */
@@ -310,7 +311,12 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
     isolateNode: (node: NodeId) => changeLinks(`isolate ${node}`, () => lab.partition([[node]])),
     rejoinNode: (node: NodeId) => changeLinks(`heal all links of ${node}`, () => lab.heal(node)),
-    isolateDatacenter: (dc: string) => changeLinks(`isolate datacenter ${dc}`, () => lab.isolateDatacenter(dc)),
+    isolateDatacenter: (dc: string) =>
+      changeLinks(`isolate datacenter ${dc}`, () => {
+        const view = lab.trace.latest();
+        checkPartitionSize(view.nodes.size, [nodesOfDatacenter(view, dc)]);
+        return lab.isolateDatacenter(dc);
+      }),
     cutRegionLink: (a: string, b: string, oneWay = false) =>
       changeLinks(`cut ${a} ${oneWay ? '→' : '–'} ${b}`, () => forEachLink(a, b, (x, y) => lab.cut(x, y, { oneWay }))),
     healRegionLink: (a: string, b: string) =>
@@ -320,6 +326,7 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
     partition: (groups: readonly (readonly NodeId[])[]) =>
       changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {
+        checkPartitionSize(lab.trace.latest().nodes.size, groups);
         await lab.partition(groups);
         showPartitionTip();
       }),

@@ -1,12 +1,16 @@
 // Undo stack of injected faults. Kept per lab, so it survives switching between runs.
+
 import { create } from 'zustand';
 import type { NodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
+import { exactSidesOf, type Sides } from '../../trace/facts/partition';
+import { MAX_LISTED_LINKS } from '../../trace/views/cut-matrix';
 
 /** How to revert a fault. It is data, so that it can be stored across a reload. */
 export type Undo =
   | { readonly kind: 'kill' | 'start' | 'pauseNode' | 'resumeNode'; readonly nodes: readonly string[] }
   | { readonly kind: 'links'; readonly cut: readonly string[] }
+  | { readonly kind: 'partition'; readonly sides: Sides }
   | { readonly kind: 'clock'; readonly node: string; readonly offsetMs: number; readonly driftPpm: number }
   | { readonly kind: 'latency'; readonly node: string; readonly minMs: number; readonly maxMs: number }
   | { readonly kind: 'disk'; readonly node: NodeId; readonly zip: Uint8Array };
@@ -61,6 +65,8 @@ export async function applyUndo(lab: ObservableLab, undo: Undo): Promise<void> {
   switch (undo.kind) {
     case 'links':
       return restoreLinks(lab, new Set(undo.cut));
+    case 'partition':
+      return void (await Promise.all([lab.heal(), lab.partition(undo.sides)]));
     case 'clock':
       return lab.setClock(undo.node, { offsetMs: undo.offsetMs, driftPpm: undo.driftPpm });
     case 'latency':
@@ -72,14 +78,24 @@ export async function applyUndo(lab: ObservableLab, undo: Undo): Promise<void> {
   }
 }
 
+/** Returns the undo that restores the present cuts. Too many to list can be restored only if they form a partition. */
+export function snapshotLinks(lab: ObservableLab): Undo | undefined {
+  const view = lab.trace.latest();
+  if (view.links.cut.size <= MAX_LISTED_LINKS) return { kind: 'links', cut: [...view.links.cut.keys()] };
+
+  const sides = exactSidesOf(view);
+  return sides.length === 0 ? undefined : { kind: 'partition', sides };
+}
+
 /** Heals and cuts links, all at the same lab time, so that only the `wanted` directions (`n1>n2`) are cut. */
 export async function restoreLinks(lab: ObservableLab, wanted: ReadonlySet<string>): Promise<void> {
-  const { cut } = lab.view('links');
-  const others = [...cut.values()].filter(({ from, to }) => !wanted.has(`${from}>${to}`));
+  const { cut } = lab.trace.latest().links;
+  const healsAll = wanted.size === 0 || cut.size > MAX_LISTED_LINKS;
+  const others = healsAll ? [] : [...cut.values()].filter(({ from, to }) => !wanted.has(`${from}>${to}`));
   const healed = new Set(others.flatMap(({ from, to }) => [`${from}>${to}`, `${to}>${from}`]));
-  const missing = [...wanted].filter((link) => healed.has(link) || !cut.has(link));
+  const missing = [...wanted].filter((link) => healsAll || healed.has(link) || !cut.has(link));
   await Promise.all([
-    ...(wanted.size === 0 ? [lab.heal()] : others.map(({ from, to }) => lab.heal(from, to))),
+    ...(healsAll ? [lab.heal()] : others.map(({ from, to }) => lab.heal(from, to))),
     ...missing.map((link) => {
       const [from = '', to = ''] = link.split('>');
       return lab.cut(from, to, { oneWay: true });

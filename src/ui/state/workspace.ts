@@ -107,7 +107,10 @@ const labState = (lab: ObservableLab): z.output<typeof labSchema> => ({
   speed: lab.status().speed,
   isPaused: lab.status().transport === 'paused',
   isAutoPaused: isAutoPaused(lab),
-  faults: faultHistory.all(lab).map(({ label, undo }) => ({ label, undo: undo?.kind === 'disk' ? undefined : undo })),
+  faults: faultHistory.all(lab).map(({ label, undo }) => ({
+    label,
+    undo: undo?.kind === 'disk' || undo?.kind === 'partition' ? undefined : undo,
+  })),
 });
 
 function mainPlayback(lab: ObservableLab) {

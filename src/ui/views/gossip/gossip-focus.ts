@@ -1,7 +1,9 @@
 // Chooses which node (the subject) the gossip view explains and from which peer's viewpoint (the observer). Also builds
 // the view's headline.
+
 import { type NodeId, usFromMs } from '../../../base/ids';
 import type { Settings } from '../../../trace/events/event';
+import { cutsBySender } from '../../../trace/views/cut-matrix';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../../../trace/views/views';
 import { countText, durationText, nodeListText } from '../../format/numbers';
 import { isIsolated, isResponsive } from '../../selectors/node-conditions';
@@ -72,11 +74,7 @@ function suspectedSinceByNode({ view, nodes }: GossipState): Map<NodeId, number>
  */
 function pickSubject(state: GossipState): NodeId | undefined {
   const { view, nodes } = state;
-  const cuts = new Map<NodeId, { readonly count: number; readonly since: number }>();
-  for (const { from, since } of view.links.cut.values()) {
-    const known = cuts.get(from) ?? { count: 0, since };
-    cuts.set(from, { count: known.count + 1, since: Math.max(known.since, since) });
-  }
+  const cuts = cutsBySender(view.links.cut);
   const suspectedSince = suspectedSinceByNode(state);
   const recoveredFrom = new Map<NodeId, number>();
   for (const suspicion of view.suspicions.suspicions) {

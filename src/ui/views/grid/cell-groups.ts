@@ -2,13 +2,13 @@
 import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { nodesOfDatacenter } from '../../../trace/facts/datacenters';
-import { MAX_LINKS } from '../../../trace/projections/links';
 import type { ClusterView } from '../../../trace/views/views';
 import { useNodes } from '../../context/nodes';
 import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import type { NodeGroup } from '../ring/geometry/node-groups';
 import { partitionSides } from '../ring/scene/partition-sides';
+import { useStableValue } from '../ring/scene/use-stable-value';
 import type { CellGroup } from './grid-layout';
 
 export interface Grouping {
@@ -23,23 +23,21 @@ const MAX_GROUPS = 6;
 
 export function useGrouping(view: ClusterView): Grouping {
   const nodes = useNodes();
-  const { cut } = view.links;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the view changes in place, and these stand for its cuts
-  return useMemo(() => groupingOf(nodes, view), [nodes, cut.size, cut.values().next().value?.since]);
+  const sides = useStableValue(partitionSides(nodes, view));
+  const regions = useStableValue(regionsOf(view));
+  return useMemo(
+    () => ({ nodes, sides, groups: groupsOf(nodes, sides.length > 0 ? sides : regions) }),
+    [nodes, sides, regions],
+  );
 }
 
-function groupingOf(nodes: readonly NodeId[], view: ClusterView): Grouping {
-  const isOverLimit = view.links.cut.size >= MAX_LINKS;
-  const sides = isOverLimit ? [] : partitionSides(nodes, view);
-  const named = sides.length > 0 ? sides : regionsOf(view);
-  const note = isOverLimit ? 'Too many links are cut to show the sides' : undefined;
-  if (named.length < 2) return { nodes, sides, groups: [{ title: note, nodes }] };
+function groupsOf(nodes: readonly NodeId[], named: readonly Pick<NodeGroup, 'name' | 'nodes'>[]): readonly CellGroup[] {
+  if (named.length < 2) return [{ title: undefined, nodes }];
 
   const rest = named.slice(MAX_GROUPS).flatMap((group) => group.nodes);
-  const groups = [...named.slice(0, MAX_GROUPS), { name: 'Others', nodes: rest }]
+  return [...named.slice(0, MAX_GROUPS), { name: 'Others', nodes: rest }]
     .filter((group) => group.nodes.length > 0)
     .map((group) => ({ title: `${group.name}: ${countText(group.nodes.length, 'node')}`, nodes: group.nodes }));
-  return { nodes, sides, groups: note === undefined ? groups : [{ title: note, nodes: [] }, ...groups] };
 }
 
 function regionsOf(view: ClusterView) {

@@ -2,8 +2,6 @@
 import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { isDown } from '../../../trace/facts/faults';
-import { MAX_LINKS } from '../../../trace/projections/links';
-import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { useActions, useView } from '../../context/lab-context';
@@ -35,13 +33,12 @@ export function SelectionBar({ nodes, selected, onSelect }: SelectionBarProps) {
     onSelect(found);
   };
 
-  const cutOff = () => {
-    const fits = (count: number) => view.links.cut.size + 2 * count * (nodes.length - count) < MAX_LINKS;
-    if (fits(selected.length)) return void partition([selected]);
-
-    const most = nodes.findIndex((_, count) => !fits(count + 1));
-    const advice = most > 0 ? `Select at most ${countText(most, 'node')}` : 'Heal the network first';
-    toast.error(`That would cut more links than the page can track. ${advice}, or kill the nodes instead.`);
+  const [isCutting, setCutting] = useState(false);
+  const cutOff = async () => {
+    if (isCutting) return;
+    setCutting(true);
+    await partition([selected]);
+    setCutting(false);
   };
 
   return (
@@ -65,8 +62,8 @@ export function SelectionBar({ nodes, selected, onSelect }: SelectionBarProps) {
         </Button>
       )}
       {mayCut && (
-        <Button {...look} onClick={cutOff}>
-          Cut off
+        <Button {...look} onClick={() => void cutOff()}>
+          {isCutting ? 'Cutting…' : 'Cut off'}
         </Button>
       )}
       <span role="status" className="truncate text-xs text-ink-2">

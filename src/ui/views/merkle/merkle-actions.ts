@@ -70,7 +70,7 @@ export async function watchRepair(lab: ObservableLab, actions: Actions, replicas
   const isCut = whyRoundCannotRun(lab.trace.latest(), replicas.pair) !== undefined;
   if (isCut) await actions.healLink(...replicas.pair);
   const outcome = await skipToRepair(lab, replicas.range);
-  if (isCut && lab.view('links').cut.size > 0) await actions.healAll();
+  if (isCut && lab.trace.latest().links.cut.size > 0) await actions.healAll();
   if (outcome === 'equal') toast('A hint or a request updated the replica before anti-entropy reached it.');
   else if (outcome === 'none')
     toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');

@@ -1,6 +1,8 @@
 // Builds the tree to draw, either from the current state of two replicas or from the hashes exchanged in a real round.
+
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
+import { cutsBySender } from '../../../trace/views/cut-matrix';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 
 /** Tree nodes are numbered in heap order: the root is 1, and node i has children 2i and 2i+1. */
@@ -118,7 +120,7 @@ export function latestRepair(view: ClusterView): MerkleRoundView | undefined {
   if (endedAt === undefined) return undefined;
   const laterTimes = [
     ...[...view.requests.recent.values()].map(({ startedAt }) => startedAt),
-    ...[...view.nodes.values(), ...view.links.cut.values()].map(({ since }) => since),
+    ...[...view.nodes.values(), ...cutsBySender(view.links.cut).values()].map(({ since }) => since),
   ];
   return laterTimes.some((time) => time >= endedAt) ? undefined : last;
 }

@@ -23,8 +23,13 @@ export function cutIntervals(cuts: readonly CutBar[], from: number, to: number):
   });
 }
 
+/** Beyond this, the history may have no bar for some of the links. */
+const MAX_COUNTED_LINKS = 3000;
+
 /** Labels a set of cut links: `n1 – n5 cut` (both directions), `n1 → n5 cut` (one direction) or `6 links cut`. */
 export function cutText(links: readonly CutBar[]): string {
+  if (links.length > MAX_COUNTED_LINKS) return 'many links cut';
+
   const pairs = groupBy(links, ({ from, to }) => [from, to].sort().join(' '));
   if (pairs.size > 2) return `${pairs.size} links cut`;
   const names = [...pairs.values()].map(([one, other]) =>

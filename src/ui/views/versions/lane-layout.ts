@@ -1,7 +1,9 @@
 // Lays out the replica lanes. Columns are sized by their labels, not by duration, because a write takes milliseconds
 // and a partition lasts seconds. Lengths are in px at the default text size.
+
 import type { LabTime, NodeId } from '../../../base/ids';
 import { type Arrival, type Holding, laneId } from '../../../trace/log/key-trace';
+import { MAX_LISTED_LINKS } from '../../../trace/views/cut-matrix';
 import { clockText, countText } from '../../format/numbers';
 import { type ReplicaStatus, replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel, Read, Step } from './key-model';
@@ -189,6 +191,7 @@ function cutText(cut: Step['cut'], lanes: readonly NodeId[], width: number): str
     return firstFittingText(...complete, `partition between ${separated.join(' and ')}`, 'partition');
   }
 
+  if (cut.size > MAX_LISTED_LINKS) return firstFittingText('many links cut');
   const links = [...new Set([...cut.keys()].map((link) => link.split('>').sort().join('–')))];
   return firstFittingText(`${links.slice(0, 20).join(', ')} cut`, `${countText(links.length, 'link')} cut`);
 }

@@ -1,6 +1,7 @@
 // Card for the selected node: status, stored keys and hints, and cut links.
 
 import type { NodeId } from '../../../../base/ids';
+import { isCut } from '../../../../trace/facts/faults';
 import type { ClusterView, HintView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { NodeName } from '../../../components/node-name';
@@ -33,7 +34,6 @@ export function NodeCard() {
   const state = node === undefined ? undefined : view.nodes.get(node);
   if (node === undefined || state === undefined) return null;
 
-  const cuts = [...view.links.cut.values()].filter(({ from, to }) => from === node || to === node);
   return (
     <DetailCard
       label="node"
@@ -54,7 +54,7 @@ export function NodeCard() {
           view.storage.get(node)?.imported === undefined
             ? `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`
             : 'an imported disk, loaded when the node starts',
-        links: cuts.length === 0 ? 'all connected' : `cut: ${cuts.map(({ from, to }) => `${from}→${to}`).join(' ')}`,
+        links: cutsText(view, node),
       }}
     >
       {state.state === 'crashed' && (
@@ -127,4 +127,18 @@ function HintLine({ hint }: { readonly hint: HintView }) {
       </button>
     </li>
   );
+}
+
+/** More cut directions than this are only counted. */
+const MAX_NAMED_CUTS = 30;
+
+function cutsText(view: ClusterView, node: NodeId): string {
+  const cuts: string[] = [];
+  for (const peer of view.links.cut.size === 0 ? [] : view.nodes.keys()) {
+    if (isCut(view, node, peer)) cuts.push(`${node}→${peer}`);
+    if (isCut(view, peer, node)) cuts.push(`${peer}→${node}`);
+  }
+
+  if (cuts.length === 0) return 'all connected';
+  return `cut: ${cuts.length > MAX_NAMED_CUTS ? `${cuts.length.toLocaleString('en')} directions` : cuts.join(' ')}`;
 }
