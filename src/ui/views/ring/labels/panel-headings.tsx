@@ -1,6 +1,6 @@
 // The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
 import type { DiagramPart } from '../../../../course/parts';
-import type { Box } from '../geometry/label-placement';
+import { type Box, boxesOverlap } from '../geometry/label-placement';
 import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
@@ -34,12 +34,13 @@ function availabilityPhrases(summary: SideSummary | undefined, isShort: boolean)
   }));
 }
 
-/** Takes the fullest form that fits. Headings end at the right, because the clients' arrows come from the left. */
+/** Takes the fullest form that fits. Headings end at the right, unless only the left is clear of `arrows`. */
 export function panelHeadings(
   { groups, sides, scale }: RingFrame,
   panels: readonly Panel[],
   summaries: readonly SideSummary[],
   hidden: readonly DiagramPart[],
+  arrows: readonly Box[],
 ): readonly PanelHeading[] {
   return panels.flatMap(({ group: { name, shortName }, heading }) => {
     const summary = summaries[groups.findIndex((group) => group.name === name)];
@@ -55,7 +56,10 @@ export function panelHeadings(
     if (form === undefined || heading.height === 0) return [];
 
     const width = totalOf(form) - (PHRASE_GAP_EM - 0.3) * fontPx;
-    const box = { ...heading, x: heading.x + heading.width - width, width };
+    const left = { ...heading, width };
+    const right = { ...left, x: heading.x + heading.width - width };
+    const box = [right, left].find((place) => !arrows.some((arrow) => boxesOverlap(arrow, place))) ?? right;
+
     const phrases = form.map((phrase, i) => ({ ...phrase, x: box.x + totalOf(form.slice(0, i)) }));
     return { name, isSide: sides.length > 0 && !hidden.includes('sides'), box, fontPx, phrases };
   });

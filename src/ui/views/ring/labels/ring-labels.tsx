@@ -89,7 +89,7 @@ export function RingLabels(props: RingLabelsProps) {
   const arrows = isLesson || scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
   const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...arrows]);
   const headings = useStableValue(
-    panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden),
+    panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden, arrows),
   );
   return <LabelLayer {...{ frame, labels, headings, occupied, description }} />;
 }
@@ -223,7 +223,7 @@ function tokenLabels(frame: RingFrame): Label[] {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
-    const withOwner = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`]] : [];
+    const withOwner = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [];
     const forms = ring.tokenRange === undefined ? named : [...withOwner, [number]];
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };

@@ -108,5 +108,7 @@ export function onNearestOval(homes: readonly Point[], area: Box, size: CardSize
 
   const travel = (centres: readonly Point[]) =>
     centres.reduce((sum, centre, i) => sum + distance(centre, homes[i] ?? centre) ** 2, 0);
-  return turns.toSorted((a, b) => travel(a) - travel(b))[0];
+
+  // Rounding errors must not break a tie, or two nodes would swap places when the area changes slightly.
+  return turns.toSorted((a, b) => Math.round(travel(a) - travel(b)))[0];
 }

@@ -29,7 +29,7 @@ const ARRANGEMENTS: readonly Anchors[] = [
 /** In units of the panel's font size. A link has room for its label, and beside cards also for a value on its way. */
 const EM = { line: 1.9, padding: 0.5, minWidth: 11, link: { width: 4.4, height: 2.6 }, cardLinkWidth: 8 };
 const TIGHT_EM = { ...EM, line: 1.6, padding: 0.25, minWidth: 12.5, link: { width: 4.4, height: 1.2 } };
-const NARROW_EM = { ...TIGHT_EM, minWidth: 9.4 };
+const NARROW_EM = { ...TIGHT_EM, line: 1.85, minWidth: 9.4 };
 const COMPACT_EM = { ...EM, line: 1.35, padding: 0.25, minWidth: 5, link: { width: 3.4, height: 2 } };
 const MAX_PANEL_FONT_PX = 20;
 
