@@ -62,7 +62,8 @@ export function SpreadChart({ curve, nodeCount }: { readonly curve: SpreadCurve;
           </li>
         ))}
       </ul>
-      <p className="min-h-10 font-semibold">{growthText(spreads[0], own)}</p>
+      {/* A trend needs three sizes. Stating it at 100 nodes would also give away the lesson’s prediction. */}
+      <p className="min-h-10 font-semibold">{spreads.length > 1 && growthText(spreads[0], own)}</p>
       <p className="text-xs text-ink-2">
         {error ?? (spreads.length === 0 ? 'Running smaller clusters for comparison…' : method)}
       </p>
