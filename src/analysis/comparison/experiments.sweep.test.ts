@@ -1,5 +1,6 @@
-// Each ready experiment's conclusion holds on every one of 20 seeds.
+// Each ready experiment's conclusion holds on every seed.
 import { expect, test } from 'vitest';
+import { sweep } from '../../base/testing/sweep';
 import type { Figures } from '../../trace/traffic/figures';
 import { runComparison } from './compare';
 import { validateComparison } from './comparison';
@@ -7,6 +8,8 @@ import { EXPERIMENTS } from './experiments';
 import { summarise } from './report';
 
 type Row = Readonly<Record<keyof Figures, number>>;
+
+const SEEDS = sweep({ whole: 20, sample: 8 }).length;
 
 const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) => void }> = {
   partition: {
@@ -45,7 +48,7 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
   },
   'concurrent-updates': {
     sentence:
-      /^“Last write wins” lost acknowledged writes on 20 of 20 seeds; “Keep siblings” lost none.*fewer responses with siblings/,
+      /^“Last write wins” lost acknowledged writes on (\d+) of \1 seeds; “Keep siblings” lost none.*fewer responses with siblings/,
     check(kept, lastWins) {
       expect([kept.lostWrites, lastWins.siblings]).toEqual([0, 0]);
       expect(Math.min(kept.siblings, lastWins.lostWrites)).toBeGreaterThan(0);
@@ -72,10 +75,10 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
 
 test.each([...EXPERIMENTS])('%s', { tags: 'long' }, async (name, file) => {
   const { sentence, check } = CONCLUSIONS[name] ?? expect.unreachable('the experiment needs a conclusion');
-  const comparison = { ...validateComparison(file), seeds: 20 };
+  const comparison = { ...validateComparison(file), seeds: SEEDS };
   const results = await runComparison(comparison);
 
   expect(results.flatMap(({ skipped, error }) => error ?? skipped)).toEqual([]);
-  for (let seed = 0; seed < 20; seed++) check(...results.map(({ samples }) => samples[seed] as Row));
+  for (let seed = 0; seed < SEEDS; seed++) check(...results.map(({ samples }) => samples[seed] as Row));
   expect(summarise(comparison, results).tradeOff).toMatch(sentence);
 });
