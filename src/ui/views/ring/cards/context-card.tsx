@@ -34,7 +34,10 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
             {' '}
-            <ValueChip chip={chip} className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'} />
+            <ValueChip
+              chip={chip}
+              className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'}
+            />
           </span>
         ))}
         {lostItems.length > 0 && (
