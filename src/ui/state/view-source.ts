@@ -24,7 +24,7 @@ export interface ShownView {
 }
 
 /** The time between refreshes: `quiet` while only background traffic arrives, and `loaded` under heavy traffic. */
-const INTERVAL_MS = { normal: 110, quiet: 540, loaded: 1000 };
+const INTERVAL_MS = { normal: 110, quiet: 360, loaded: 1000 };
 /** If no event arrives for this long, the view refreshes without waiting for the rest of its interval. */
 const SETTLE_MS = 160;
 /** The lab counts as under load above this many recent events. The count decays with a half-life of `HALF_LIFE_MS`. */
@@ -115,10 +115,10 @@ export class ViewSource {
     }
   }
 
-  /** Gossip at full speed is only a fading trail, which needs two frames between two refreshes. */
+  /** Gossip at full speed is only a fading trail, which needs one frame between two refreshes. */
   private isFrameRecent(): boolean {
     if (this.intervalMs() !== INTERVAL_MS.quiet || this.lastStatus.pace < 1) return false;
-    return performance.now() - this.framedAtMs < INTERVAL_MS.quiet / 3;
+    return performance.now() - this.framedAtMs < INTERVAL_MS.quiet / 2;
   }
 
   private scheduleRefresh(): void {
