@@ -56,9 +56,10 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
 
   const hasLabels = !frame.isHeat && !frame.isCompact && !hidden.includes('message');
-  // Only a cluster with requests or keys has anything to label.
-  const needsRoom = hasLabels && view.requests.recent.size + view.versions.size > 0;
-  const area = useMemo(() => messageArea(frame, paths, needsRoom), [frame, paths, needsRoom]);
+  const areas = useMemo(
+    () => ({ links: messageArea(frame, paths, false), labels: messageArea(frame, paths, true) }),
+    [frame, paths],
+  );
   const hidesRepairName = hidden.includes('repair-name');
   const followed = {
     key: scene.selectedKey?.name,
@@ -122,7 +123,10 @@ export function MessageCanvas(props: MessageCanvasProps) {
     }
 
     const isBlank = sprites.length + flows.length === 0;
+    const area = flows.length === 0 ? areas.links : areas.labels;
+    for (const [name, px] of Object.entries(area)) canvas.current.style.setProperty(name, `${px}px`);
     if (isBlank && blank.current) return;
+
     const context = beginDrawing(canvas.current, area.width, area.height);
     blank.current = isBlank;
     if (context === undefined) return;
@@ -165,9 +169,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   // Cards above the canvas need a layer of their own, which costs CPU time. They get one only if links pass behind them.
   const hasClearLinks = frame.hosts.length <= MAX_NODES_WITH_CLEAR_LINKS && network.panels.length === 0;
   const zIndex = hasClearLinks || frame.isCompact ? 2 : 0;
-  return (
-    <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ ...area, zIndex }} />
-  );
+  return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ zIndex }} />;
 }
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
@@ -177,14 +179,20 @@ function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
 }
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */
-function messageArea({ stage, layout: { width, height } }: RingFrame, { boxes }: MessagePaths, hasLabels: boolean) {
-  const [marginX, marginY] = hasLabels ? [7 * stage.fontPx, 4 * stage.fontPx] : [12, 12];
+function messageArea(frame: RingFrame, { boxes, regions }: MessagePaths, hasLabels: boolean) {
+  const { width, height } = frame.layout;
+  const { fontPx } = frame.stage;
+  const [marginX, marginY] = hasLabels ? [7 * fontPx, 4 * fontPx] : [fontPx, fontPx];
+
   // Without labels, only the links are drawn on, and they end at the cards' inner edges.
   const all = [...boxes.values()];
   const linkEnds = () =>
     all.flatMap((from, i) => all.slice(i + 1).flatMap((to) => Object.values(linkSegment(from, to) ?? {})));
-  const points: readonly Point[] =
-    hasLabels || all.length > MAX_NODES_WITH_CLEAR_LINKS ? all.map(centreOf) : linkEnds();
+  const points: readonly Point[] = [
+    ...(hasLabels || all.length > MAX_NODES_WITH_CLEAR_LINKS ? all.map(centreOf) : linkEnds()),
+    ...[...regions.values()].map(({ box }) => centreOf(box)),
+  ];
+
   const xs = points.map(({ x }) => x);
   const ys = points.map(({ y }) => y);
   const left = Math.max(0, Math.floor(Math.min(width, ...xs) - marginX));
