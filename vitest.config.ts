@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { findBrowserOfKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
@@ -31,6 +32,15 @@ const PAGE_BROWSER = pageLaunchOptions();
 
 /** Runs as a separate project because packing and installing is slow. */
 const PACKAGE_TEST = 'scripts/package.test.ts';
+
+/** Vitest loads a file and its imports even if the tag filter skips all of its tests. */
+function filesSkippedByTag(): string[] {
+  if (!process.argv.includes('--tagsFilter=not long')) return [];
+
+  return ['src', 'scripts', 'examples']
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+    .filter((path) => path.endsWith('.test.ts') && /^\/\/ @module-tag long$/m.test(readFileSync(path, 'utf8')));
+}
 
 function plainProject(name: KindName, include: string[]): TestProjectConfiguration[] {
   // Define the project only when it is selected, because finding a browser takes a second.
@@ -69,7 +79,7 @@ function nodeProject(name: string, sweeps: Sweeps, include: string[]): TestProje
       name,
       environment: 'node',
       include,
-      exclude: ['src/**/*.browser.test.{ts,tsx}', PACKAGE_TEST],
+      exclude: ['src/**/*.browser.test.{ts,tsx}', PACKAGE_TEST, ...filesSkippedByTag()],
       provide: { sweeps },
       // Reloading modules for each small test file takes longer than its tests.
       pool: 'threads',

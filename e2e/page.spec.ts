@@ -22,9 +22,9 @@ import { expect, test } from './support/test';
 
 test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
 
-test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', {
-  tag: '@main',
-}, async ({ page }) => {
+test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', async ({
+  page,
+}) => {
   await openPage(page);
   await putByHand(page, 'cart:bob', '["pen"]');
   const put = operations(page).last();

@@ -24,7 +24,7 @@ test('--vary runs every combination, however its values are typed', async () => 
   expect(process.exitCode).toBeUndefined();
 });
 
-test('--seeds prints ranges, and too few seeds give no verdict on noise', async () => {
+test('--seeds prints ranges, and too few seeds give no verdict on noise', { tags: 'long' }, async () => {
   expect(await outputOf('--vary', 'w=1,2', '--seeds', '2')).toMatch(/latency.*\(\S+–.*seeds \d+ to.*at least 8 seeds/s);
 });
 

@@ -33,10 +33,14 @@ async function play(fileOrLink: string): Promise<{ traceHash: string; steps: { w
   return JSON.parse(log.mock.lastCall?.[0]);
 }
 
-test.each(runs)('the run %s from an earlier release replays to its recorded trace hash', async (name) => {
-  const path = released(name);
-  expect((await play(path)).traceHash).toBe(JSON.parse(readFileSync(path, 'utf8')).trace);
-});
+test.each(runs)(
+  'the run %s from an earlier release replays to its recorded trace hash',
+  { tags: 'long' },
+  async (name) => {
+    const path = released(name);
+    expect((await play(path)).traceHash).toBe(JSON.parse(readFileSync(path, 'utf8')).trace);
+  },
+);
 
 test.each([0, 1])('link %i from an earlier release replays to its recorded trace hash', async (index) => {
   const link = links[index] ?? '';
@@ -60,7 +64,7 @@ test.each([
   ['examples', 'refused', 'minority-partition'],
   ['examples', 'come-and-go', 'adding-and-removing-nodes'],
   ['src/course/content/lessons', 'a-key-a-value', 'key-value-model'],
-])('the old path %s/%s.json is redirected to %s.json', async (folder, former, current) => {
+])('the old path %s/%s.json is redirected to %s.json', { tags: 'long' }, async (folder, former, current) => {
   const { traceHash } = await play(join(folder, `${current}.json`));
   expect((await play(join(folder, `${former}.json`))).traceHash).toBe(traceHash);
 });

@@ -18,7 +18,7 @@ async function outputOf(name: string, ...options: string[]): Promise<string> {
   return log.mock.calls.join('\n');
 }
 
-test('a pause shows in the latency of the load, of Compare and of the story', async () => {
+test('a pause shows in the latency of the load, of Compare and of the story', { tags: 'long' }, async () => {
   expect(await outputOf('pause-latency', '--seeds', '1')).toMatch(/p99 latency +2\.9 s/);
 
   const story = await outputOf('pause-latency', '--story');
@@ -53,6 +53,6 @@ test.each([
   ['failed-latency', [], /load1: .*p50 22\.3 ms.*38 refused/],
   ['lww-blamed', ['--check'], /acknowledged-writes-present .*does not hold \(not guaranteed: n3 is down\)/],
   ['more-count', ['--check'], /\n {2}and 256 more\n/],
-])('%s gets its real cause and count', async (name, options, expected) => {
+])('%s gets its real cause and count', { tags: 'long' }, async (name, options, expected) => {
   expect(await outputOf(name, ...options)).toMatch(expected);
 });

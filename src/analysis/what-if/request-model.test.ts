@@ -45,7 +45,9 @@ function drawFaults(random: RandomStream, nodes: readonly NodeId[]): Faults {
   return { down, cut: new Set(cut.map(([from, to]) => `${from}>${to}`)) };
 }
 
-it('the request model predicts the outcome of real requests under random settings and faults', async () => {
+it('the request model predicts the outcome of real requests under random settings and faults', {
+  tags: 'long',
+}, async () => {
   const wrong: string[] = [];
   const outcomes = new Set<boolean>();
   for (let seed = 1; seed <= CLUSTERS; seed++) {

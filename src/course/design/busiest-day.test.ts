@@ -147,7 +147,7 @@ describe('the day of a version 5 lesson file', () => {
     expect((await play(DAY, [{ n: 3, r: 3, w: 1 }], released)).task?.verdict?.isMet).toBe(true);
   });
 
-  it('counts each incident at a moment that the story describes', async () => {
+  it('counts each incident at a moment that the story describes', { tags: 'long' }, async () => {
     const step = await play(DAY, [{ n: 3, r: 1, w: 1, hinted: 'off', policy: 'lww', repair: 'none' }], released);
     const { entries, beats, faults } = await fromTrace(step, (trace) => ({
       ...scoreDay(trace.latest(), 'price', step.from),

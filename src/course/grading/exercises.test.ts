@@ -19,7 +19,9 @@ describe.each(EXERCISES)('the exercise $name', (exercise) => {
   const tried = REFERENCE_ATTEMPTS[exercise.name];
   if (tried === undefined) throw new Error(`nobody has tried ${exercise.name}`);
 
-  it('is solved by its reference solution, with only allowed actions and the target number of commands', () => {
+  it('is solved by its reference solution, with only allowed actions and the target number of commands', {
+    tags: 'long',
+  }, () => {
     const work = workOf(exercise, tried.solution, tried.choice);
     expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: true });
     expect(countCommands(work)).toBe(exercise.par);

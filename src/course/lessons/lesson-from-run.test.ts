@@ -17,7 +17,7 @@ async function recordRun(act: (lab: ObservableLab) => Promise<unknown>) {
 }
 
 describe('a lesson made from a run', () => {
-  it('reproduces the trace, including requests that overlap later commands', async () => {
+  it('reproduces the trace, including requests that overlap later commands', { tags: 'long' }, async () => {
     const { run, requests } = await recordRun(async (lab) => {
       const phone = lab.client('phone');
       await phone.put('cart', ['{pen}']);

@@ -6,7 +6,7 @@ import { answersOfCluster } from './testing/cluster-answers';
 import { NAIVE_SOLVERS } from './testing/naive-solvers';
 
 describe.each(PROBLEM_KINDS)('$name', (kind) => {
-  it('has the answer of a naive solver and of the running cluster', async () => {
+  it('has the answer of a naive solver and of the running cluster', { tags: 'long' }, async () => {
     for (const seed of sweep({ whole: 200, sample: 2 })) {
       const problem = kind.generated(seed);
       const expected = problem.parts.map((part) => part.expected);
@@ -15,7 +15,7 @@ describe.each(PROBLEM_KINDS)('$name', (kind) => {
     }
   });
 
-  it('has no constant answer that solves more than 40 % of its variants', () => {
+  it('has no constant answer that solves more than 40 % of its variants', { tags: 'long' }, () => {
     const answers = sweep({ whole: 200, sample: 30 }).map((seed) =>
       kind.generated(seed).parts.map((part) => part.expected),
     );

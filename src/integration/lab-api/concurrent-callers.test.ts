@@ -42,16 +42,20 @@ const PROGRAMS: Record<string, (lab: RingLab) => Promise<unknown>> = {
 };
 
 describe('concurrent callers', () => {
-  it.each(Object.entries(PROGRAMS))('produce the same trace on a fast and a slow machine: %s', async (_, program) => {
-    const hashes: string[] = [];
-    for (const speed of [FAST, SLOW]) {
-      const lab = await labAt(speed);
-      await program(lab);
-      hashes.push(await lab.traceHash());
-      await lab.close();
-    }
-    expect(hashes[1]).toBe(hashes[0]);
-  });
+  it.each(Object.entries(PROGRAMS))(
+    'produce the same trace on a fast and a slow machine: %s',
+    { tags: 'long' },
+    async (_, program) => {
+      const hashes: string[] = [];
+      for (const speed of [FAST, SLOW]) {
+        const lab = await labAt(speed);
+        await program(lab);
+        hashes.push(await lab.traceHash());
+        await lab.close();
+      }
+      expect(hashes[1]).toBe(hashes[0]);
+    },
+  );
 
   it('stay concurrent instead of being serialised', async () => {
     const lab = await labAt(SLOW);

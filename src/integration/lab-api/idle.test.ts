@@ -57,7 +57,7 @@ describe('whenIdle', () => {
     await lab.close();
   });
 
-  it('does not warn about overlapping anti-entropy rounds that find no difference', async () => {
+  it('does not warn about overlapping anti-entropy rounds that find no difference', { tags: 'long' }, async () => {
     const link = { latency: { minMs: 200, maxMs: 200 } };
     const lab = await create({ nodes: 8, link, replicaTimeoutMs: 500, antiEntropyIntervalMs: 600 });
     const warnings: string[] = [];

@@ -61,7 +61,9 @@ describe('generated load', () => {
     await lab.close();
   });
 
-  it('gives the same metrics in metrics-only mode, where the guarantees cannot be checked', async () => {
+  it('gives the same metrics in metrics-only mode, where the guarantees cannot be checked', {
+    tags: 'long',
+  }, async () => {
     const traced = await create({}, { seed: 6 });
     const metricsOnly = await create({}, { seed: 6 });
     const { staleReads, lostWrites: _lost, backwardReads: _backward, ...figures } = await underFault(traced, LOAD);

@@ -14,7 +14,9 @@ const totalsByRegion = (lab: ObservableLab) => [
   ...(lab.view('traffic').periods.findLast(({ byDc }) => byDc.size > 0)?.byDc ?? []),
 ];
 
-it('clients whose region is down go to the nearest one, pay the round trip, and still count for their own', async () => {
+it('clients whose region is down go to the nearest one, pay the round trip, and still count for their own', {
+  tags: 'long',
+}, async () => {
   const lab = await create(PAGE_THREE_REGIONS);
   const atHome = await lab.load({ ...LOAD, dc: 'asia', failover: true });
   expect(atHome.p99Ms).toBeLessThan(20);

@@ -55,6 +55,7 @@ const SETTINGS = { antiEntropyIntervalMs: 1000, memtableBytes: 40_000, tombstone
 
 it.each(sweep({ whole: 100, sample: 2 }))(
   'the replicas and hints reported by lab.view() match the records on each node’s disk: seed %i',
+  { tags: 'long' },
   async (seed) => {
     const lab = await create(SETTINGS, { seed });
     const fill = (key: string) => lab.put(key, key.padEnd(3000, '.'));

@@ -129,7 +129,7 @@ describe('when two of five nodes are dead (rule 33)', { tags: 'long' }, () => {
 describe.each(['ap', 'cp'] as const)(
   'removing a dead node a second time excludes it from ring votes in %s mode (rule 33)',
   (consistency) => {
-    it('so the only survivor of three nodes can replace the other two', async () => {
+    it('so the only survivor of three nodes can replace the other two', { tags: 'long' }, async () => {
       const lab = await createPopulatedLab({ nodes: 3, w: 3, consistency });
       for (const node of ['n1', 'n2']) await lab.kill(node);
       for (const node of ['n1', 'n2']) await lab.replaceNode(node);

@@ -94,7 +94,9 @@ describe('after the user abandons nodes (rule 33)', () => {
 });
 
 describe('after a reload (rule 33)', () => {
-  it('a node that was down during a recovery still gets its ring, and a saved run keeps it', async () => {
+  it('a node that was down during a recovery still gets its ring, and a saved run keeps it', {
+    tags: 'long',
+  }, async () => {
     const sessions = new Sessions();
     const before = await sessions.create({ nodes: 5 });
     for (const node of ['n1', 'n2', 'n3']) await before.kill(node);

@@ -162,7 +162,9 @@ describe('an overloaded node (rule 47)', () => {
     await lab.close();
   });
 
-  it('reports the same utilisation for traced and metrics-only load, and then that it is idle', async () => {
+  it('reports the same utilisation for traced and metrics-only load, and then that it is idle', {
+    tags: 'long',
+  }, async () => {
     const reportsFor = async (trace: 'all' | 'counts') => {
       const lab = await create({ nodes: 3, serviceRate: RATE }, { seed: 1 });
       const { refused } = await lab.load({ perSecond: 30, durationMs: 3000, trace });

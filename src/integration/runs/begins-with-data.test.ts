@@ -37,22 +37,26 @@ describe('a recorded run that starts from a snapshot of the disks', () => {
       async ({ journal }: Sessions) =>
         ((await journal.open()) as DiskSession).commit([{ kind: 'DeleteFile', store: 'wal', file: 1 }]),
     ],
-  ])('replays identically from a file, even after more reloads, when the journal %s', async (_, lose) => {
-    const sessions = await closedCluster();
-    await lose(sessions);
-    const second = await sessions.resume();
-    expect((await second.get('key 3')).siblings).toEqual([3]);
-    await expectSameFromFile(await captureRun(second));
-    sessions.crash();
-    const third = await sessions.resume();
-    await third.start('n2');
-    await third.whenIdle();
-    const run = await captureRun(third);
-    expect(run.sessions?.map(({ session }) => session)).toEqual([2, 3]);
-    await expectSameFromFile(run);
-    expect(() => encodeRunLink(run)).toThrow('share it as a file');
-    await third.close();
-  });
+  ])(
+    'replays identically from a file, even after more reloads, when the journal %s',
+    { tags: 'long' },
+    async (_, lose) => {
+      const sessions = await closedCluster();
+      await lose(sessions);
+      const second = await sessions.resume();
+      expect((await second.get('key 3')).siblings).toEqual([3]);
+      await expectSameFromFile(await captureRun(second));
+      sessions.crash();
+      const third = await sessions.resume();
+      await third.start('n2');
+      await third.whenIdle();
+      const run = await captureRun(third);
+      expect(run.sessions?.map(({ session }) => session)).toEqual([2, 3]);
+      await expectSameFromFile(run);
+      expect(() => encodeRunLink(run)).toThrow('share it as a file');
+      await third.close();
+    },
+  );
 
   it('can be branched, also with different settings', async () => {
     const sessions = await closedCluster();

@@ -32,6 +32,7 @@ describe('a branch of a run with faults', () => {
   const shares = Array.from({ length: MOMENTS }, () => random.integer(0, 1_000_000) / 1_000_000);
   it.each(shares)(
     'matches the parent’s trace up to the parent’s next command, when forked at fraction %d of the run',
+    { tags: 'long' },
     async (share) => {
       const at = labTime(Math.floor(share * (parent.now() - 1)));
       const branch = await replay(await branchOf(parent, at));

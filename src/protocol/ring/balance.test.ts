@@ -40,6 +40,7 @@ function efficiency({ tokens, walk, nodes }: Ring, n: number): number {
 
 it.for(ROWS)(
   'the load balance of placement $cfg matches the simulated reference value (rule 6)',
+  { tags: 'long' },
   ({ cfg, settings }, { skip }) => {
     skip(!existsSync(FILE), `SKIPPED: there is no ${FILE} to compare with`);
     const vector = JSON.parse(readFileSync(FILE, 'utf8')) as Vector;

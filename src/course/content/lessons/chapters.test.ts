@@ -179,7 +179,7 @@ describe.each(chapters.flatMap(({ last, ...chapter }) => (last?.problem ? { ...c
   ({ name, posed }) => {
     const problems = () => posed.seeds.map((_, round) => lessonProblem(posed, round));
 
-    it('has new numbers, and its answer key solves it', () => {
+    it('has new numbers, and its answer key solves it', { tags: 'long' }, () => {
       const all = problems();
       expect(new Set(all.map(({ question, figure }) => JSON.stringify([question, figure]))).size).toBe(all.length);
       for (const problem of all) expect(markAnswers(problem, answerKey(problem)).score).toBe(1);

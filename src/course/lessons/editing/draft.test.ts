@@ -117,7 +117,7 @@ it('whatever is typed comes back verbatim in the student’s lesson', { tags: 'l
   await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
-it('every built-in lesson opens without mistakes, and is saved whole', () => {
+it('every built-in lesson opens without mistakes, and is saved whole', { tags: 'long' }, () => {
   for (const file of [DEMO, ...LESSONS]) {
     const { lesson } = draftSchema.parse(draftFromFile(JSON.stringify(file)));
 

@@ -85,7 +85,9 @@ describe('the gossip view’s headline and suspicion timeline', () => {
   });
 });
 
-it('the plotted heartbeats and gossip exchanges match the membership tables at any playback position', async () => {
+it('the plotted heartbeats and gossip exchanges match the membership tables at any playback position', {
+  tags: 'long',
+}, async () => {
   const lab = await started();
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(7000);

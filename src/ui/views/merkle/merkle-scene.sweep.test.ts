@@ -106,7 +106,9 @@ it.each(SEEDS)('the Merkle view shows the hashes that the nodes exchange: seed %
   await Promise.all([lab.close(), twin.close()]);
 });
 
-it('the Merkle tree built from a stopped node’s disk equals the one that the node held in memory', async () => {
+it('the Merkle tree built from a stopped node’s disk equals the one that the node held in memory', {
+  tags: 'long',
+}, async () => {
   const lab = await create({ nodes: 4, memtableBytes: 1024 });
   await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, 'x'.repeat(i))));
   await lab.partition([['n1']]);

@@ -162,6 +162,7 @@ describe('the sequence diagram of a story', () => {
 
   it.each([390, 1000])(
     'labels every message and note at %i px without overlap, and no arrow points up',
+    { tags: 'long' },
     async (width) => {
       for (const consistency of ['ap', 'cp'] as const) {
         const lab = await create({ consistency, link: { loss: 0.15, duplicate: 0.1 } }, { seed: width });

@@ -21,6 +21,7 @@ function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
 
 it.each(['ap', 'cp', 'ca'] as const)(
   'the read and write availability shown for each partition side matches real requests in %s mode',
+  { tags: 'long' },
   async (consistency) => {
     const claims = { yes: 0, no: 0, maybe: 0, hidden: 0 };
     const wrong: string[] = [];
