@@ -162,33 +162,36 @@ describe('a conductor whose clock is playing', () => {
     expect(conductor.state().pace).toBe(1);
   });
 
-  it('waits for the page after each event and holds for a caption, without changing the trace', async () => {
-    const { conductor, clock, events } = await openConductor();
-    const narrate = (holdMs: number) =>
-      conductor.narrate({
-        seenAt: events.at(-1)?.at ?? labTime(0),
-        passes: ['MessageSent', 'LogAppended'],
-        holdMs,
-        glides: true,
-        follow: { until: labTime(0), pace: 0 },
-        minPace: 0,
-      });
-    const kinds = () => events.map(({ kind }) => kind);
-    await conductor.play('auto');
-    narrate(60_000);
-    await conductor.submit([put(1, 'cart', 'milk')]); // a command ends the hold
-    await clock.pass(500);
-    expect(kinds()).toContain('RequestReceived');
-    expect(kinds()).not.toContain('VersionMinted');
-    narrate(3000);
-    await clock.pass(2900);
-    expect(kinds()).not.toContain('VersionMinted');
-    expect(conductor.state().now).toBeGreaterThan(events.at(-1)?.at ?? 0);
-    await clock.pass(60_000); // the page has stopped responding
-    expect(kinds()).toContain('RequestClosed');
-    await conductor.pause();
-    expect(conductor.hash()).toBe(replayed(conductor.commandLog(), conductor.state().now));
-  });
+  it.each(['auto', { messageSeconds: 2 }] as const)(
+    'at %j, waits for the page after each event and holds for a caption, without changing the trace',
+    async (speed) => {
+      const { conductor, clock, events } = await openConductor();
+      const narrate = (holdMs: number) =>
+        conductor.narrate({
+          seenAt: events.at(-1)?.at ?? labTime(0),
+          passes: ['MessageSent', 'LogAppended'],
+          holdMs,
+          glides: true,
+          follow: { until: labTime(0), pace: 0 },
+          minPace: 0,
+        });
+      const kinds = () => events.map(({ kind }) => kind);
+      await conductor.play(speed);
+      narrate(60_000);
+      await conductor.submit([put(1, 'cart', 'milk')]); // a command ends the hold
+      await clock.pass(500);
+      expect(kinds()).toContain('RequestReceived');
+      expect(kinds()).not.toContain('VersionMinted');
+      narrate(3000);
+      await clock.pass(2900);
+      expect(kinds()).not.toContain('VersionMinted');
+      expect(conductor.state().now).toBeGreaterThan(events.at(-1)?.at ?? 0);
+      await clock.pass(60_000); // the page has stopped responding
+      expect(kinds()).toContain('RequestClosed');
+      await conductor.pause();
+      expect(conductor.hash()).toBe(replayed(conductor.commandLog(), conductor.state().now));
+    },
+  );
 
   it('does not hold for a caption while a caller waits', async () => {
     const { conductor, clock } = await openConductor();

@@ -5,6 +5,7 @@ import { addTime, type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { isPromise, type MaybePromise } from '../../base/maybe-promise';
 import type { WallClock } from '../wall-clock';
+import { isAutoSpeed } from '../wire/auto-speed';
 import type { Executor } from '../wire/executor';
 import type { ConductorListeners, ConductorState } from './conductor-api';
 import { LabHealth, toLabError } from './lab-health';
@@ -170,12 +171,12 @@ export class Driver {
     const { run } = this;
     const { now: from, closedRequests } = run;
     const startedMs = clock.nowMs();
-    const narrated = this.#speed === 'auto' && this.#goals.count === 0 ? this.narrated : undefined; // never delays a caller
+    const isAuto = isAutoSpeed(this.#speed);
+    const narrated = isAuto && this.#goals.count === 0 ? this.narrated : undefined; // never delays a caller
     const waitMs = narrated?.waitMs(startedMs) ?? 0;
     if (waitMs > 0) return this.#sleep(waitMs);
     const speedup = this.#speedup.updateMultiplier(startedMs, closedRequests - this.#seenRequests);
     this.#seenRequests = closedRequests;
-    const isAutoSpeed = typeof this.#speed === 'object' || this.#speed === 'auto';
     const chosen = labSecondsPerWallSecond(this.#speed, run.scene, speedup);
     const { pace = chosen, limit = Number.POSITIVE_INFINITY } =
       narrated?.adjust(chosen, from, run.nextAt, startedMs) ?? {};
@@ -183,7 +184,7 @@ export class Driver {
     if (!unpaced) this.#pace = pace;
     const allowed = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
     const mustStop = (): boolean =>
-      (isAutoSpeed && labSecondsPerWallSecond(this.#speed, run.scene, speedup) !== chosen) ||
+      (isAuto && labSecondsPerWallSecond(this.#speed, run.scene, speedup) !== chosen) ||
       narrated?.lastStop(run.untakenEvents) !== undefined;
     const hadMore = await this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated);
     const ranUs = this.run.now - from;

@@ -14,6 +14,15 @@ export interface Scene {
 /** By default, a message's journey lasts this many wall-clock seconds on screen. */
 export const MESSAGE_SECONDS = 1.5;
 
+type AutoSpeed = 'auto' | { readonly messageSeconds: number };
+
+export const isAutoSpeed = (speed: AutoSpeed | number | 'max'): speed is AutoSpeed =>
+  speed === 'auto' || typeof speed === 'object';
+
+/** Returns the default for a speed that names no time of its own. */
+export const messageSecondsOf = (speed: AutoSpeed | number | 'max'): number =>
+  typeof speed === 'object' ? speed.messageSeconds : MESSAGE_SECONDS;
+
 /** A message between datacenters that takes this long lasts twice as long on screen as a local one. */
 const DOUBLING_MS = 100;
 

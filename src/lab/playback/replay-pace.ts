@@ -1,13 +1,19 @@
 // Computes the speed for playing back recorded history, using the same rules as the live clock's `auto` speed.
 
 import { defaultLink } from '../../base/default-link';
-import { autoPlaybackSpeed, MESSAGE_SECONDS, pacedLatencyMs } from '../../cluster/wire/auto-speed';
+import {
+  autoPlaybackSpeed,
+  isAutoSpeed,
+  MESSAGE_SECONDS,
+  messageSecondsOf,
+  pacedLatencyMs,
+} from '../../cluster/wire/auto-speed';
 import { countsAsPendingWork, slowsPlayback } from '../../cluster/wire/envelope';
 import { meanLatencyMs } from '../../cluster/wire/link';
 import type { ClusterView, MessageView } from '../../trace/views/views';
 import type { Speed } from '../api/lab-api';
 
-export { MESSAGE_SECONDS };
+export { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf };
 
 /** Lab seconds per wall second; infinite for `max`. */
 export function replayPace(speed: Speed, view: ClusterView): number {
@@ -31,5 +37,5 @@ export function replayPace(speed: Speed, view: ClusterView): number {
       [...requests.recent.values()].some(({ closedAt }) => closedAt === undefined),
     unsettled: links.cut.size > 0 || [...nodes.values()].some(({ state, paused }) => paused || state !== 'live'),
   };
-  return autoPlaybackSpeed(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
+  return autoPlaybackSpeed(scene, messageSecondsOf(speed));
 }

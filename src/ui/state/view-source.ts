@@ -4,7 +4,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import type { LabTime } from '../../base/ids';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
-import { replayPace } from '../../lab/playback/replay-pace';
+import { isAutoSpeed, replayPace } from '../../lab/playback/replay-pace';
 import type { LabEvent } from '../../trace/events/event';
 import { classOf, severityOf } from '../../trace/events/event-class';
 import { isRoutine } from '../../trace/events/routine';
@@ -170,7 +170,7 @@ export class ViewSource {
       const { to, tempo } = position.stretch;
       frameClock.setSource({ motion: 'past', pace: 1, now: to, from: position.at, tempo });
     } else if (position.playing === true) {
-      const tempo = speed === 'auto' ? useStoryStore.getState().tempo : undefined;
+      const tempo = isAutoSpeed(speed) ? useStoryStore.getState().tempo : undefined;
       frameClock.setSource({
         motion: 'past',
         pace: replayPace(speed, this.shown.view),

@@ -1,6 +1,6 @@
 // Paces lab time against the wall clock with a token bucket. The bucket holds at most 200 ms of wall-clock time, so
 // there is no catch-up burst after a hidden tab or a debugger pause.
-import { autoPlaybackSpeed, MESSAGE_SECONDS, type Scene } from '../../wire/auto-speed';
+import { autoPlaybackSpeed, messageSecondsOf, type Scene } from '../../wire/auto-speed';
 
 /**
  * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity, and
@@ -34,7 +34,7 @@ export class RepetitionSpeedup {
 export function labSecondsPerWallSecond(speed: Speed, scene: Scene, speedup: number): number {
   if (typeof speed === 'number') return speed;
   if (speed === 'max') return Number.POSITIVE_INFINITY;
-  const pace = autoPlaybackSpeed(scene, speed === 'auto' ? MESSAGE_SECONDS : speed.messageSeconds);
+  const pace = autoPlaybackSpeed(scene, messageSecondsOf(speed));
   const showing = scene.followedMs !== undefined || scene.busy;
   return showing ? Math.min(Math.max(pace, MAX_SPEEDUP_PACE), pace * speedup) : pace;
 }

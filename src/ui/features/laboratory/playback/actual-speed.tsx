@@ -1,5 +1,6 @@
 // The measured speed of a large cluster, which a computer may not be able to run as fast as was chosen.
 import { useEffect, useState } from 'react';
+import { isAutoSpeed } from '../../../../lab/playback/replay-pace';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 
 const MIN_SHOWN = 0.01;
@@ -25,7 +26,7 @@ export function ActualSpeed({ compact }: { readonly compact: boolean }) {
       const after = sample();
       const measured = (after.labMs - before.labMs) / (after.wallMs - before.wallMs);
       const isIntended =
-        lab.status().speed === 'auto' && (slowestPace < MIN_SHOWN || measured >= LAGGING_SHARE * slowestPace);
+        isAutoSpeed(lab.status().speed) && (slowestPace < MIN_SHOWN || measured >= LAGGING_SHARE * slowestPace);
       setSpeed(isIntended ? undefined : measured);
       before = after;
       slowestPace = lab.status().pace;

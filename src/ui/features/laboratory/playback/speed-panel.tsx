@@ -1,7 +1,6 @@
 // The player's options: Wait, the speed, and stepping by single events.
 import { Slider } from 'radix-ui';
-import type { Speed } from '../../../../lab/api/lab-api';
-import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
+import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';
 import { useActions, useViewSelector } from '../../../context/lab-context';
@@ -15,8 +14,6 @@ import { useCanAdvance } from './playback-controls';
 /** The slider's ends, as powers of ten. */
 const RANGE = { min: -2, max: 2 } as const;
 const MESSAGE_TIMES = [1, MESSAGE_SECONDS, 2, 3] as const;
-const messageSecondsOf = (speed: Speed): number | undefined =>
-  speed === 'auto' ? MESSAGE_SECONDS : typeof speed === 'object' ? speed.messageSeconds : undefined;
 const PRESETS = [0.01, 0.05, 0.25, 1, 5, 25, 100] as const;
 
 /** Returns 10 to the power of `exponent`, rounded to two significant figures. */
@@ -122,7 +119,7 @@ function SpeedFields() {
         ))}
       </div>
       <div className="mt-2 grid grid-cols-2 gap-2">
-        <Button aria-pressed={speed === 'auto'} onClick={() => void setSpeed('auto')}>
+        <Button aria-pressed={isAutoSpeed(speed)} onClick={() => void setSpeed('auto')}>
           auto
         </Button>
         <Button aria-pressed={speed === 'max'} onClick={() => void setSpeed('max')}>
@@ -138,7 +135,7 @@ function SpeedFields() {
             size="tiny"
             look="quiet"
             className="min-w-9 text-xs"
-            aria-pressed={messageSecondsOf(speed) === seconds}
+            aria-pressed={isAutoSpeed(speed) && messageSecondsOf(speed) === seconds}
             onClick={() => void setSpeed(seconds === MESSAGE_SECONDS ? 'auto' : { messageSeconds: seconds })}
           >
             {seconds} s

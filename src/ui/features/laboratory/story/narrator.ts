@@ -3,6 +3,7 @@ import { isLargeCluster } from '../../../../base/cluster-size';
 import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
+import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
@@ -136,7 +137,7 @@ export class Narrator implements StoryNavigator {
     const [beat] = this.unread();
     if (beat === undefined) return;
     this.show(beat);
-    const glides = beat.messages.length > 0 && this.unread().length === 0 && this.lab.status().speed === 'auto';
+    const glides = beat.messages.length > 0 && this.unread().length === 0 && isAutoSpeed(this.lab.status().speed);
     if (glides) this.pauseAfter = { what: 'beat', since: this.lab.now() };
     this.update();
     if (glides && this.lastSent !== undefined) await this.lab.play();
@@ -181,9 +182,14 @@ export class Narrator implements StoryNavigator {
   }
 
   private tempoFrom(position: ViewPosition): Tempo | undefined {
-    return position !== 'live' && isReplaying(position)
-      ? storyTempo(this.beats, position.at, this.lab.now())
-      : undefined;
+    if (position === 'live' || !isReplaying(position)) return undefined;
+
+    const tempo = storyTempo(this.beats, position.at, this.lab.now());
+    return { after: (us, seconds) => tempo.after(us, (seconds * MESSAGE_SECONDS) / this.messageSeconds()) };
+  }
+
+  private messageSeconds(): number {
+    return messageSecondsOf(this.lab.status().speed);
   }
 
   /** The run's beats and a watched request's have separate ids, so the caption cannot carry over. */
@@ -245,7 +251,7 @@ export class Narrator implements StoryNavigator {
     this.shownId = Math.max(this.shownId, beat.id);
     this.shownAtMs = performance.now();
     this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : readingMs(beat));
-    this.follow = followMessages(beat, this.lab.trace) ?? this.follow;
+    this.follow = followMessages(beat, this.lab.trace, this.messageSeconds()) ?? this.follow;
   }
 
   private updateSoon(): void {
@@ -282,7 +288,7 @@ export class Narrator implements StoryNavigator {
       this.feed.story.hasTraffic || open.size > MAX_PACED_REQUESTS || this.programRequests.some((id) => open.has(id));
     const isHidden = document.hidden || useUiStore.getState().dialog === 'resolve';
     const { speed, transport } = this.lab.status();
-    return speed === 'auto' && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !isHidden;
+    return isAutoSpeed(speed) && transport !== 'on-demand' && this.lab.narrate !== undefined && !isCrowded && !isHidden;
   }
 
   private chooseLiveCaption(isPaced: boolean): void {

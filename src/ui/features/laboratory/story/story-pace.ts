@@ -4,7 +4,6 @@ import { scaleLinear } from 'd3';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { type LabTime, labTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
-import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import { wordCount } from '../../../../trace/story/wording';
@@ -32,14 +31,18 @@ const ROUND_TRIP = 2.2;
 const SPREAD = { pace: 0.2, us: 1_000_000 };
 
 /** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
-export function followMessages(beat: Beat, trace: TraceLog): { until: LabTime; pace: number } | undefined {
+export function followMessages(
+  beat: Beat,
+  trace: TraceLog,
+  messageSeconds: number,
+): { until: LabTime; pace: number } | undefined {
   const isSpreading = beat.kind === 'marked-down' || beat.kind === 'news-spreading';
   if (isSpreading && isLargeCluster(trace.latest().nodes.size))
     return { until: labTime(beat.at + SPREAD.us), pace: SPREAD.pace };
 
   const slowest = Math.max(0, ...flightTimes(beat, trace));
   if (slowest === 0) return undefined;
-  const seconds = beat.onlyIn === 'merkle' ? MESSAGE_SECONDS / 3 : MESSAGE_SECONDS; // a descent has many round trips
+  const seconds = beat.onlyIn === 'merkle' ? messageSeconds / 3 : messageSeconds; // a descent has many round trips
   const trips = beat.topic === 'gossip' || beat.kind === 'marked-down' ? 1 : ROUND_TRIP;
   return { until: labTime(Math.ceil(beat.at + trips * slowest)), pace: slowest / 1e6 / seconds };
 }
