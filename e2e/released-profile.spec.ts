@@ -183,6 +183,40 @@ test('a cluster from release 3992a629 keeps its data and its elected claimant, a
   });
 });
 
+const debuggerHas = (call: string) => async (page: Page) => {
+  await page.goto(new URL('#debug-conflict', page.url()).href);
+  await expect(page.getByText('// kept by the developer')).toBeVisible();
+  await expect(page.getByRole('textbox', { name: 'Call', exact: true })).toHaveValue(call);
+};
+
+/** What each profile holds besides its twenty keys. */
+const SAVED_WORK = {
+  ada1fe61: async (page: Page) => {
+    expect(await inPage(page, async (lab) => (await lab.get('cart')).siblings?.toSorted())).toEqual(['left', 'right']);
+    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await expect(page.locator('[data-chapter="1"]')).toContainText('Task skipped');
+  },
+  cf2f4f18: debuggerHas('merge(local, remote)'),
+  f3726980: debuggerHas('join(remote, local).value'),
+};
+
+for (const [release, expectSavedWork] of Object.entries(SAVED_WORK))
+  test(`a browser profile from release ${release} opens with its keys and saved work`, async ({ baseURL }) => {
+    await withProfile(`released/${release}/profile.tgz`, async (profile) => {
+      const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+      await expect(liveNodes(page)).toHaveCount(5);
+
+      const values = await inPage(page, async (lab) => {
+        await lab.speed(2);
+        return Promise.all(Array.from({ length: 20 }, async (_, i) => (await lab.get(`key:${i}`)).siblings));
+      });
+      expect(values).toEqual(Array.from({ length: 20 }, (_, n) => [{ n }]));
+
+      await expectSavedWork(page);
+      await close();
+    });
+  });
+
 test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,
 }) => {

@@ -59,6 +59,14 @@ it('version 1 of every kind of problem gets the same points as before, and its a
   expect(readFileSync(answers, 'utf8').match(/Try 1 of 1 \(counted\)/g)).toHaveLength(8 * 9);
 });
 
+it('a version 3 assignment with version 2 problems gets the same points as before', async () => {
+  const file = (name: string) => fixturePath('released/f3726980/homework', `${name}.json`);
+  const submissions = [...'abcd'].map((letter) => file(`student-${letter}`));
+  const rows = await grade(...submissions, '--assignment', file('assignment'));
+
+  expect(rows.map(({ points, flags }) => [points, flags])).toEqual(submissions.map(() => ['9', '']));
+});
+
 it('a coding result from an earlier release gets the same verdict as before', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });

@@ -8,13 +8,15 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { PROTOCOL_REVISION, parseRun } from '../lab/runs/run-file';
 import { decodeRunLink, encodeRunLink } from '../lab/runs/run-link';
+import { run as checkMerge } from './check-merge';
 import { run as grade } from './grade';
 import { run as lab } from './lab';
 
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
-const runs = ['b12e556/runs', '00dde93/runs', '3992a629/runs'].flatMap((folder) =>
-  readdirSync(released(folder)).map((name) => `${folder}/${name}`),
+const RELEASES = ['b12e556', '00dde93', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980'];
+const runs = RELEASES.flatMap((release) =>
+  readdirSync(released(release, 'runs')).map((name) => `${release}/runs/${name}`),
 );
 
 afterEach(() => {
@@ -48,8 +50,7 @@ test.each([0, 1])('link %i from an earlier release replays to its recorded trace
 });
 
 test.each([
-  ['file in format 1', released('b12e556/lesson.json')],
-  ['file in format 2', released('00dde93/lesson.json')],
+  ...RELEASES.map((release, i) => [`file in format ${i + 1}`, released(release, 'lesson.json')] as const),
   ['link', links[2] ?? ''],
 ])('a lesson %s from an earlier release plays, and its claims hold', { tags: 'long' }, async (_, source) => {
   const { steps } = await play(source);
@@ -78,6 +79,20 @@ test('a user’s file that has the old name of an example is not redirected to t
   copyFileSync('examples/siblings.json', join(home, 'examples', 'siblings.json'));
   copyFileSync('examples/last-write-wins.json', own);
   expect((await play(own)).traceHash).toBe((await play('examples/last-write-wins.json')).traceHash);
+});
+
+test('a comparison in format 1 runs both of its designs', { tags: 'long' }, async () => {
+  expect(await play(released('f3726980/comparison.json'))).toMatchObject({
+    designs: [{ failed: 0 }, { staleReads: 0 }],
+  });
+});
+
+test('a saved conflict is merged with its own call, and gives its expected result', { tags: 'long' }, async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  await checkMerge([released('f3726980/conflict.json')], { as: 'check-merge', usage: '' });
+
+  expect(log.mock.calls.join('\n')).toMatch(/As expected.*Called join\(local, remote\)\.value/s);
+  expect(process.exitCode ?? 0).toBe(0);
 });
 
 test('all 18 exercise results from release b12e556 are still graded as solved', { tags: 'long' }, async () => {
