@@ -220,7 +220,7 @@ const TEXTS = {
       ', but ',
     ),
   'removal-expired': () =>
-    detailed('it was removed too long ago', 'and its data could resurrect deleted or overwritten values'),
+    detailed('its data expired after its removal', 'and could resurrect deleted or overwritten values'),
   'node-abandoned': () =>
     detailed('it was given up as lost in a cp cluster', 'so its data could overwrite later writes'),
   'event-queue-full': (limit: number) =>
