@@ -77,7 +77,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
         <ValueChip chip={value} isStruck={status === 'delivered'} className="h-[1.42em]! rounded-[0.3em]! px-[0.35em]!">
           {count}
         </ValueChip>{' '}
-        <span className={`ml-auto flex shrink-0 items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
+        <span className={`ml-auto flex shrink-0 empty:hidden items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
           {value.hasIcon !== false && <Envelope aria-hidden size="1.1em" />}
           {word}
         </span>
@@ -97,7 +97,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
     >
       {word !== '' && (
         <span
-          className={`shrink-0 ${SMALL_TEXT} ${isBad ? 'text-bad' : 'font-semibold text-ink'} ${hasStamps ? `mr-auto ${status === 'lost' ? '' : '@max-[14em]/chips:sr-only'}` : ''} ${status === 'conflict' ? '@max-[9em]/chips:sr-only' : ''}`}
+          className={`shrink-0 ${SMALL_TEXT} ${isBad ? 'text-bad' : 'font-semibold text-ink'} ${hasStamps ? 'mr-auto' : ''}`}
         >
           {` ${word}`}
         </span>

@@ -20,7 +20,7 @@ import { lostValues, valuesGoneSince } from './former-values';
 export interface LabelledValue extends CardValue {
   /** Follows the value, such as "stale" or "hint for n3". */
   readonly word: string;
-  /** A hint's envelope has an icon unless its word needs the room. */
+  /** A hint's envelope has an icon unless its value or its word needs the room. */
   readonly hasIcon?: boolean;
 }
 
@@ -75,6 +75,7 @@ const WIDTHS = {
   heartbeat: 3.6,
   envelope: 0.6,
   icon: 1.2,
+  stamp: 5,
   gap: 0.45,
   bystander: 8.6,
   character: 0.5,
@@ -156,13 +157,13 @@ function cardOf(
   const isExpecting = scene.request?.op !== 'get' && scene.request !== undefined && !hidden.includes('replica');
   const hasEmptySlot = chips.length === 0 && !hasLoad && isExpecting && roleOf(node, config, scene) !== undefined;
   const used = rows.length + (hasLoad || hasEmptySlot ? 1 : 0);
-  const notes = load
-    ? [loadNote(load)]
-    : cardNotes(context, node, status, {
-        siblings: count((value) => value.status === 'sibling'),
-        labelledHints: new Set(chips.flatMap(({ word, owners = [] }) => (word === '' ? [] : owners))).size,
-        isEmpty: used === 0,
-      });
+  const shown = {
+    siblings: count((value) => value.status === 'sibling'),
+    labelledHints: new Set(chips.flatMap(({ word, owners = [] }) => (word === '' ? [] : owners))).size,
+    unnamedStatus: chips.find((chip) => chip.word === '' && NAMED_STATUSES.includes(chip.status))?.status,
+    isEmpty: used === 0,
+  };
+  const notes = load ? [loadNote(load)] : cardNotes(context, node, status, shown);
 
   const isSmall =
     frame.nodes.length > MAX_NODES_WITH_EQUAL_CARDS &&
@@ -201,14 +202,7 @@ function cardOf(
   };
 }
 
-const STATUS_WORDS: Partial<Readonly<Record<CardValue['status'], string>>> = {
-  losing: 'losing',
-  stale: 'stale',
-  conflict: 'conflict',
-  lost: 'lost',
-  replaced: 'replaced',
-  delivered: 'delivered',
-};
+const NAMED_STATUSES: readonly CardValue['status'][] = ['losing', 'stale', 'conflict', 'lost', 'replaced', 'delivered'];
 const REPAIR_WORDS: Readonly<Record<string, string>> = {
   'read-repair': 'repaired',
   'anti-entropy': 'repaired',
@@ -217,12 +211,11 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 /** A replica says how it was repaired while the caption is about a moment at most this much later. */
 const REPAIR_WORD_US = 100_000;
 
-/** The width of a chip with its count and its status, in em. */
+/** The width of a chip with its count, in em. A word or an icon gets only the room that the value leaves. */
 function valueEm({ short, status, stacked }: CardValue, fontPx: number): number {
-  const suffix = [STATUS_WORDS[status], stacked && `+${stacked}`].filter(Boolean).join(' ');
   const text = short.parts.reduce((sum, { text, isMarked }) => sum + textEm(text, isMarked ? 700 : 600), 0);
-  const rest = suffix === '' ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(suffix);
-  return text + rest + CHIP_FRAME_EM + (status === 'hint' ? WIDTHS.envelope + WIDTHS.icon : 0);
+  const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
+  return text + count + CHIP_FRAME_EM + (status === 'hint' || status === 'delivered' ? WIDTHS.envelope : 0);
 }
 
 function labelled(
@@ -233,22 +226,23 @@ function labelled(
   cardEm: number,
   fontPx: number,
 ): LabelledValue {
-  const word = STATUS_WORDS[value.status];
-  if (word !== undefined) return { ...value, word };
+  const word = NAMED_STATUSES.find((status) => status === value.status);
+  if (word === 'lost') return { ...value, word };
 
   const key = scene.selectedKey?.name ?? '';
   const { cause = '', since = 0, holds = [] } = view.versions.get(key)?.holders.get(node) ?? {};
   const isFresh = scene.beat?.key === key && scene.beat.at - since < REPAIR_WORD_US && holds.length === 1;
   const owners = value.owners && nodeListText(value.owners);
-  // On a wide card, the clock or timestamp has that word's place.
-  const repairWords = isFresh && frame.stage.shape === 'plain' ? [REPAIR_WORDS[cause] ?? ''] : [];
-  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : repairWords;
+  const hasStamp = frame.stage.shape === 'wide';
+  const repairWord = isFresh && !hasStamp ? REPAIR_WORDS[cause] : undefined;
+  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : [word ?? repairWord ?? ''];
 
-  const spare = (cardEm - CARD_PADDING_EM) / sharing - valueEm(value, fontPx) - (owners ? 0 : WIDTHS.gap);
+  const taken = valueEm(value, fontPx) + (owners ? 0 : WIDTHS.gap) + (hasStamp ? WIDTHS.stamp : 0);
+  const spare = (cardEm - CARD_PADDING_EM) / sharing - taken;
   const widthOf = (text: string) => smallTextEm(fontPx) * textEm(text);
-  // A hint's full label may take the place of its icon.
-  const fitting = words.find((each, i) => widthOf(each) <= spare + (owners && i === 0 ? WIDTHS.icon : 0)) ?? '';
-  return { ...value, word: fitting, hasIcon: fitting === '' || widthOf(fitting) <= spare };
+  // An envelope's full label may take the place of its icon.
+  const fitting = words.find((each, i) => widthOf(each) + (i === 0 ? 0 : WIDTHS.icon) <= spare) ?? '';
+  return { ...value, word: fitting, hasIcon: widthOf(fitting) + WIDTHS.icon <= spare };
 }
 
 /** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */

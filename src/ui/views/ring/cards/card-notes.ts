@@ -12,6 +12,7 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { utilisationOf } from '../scene/utilisation';
 import { textEm } from './card-text';
+import type { CardValue } from './card-values';
 
 export interface CardNote {
   readonly text: string;
@@ -45,6 +46,8 @@ export interface NoteContext {
 export interface ShownValues {
   readonly siblings: number;
   readonly labelledHints: number;
+  /** A status, such as "stale", that has no room beside its value. */
+  readonly unnamedStatus: CardValue['status'] | undefined;
   readonly isEmpty: boolean;
 }
 
@@ -63,6 +66,7 @@ export function cardNotes(
   const isPlain = label === undefined;
   const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
   const hint = hidden.includes('hint') ? undefined : hintNote(view, node, values.labelledHints);
+  const status = values.unnamedStatus === 'replaced' ? undefined : values.unnamedStatus; // it is struck through
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const { slotOf, tokens } = frame.ring;
   const remainder = slotOf === undefined ? -1 : tokens.findIndex((slot) => slot.node === node);
@@ -76,6 +80,7 @@ export function cardNotes(
       tone: shown.state === 'live' ? 'strong' : 'bad',
     },
     utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
+    status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
     values.siblings > 1 && { text: `${values.siblings} siblings`, tone: 'strong', isOptional: true },
     role !== undefined && {

@@ -60,6 +60,13 @@ it('a card shows a hint’s value, and what differs between siblings on one line
   await lab.close();
 });
 
+it('two lists that share a line keep the items that differ', async () => {
+  const lab = await create({}, { seed: 1 });
+  for (const item of ['ink', 'cup']) await lab.client(item).put(KEY, ['pen', item], { via: 'n1' });
+  expect(shown(lab, { lines: 1, characters: 12 })[0]).toBe('n1 …ink | …cup (sibling)');
+  await lab.close();
+});
+
 it('marks both sides of a conflict, although last-write-wins has a winner', async () => {
   const lab = await create({ conflicts: 'last-write-wins', w: 1, hintedHandoff: false }, { seed: 1 });
   await lab.partition([['n1'], ['n3']]);

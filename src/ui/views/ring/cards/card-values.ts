@@ -101,10 +101,20 @@ function inRows(values: readonly CardValue[], lines: number, characters: number)
 
   const alone = values.slice(values.length - lines + 1).map((value) => [value]);
   const rest = values.slice(0, values.length - alone.length);
-  const length = rest.reduce((sum, { short }) => sum + short.text.length, FRAME_CHARACTERS);
-  if (rest.length === 2 && length <= characters) return [rest, ...alone];
+  const pair = (rest.length === 2 ? [rest, rest.map(withOnlyDifference)] : []).find((row) => {
+    const texts = row.map(({ short }) => short.text);
+    return (row === rest || texts[0] !== texts[1]) && texts.join('').length + FRAME_CHARACTERS <= characters;
+  });
 
-  return [rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
+  return [pair ?? rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
+}
+
+/** Shortens `pen, ink` to `…ink`, if its sibling has the pen too. */
+function withOnlyDifference(value: CardValue): CardValue {
+  if (!value.short.parts.some(({ isMarked }) => isMarked)) return value;
+
+  const text = value.short.parts.map((part) => (part.isMarked ? part.text : '…')).join('');
+  return { ...value, short: plainText(text.replace(/…+/g, '…')) };
 }
 
 function shownStatusOf(

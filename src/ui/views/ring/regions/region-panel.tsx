@@ -223,7 +223,7 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
       className={`${LINE} flex-wrap ${SMALL_TEXT}`}
     >
       <span className="flex min-w-0 items-center gap-x-[0.35em]">
-        <b className="truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
+        <b className="max-w-[5.5em] shrink-0 truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
         {chips.map((chip) => (
           <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[8em]" />
         ))}
