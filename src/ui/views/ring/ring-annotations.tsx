@@ -65,6 +65,7 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
     frame.isHeat ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
     clients,
     [...ring, ...owners],
+    network.panels,
   );
 
   return (

@@ -42,7 +42,7 @@ export function ClientFrame({
       style={{ ...box, minHeight: height }}
     >
       <div className={`${CLIENT_LINE} mt-[0.1em]`}>
-        <span className="max-w-[50%] shrink-0 truncate text-[1.1em] font-bold">{name}</span>{' '}
+        <span className="max-w-[60%] shrink-0 truncate text-[1.1em] font-bold">{name}</span>{' '}
         <span className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>{request}</span>
         {suffix}
       </div>

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../../../trace/views/views';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import type { ClientAnnotation } from '../scene/annotations';
 import type { RingFrame } from '../scene/use-ring-frame';
+import { boxStyle } from './card-text';
 import { ClientCard } from './client-card';
 import { clientSlots, type RequestArrow } from './client-routes';
 import { ContextCard } from './context-card';
@@ -20,6 +21,9 @@ interface ClientLayerProps {
   /** Gives a get's arrow the colour of the read quorum. */
   readonly hasQuorums: boolean;
 }
+
+const TAG =
+  'absolute z-1 truncate rounded-full border border-accent bg-accent-soft text-center leading-[1.3] font-bold';
 
 export function ClientLayer({
   frame: { stage, sides, layout },
@@ -61,6 +65,21 @@ export function ClientLayer({
           return <ClientCard key={client.name} {...placed} />;
         })}
       </ul>
+      {arrows.map(
+        ({ client: { name }, tag }) =>
+          tag && (
+            <span
+              key={name}
+              aria-hidden
+              title={name}
+              data-part="request"
+              className={TAG}
+              style={boxStyle(tag, stage.clientFontPx)}
+            >
+              {name}
+            </span>
+          ),
+      )}
       {arrows.map(
         (arrow) =>
           arrow.client.isSending && <TravellingValue key={arrow.client.id} arrow={arrow} fontPx={network.fontPx} />,

@@ -1,7 +1,18 @@
 // Gives each client a slot, and routes its arrow to the node that received its request.
 import type { NodeId } from '../../../../base/ids';
-import { type Box, centreOf, distanceToBox } from '../geometry/label-placement';
-import { clamp, distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
+import {
+  type Box,
+  boxesNear,
+  boxesOverlap,
+  centreOf,
+  diagramBounds,
+  distanceToBox,
+  insetBox,
+  isBoxInside,
+  nearestOnEdge,
+} from '../geometry/label-placement';
+import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
+import type { Panel } from '../layout/network-layout';
 import type { ClientAnnotation } from '../scene/annotations';
 import type { RingFrame } from '../scene/use-ring-frame';
 
@@ -33,61 +44,72 @@ export interface RequestArrow {
   /** The control point of the curve. */
   readonly via: Point;
   readonly end: Point;
+  /** The place of the client's name, if the arrow starts there and not at the client's card. */
+  readonly tag?: Box | undefined;
 }
 
-const BENDS = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
+const BENDS = [0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 const SAMPLES = Array.from({ length: 31 }, (_, i) => (i + 1) / 32);
 const CLEARANCE_PX = 6;
+const TAG_EM = { character: 0.6, padding: 0.9, maxWidth: 7, height: 1.5, arrow: 1.3, reach: 12 };
 
 export const pointOnArrow = ({ from, via, end }: Omit<RequestArrow, 'client'>, t: number): Point =>
   interpolatePoint(interpolatePoint(from, via, t), interpolatePoint(via, end, t), t);
 
-/** Returns an arrow for each current request, bent if it would otherwise pass behind a card or across `obstacles`. */
+/** Returns an arrow for each current request. One that would cross another side of a partition starts in its own. */
 export function requestArrows(
   frame: Frame,
   boxes: ReadonlyMap<NodeId, Box>,
   clients: readonly ClientAnnotation[],
   obstacles: readonly Box[],
+  panels: readonly Panel[],
 ): readonly RequestArrow[] {
   const slots = clientSlots(frame, boxes, clients);
+  const occupied = [...boxes.values(), ...obstacles];
 
   return clients.flatMap((client, i) => {
     const slot = slots[i];
     const target = boxes.get(client.node);
     if (slot === undefined || target === undefined || !client.isCurrent) return [];
 
-    const [a, b] = [centreOf(slot), centreOf(target)];
-    const middle = interpolatePoint(a, b, 0.5);
-    const curves = BENDS.map((bend) => {
-      const via = { x: middle.x + bend * (b.y - a.y), y: middle.y - bend * (b.x - a.x) };
-      return { from: nearestOnEdge(slot, via), via, end: nearestOnEdge(target, via) };
-    });
-    const from = nearestOnEdge(slot, b);
-    const end = nearestOnEdge(target, a);
-    const straight = { from, end, via: interpolatePoint(from, end, 0.5) };
+    const others = occupied.filter((box) => box !== target);
+    const arrow = route(frame, slot, target, others);
+    const own = panels.find(({ group }) => group.nodes.includes(client.node));
+    const isCrossed = ({ box }: Panel) => SAMPLES.some((t) => distanceToBox(box, pointOnArrow(arrow, t)) === 0);
+    if (own === undefined || !panels.some((panel) => panel !== own && isCrossed(panel))) return { client, ...arrow };
 
-    const others = [...[...boxes.values()].filter((box) => box !== target), ...obstacles];
-    const { width, height } = frame.stage.ring;
-    const isBlocked = (at: Point) =>
-      at.x < 0 ||
-      at.y < 0 ||
-      at.x > width ||
-      at.y > height ||
-      others.some((box) => distanceToBox(box, at) < CLEARANCE_PX);
-    const blocked = (curve: typeof straight) => SAMPLES.filter((t) => isBlocked(pointOnArrow(curve, t))).length;
-    return {
-      client,
-      ...[straight, ...curves.slice(1)].reduce((best, next) => (blocked(next) < blocked(best) ? next : best)),
-    };
+    const tag = placeTag(client.name, frame.stage.clientFontPx, target, own, others);
+    if (tag !== undefined) occupied.push(tag);
+    return { client, tag, ...route(frame, tag ?? slot, target, others) };
   });
 }
 
-/** Returns the point of a box's edge that is nearest to a point outside it, but not on a rounded corner. */
-function nearestOnEdge({ x, y, width, height }: Box, to: Point): Point {
-  const corner = Math.min(width, height) / 3;
-  const isBeside = Math.max(x - to.x, to.x - x - width) > Math.max(y - to.y, to.y - y - height);
+/** Returns the free place in a panel that is nearest to `target`, or undefined if there is none. */
+function placeTag(name: string, fontPx: number, target: Box, panel: Panel, others: readonly Box[]): Box | undefined {
+  const { character, padding, maxWidth, height, arrow, reach } = TAG_EM;
+  const size = { width: Math.min(maxWidth, name.length * character + padding) * fontPx, height: height * fontPx };
+  const taken = [...others, panel.heading, insetBox(target, -arrow * fontPx, -arrow * fontPx)];
 
-  return isBeside
-    ? { x: to.x < x ? x : x + width, y: clamp(to.y, y + corner, y + height - corner) }
-    : { x: clamp(to.x, x + corner, x + width - corner), y: to.y < y ? y : y + height };
+  return boxesNear(centreOf(target), size, reach * fontPx).find(
+    (box) => isBoxInside(box, panel.box) && !taken.some((other) => boxesOverlap(box, other)),
+  );
+}
+
+/** Returns a straight arrow, or a bent one if that passes behind fewer of `others`. */
+function route({ stage }: Frame, source: Box, target: Box, others: readonly Box[]) {
+  const [a, b] = [centreOf(source), centreOf(target)];
+  const middle = interpolatePoint(a, b, 0.5);
+  const curves = BENDS.map((bend) => {
+    const via = { x: middle.x + bend * (b.y - a.y), y: middle.y - bend * (b.x - a.x) };
+    return { from: nearestOnEdge(source, via), via, end: nearestOnEdge(target, via) };
+  });
+  const from = nearestOnEdge(source, b);
+  const end = nearestOnEdge(target, a);
+  const straight = { from, end, via: interpolatePoint(from, end, 0.5) };
+
+  const bounds = diagramBounds(stage.ring, 0);
+  const isBlocked = (at: Point) =>
+    distanceToBox(bounds, at) > 0 || others.some((box) => distanceToBox(box, at) < CLEARANCE_PX);
+  const blocked = (curve: typeof straight) => SAMPLES.filter((t) => isBlocked(pointOnArrow(curve, t))).length;
+  return curves.reduce((best, next) => (blocked(next) < blocked(best) ? next : best), straight);
 }

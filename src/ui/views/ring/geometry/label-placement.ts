@@ -1,6 +1,6 @@
 // Positions labels and menus within given bounds while avoiding obstacles.
 import type { Size } from '../../../browser/use-size';
-import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
+import { clamp, type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
 export interface Box {
   readonly x: number;
@@ -50,6 +50,16 @@ export function distanceToBox(box: Box, point: Point): number {
   const dx = Math.max(box.x - point.x, 0, point.x - (box.x + box.width));
   const dy = Math.max(box.y - point.y, 0, point.y - (box.y + box.height));
   return Math.sqrt(dx * dx + dy * dy); // Math.hypot is several times slower
+}
+
+/** Returns the point of a box's edge that is nearest to a point outside it, but not on a rounded corner. */
+export function nearestOnEdge({ x, y, width, height }: Box, to: Point): Point {
+  const corner = Math.min(width, height) / 3;
+  const isBeside = Math.max(x - to.x, to.x - x - width) > Math.max(y - to.y, to.y - y - height);
+
+  return isBeside
+    ? { x: to.x < x ? x : x + width, y: clamp(to.y, y + corner, y + height - corner) }
+    : { x: clamp(to.x, x + corner, x + width - corner), y: to.y < y ? y : y + height };
 }
 
 function distanceToFarthestCorner(box: Box, point: Point): number {
@@ -144,7 +154,7 @@ export function boxesNearBand(
     ? [
         ...boxesAt([-0.3, 0.3], [4, 17]),
         ...boxesAt([0, -0.1, 0.1], [-12, -22]),
-        ...boxesAt([-0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [8, 27]),
+        ...boxesAt([-0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [2, 8, 27]),
       ]
     : boxesAt([0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21], [8, 17, 27, 4]);
 }

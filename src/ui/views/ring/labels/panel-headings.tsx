@@ -16,14 +16,15 @@ export interface PanelHeading {
   readonly name: string;
   /** Whether it says what a side of a partition can do. */
   readonly isSide: boolean;
-  readonly box: Box;
   readonly fontPx: number;
-  readonly phrases: readonly (Phrase & { readonly x: number })[];
+  readonly phrases: readonly (Phrase & { readonly box: Box })[];
 }
 
 const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
 const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--ink)' };
 const PHRASE_GAP_EM = 0.9;
+/** How many of a heading's phrases stand at the left, in order of preference. The others end at the right. */
+const LEFT_PHRASES = [0, 3, 1, 2];
 
 function availabilityPhrases(summary: SideSummary | undefined, isShort: boolean): readonly Phrase[] {
   if (summary === undefined) return [];
@@ -34,7 +35,7 @@ function availabilityPhrases(summary: SideSummary | undefined, isShort: boolean)
   }));
 }
 
-/** Takes the fullest form that fits. Headings end at the right, unless only the left is clear of `arrows`. */
+/** Takes the fullest form that fits and, if possible, is clear of `arrows`. */
 export function panelHeadings(
   { groups, sides, scale }: RingFrame,
   panels: readonly Panel[],
@@ -52,24 +53,39 @@ export function panelHeadings(
     const widthOf = ({ text, weight }: Phrase) => (textWidth(text, weight) / LABEL_FONT_PX + PHRASE_GAP_EM) * fontPx;
     const totalOf = (form: readonly Phrase[]) => form.reduce((sum, phrase) => sum + widthOf(phrase), 0);
     const forms = [...titles.map((title) => [...title, ...long]), long, short, ...titles];
-    const form = forms.find((each) => each.length > 0 && totalOf(each) <= heading.width + fontPx / 2);
-    if (form === undefined || heading.height === 0) return [];
+    const placements = forms
+      .filter((form) => form.length > 0 && totalOf(form) <= heading.width + fontPx / 2)
+      .flatMap((form) => {
+        const spare = heading.width - totalOf(form) + (PHRASE_GAP_EM - 0.3) * fontPx;
+        return LEFT_PHRASES.map((count) =>
+          form.map((phrase, i) => {
+            const x = heading.x + totalOf(form.slice(0, i)) + (i < count ? 0 : spare);
+            return { ...phrase, box: { ...heading, x, width: widthOf(phrase) - PHRASE_GAP_EM * fontPx } };
+          }),
+        );
+      });
 
-    const width = totalOf(form) - (PHRASE_GAP_EM - 0.3) * fontPx;
-    const left = { ...heading, width };
-    const right = { ...left, x: heading.x + heading.width - width };
-    const box = [right, left].find((place) => !arrows.some((arrow) => boxesOverlap(arrow, place))) ?? right;
+    const isClear = ({ box }: { readonly box: Box }) => !arrows.some((arrow) => boxesOverlap(arrow, box));
+    // A side's name alone would hide what the side can do.
+    const phrases = placements.find((each) => each.length >= long.length && each.every(isClear)) ?? placements[0];
+    if (phrases === undefined || heading.height === 0) return [];
 
-    const phrases = form.map((phrase, i) => ({ ...phrase, x: box.x + totalOf(form.slice(0, i)) }));
-    return { name, isSide: sides.length > 0 && !hidden.includes('sides'), box, fontPx, phrases };
+    return { name, isSide: sides.length > 0 && !hidden.includes('sides'), fontPx, phrases };
   });
 }
 
 export function PanelHeadings({ headings }: { readonly headings: readonly PanelHeading[] }) {
-  return headings.map(({ name, isSide, box, fontPx, phrases }) => (
+  return headings.map(({ name, isSide, fontPx, phrases }) => (
     <g key={name} data-part="side" data-side={isSide ? name : undefined} fontSize={fontPx}>
-      {phrases.map(({ text, x, fill, weight }) => (
-        <text key={text} x={x} y={box.y + 0.55 * box.height} dominantBaseline="central" fill={fill} fontWeight={weight}>
+      {phrases.map(({ text, box, fill, weight }) => (
+        <text
+          key={text}
+          x={box.x}
+          y={box.y + 0.55 * box.height}
+          dominantBaseline="central"
+          fill={fill}
+          fontWeight={weight}
+        >
           {text}
         </text>
       ))}

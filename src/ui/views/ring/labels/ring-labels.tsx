@@ -86,8 +86,10 @@ export function RingLabels(props: RingLabelsProps) {
     .map(({ token }) =>
       boxAround(pointAtAngle(frame.layout.centre, frame.layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
     );
-  const arrows = isLesson || scene.quorums.length > 0 ? arrowBoxes(props.arrows) : [];
-  const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...arrows]);
+  const arrows = arrowBoxes(props.arrows);
+  const tags = props.arrows.flatMap(({ tag }) => tag ?? []);
+  const requests = isLesson || scene.quorums.length > 0 ? [...tags, ...arrows] : tags;
+  const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...requests]);
   const headings = useStableValue(
     panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden, arrows),
   );
@@ -136,7 +138,8 @@ const REACH_PX = 200;
 const LabelLayer = memo(function LabelLayer({ frame, labels, headings, occupied, description }: LabelLayerProps) {
   const { layout } = frame;
   const scale = frame.hasBand && layout.outer < SMALL_RING_PX ? 1 : frame.scale;
-  const boxes = [...occupied, ...regionTextBoxes(frame.regions?.panels ?? []), ...headings.map(({ box }) => box)];
+  const phrases = headings.flatMap((heading) => heading.phrases);
+  const boxes = [...occupied, ...regionTextBoxes(frame.regions?.panels ?? []), ...phrases.map(({ box }) => box)];
   const obstacles = { boxes, band: frame.hasBand ? layout : undefined };
 
   const place = ({ near, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
@@ -223,8 +226,8 @@ function tokenLabels(frame: RingFrame): Label[] {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
-    const withOwner = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [];
-    const forms = ring.tokenRange === undefined ? named : [...withOwner, [number]];
+    const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
+    const forms = ring.tokenRange === undefined ? named : numbered;
     const fill = nodeTextColour(indexOf(node));
     return { part: 'token', forms: forms.map((lines) => lines.map((text) => ({ text, fill }))), angle: angleOf(token) };
   });

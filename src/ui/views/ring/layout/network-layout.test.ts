@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../base/ids';
-import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../geometry/label-placement';
+import { pointOnArrow, requestArrows } from '../cards/client-routes';
+import { type Box, boxesOverlap, centreOf, distanceToBox, insetBox, isBoxInside } from '../geometry/label-placement';
 import { distance, evenAngles } from '../geometry/ring-geometry';
+import type { ClientAnnotation } from '../scene/annotations';
 import { layoutNetwork } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
 import { layoutStage, type StageRequest } from './stage-layout';
@@ -78,6 +80,32 @@ describe('the network’s layout', () => {
     expect(laidOut(STAGES[1], 5).card?.fontPx).toBeGreaterThan(1.3 * (laidOut({}, 5).card?.fontPx ?? Number.NaN));
     for (const sides of [0, 2])
       expect(laidOut({ width: 668, height: 620, textScale: 19 / 16 }, 5, sides).card?.fontPx).toBe(20);
+  });
+
+  it('does not shrink the hash ring on a projector', () => {
+    const { stage } = laidOut({ width: 1006, height: 502, textScale: 19 / 16 }, 5);
+    expect(stage.ring.outer).toBeGreaterThanOrEqual(laidOut({}, 5).stage.ring.outer);
+  });
+
+  it('fits a client, a large ring and five cards, no three in a row, into a lesson on a phone', () => {
+    const { stage, slots, withCards } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
+    const rows = new Set([...slots.values()].map(({ y }) => Math.round(y / 10)));
+    expect([stage.clientSlots.length, withCards.size]).toEqual([1, 5]);
+    expect(rows.size).toBeGreaterThan(2);
+  });
+
+  it.each(STAGES)('keeps a client’s arrow out of the other side of a partition, at $width×$height', (size) => {
+    const { stage, slots, panels } = laidOut(size, 5, 2);
+    const frame = { stage, sides: panels.map(({ group }) => group) };
+
+    for (const node of names(5)) {
+      const client = { name: 'laptop', node, isCurrent: true } as ClientAnnotation;
+      const points = requestArrows(frame, slots, [client], [], panels).flatMap((arrow) =>
+        [0.25, 0.5, 0.75, 1].map((t) => pointOnArrow(arrow, t)),
+      );
+      const entered = panels.filter(({ box }) => points.some((point) => distanceToBox(box, point) === 0));
+      expect(entered.map(({ group }) => group.nodes)).toEqual([expect.arrayContaining([node])]);
+    }
   });
 
   it('lays out a container without room', () => {

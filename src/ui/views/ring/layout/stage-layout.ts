@@ -41,6 +41,9 @@ const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const TITLE_EM = 2.2;
 const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 56, ratio: 1.2 };
 const MIN_SIDE_RING_PX = 170;
+const MIN_LARGE_RING_PX = 130;
+/** In a lower area, five cards would stand in rows, where a link passes behind the card between its ends. */
+const MIN_OVAL_PX = 160;
 const CLIENT_LINES = 2;
 
 /** Whether the toolbar's buttons are small. */
@@ -125,17 +128,17 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
     return { clientFontPx, clientSlots, network, ring: layoutRing(request, undefined, 0) };
   }
 
-  const count = [2, 1].find((slots) => area.height - slots * client.height >= MIN_SIDE_RING_PX) ?? 1;
+  const count = area.height - 2 * client.height >= MIN_SIDE_RING_PX * request.textScale ? 2 : 1;
   const between = { ...column, y: area.y + client.height, height: area.height - count * client.height };
   return {
     clientFontPx,
     clientSlots: [area.y, bottom].slice(0, count).map((y) => slotAt(y)),
     network: restFrom(area.x + column.width + 1.5 * fontPx),
-    ring: layoutRing(request, between, labelsPx),
+    ring: layoutRing(request, insetBox(between, -fontPx / 2, 0), labelsPx),
   };
 }
 
-/** The clients and a small ring share a row above the network. */
+/** The clients and the ring share a row above the network. */
 function stacked(request: StageRequest, area: Box, fontPx: number) {
   const { ring, isPair, hasClients } = request;
   const clientFontPx = clamp(area.width / 30, FONT_PX.least, isPair ? fontPx : Math.min(fontPx, FONT_PX.client));
@@ -144,23 +147,17 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
   const labelsPx = ringLabelsPx(clientFontPx);
   const restFrom = (y: number) => ({ ...area, y, height: area.y + area.height - y });
 
-  if (ring === 'large') {
-    const square = { ...area, height: Math.min(area.width, 0.56 * area.height) };
-    const rest = restFrom(area.y + square.height + gap);
-    const client = { width: Math.min(area.width, 16 * clientFontPx), height };
-    return { clientFontPx, ...withClientAbove(request, rest, client), ring: layoutRing(request, square, labelsPx) };
-  }
-
-  if (ring === 'beside') {
-    const fitsTwo = 2 * height + gap <= area.height / 3;
+  if (ring === 'large' || ring === 'beside') {
+    const isLarge = ring === 'large';
+    const fitsTwo = !isLarge && 2 * height + gap <= area.height / 3;
     const column = fitsTwo ? 2 * height + gap : height;
-    const row = clamp(0.3 * area.height, column, 15 * fontPx);
-    const network = restFrom(area.y + row + gap);
+    const row = isLarge ? largeRingHeight(area) : clamp(0.3 * area.height, column, 15 * fontPx);
+    const network = restFrom(area.y + row + (isLarge ? 0 : gap));
 
     // With a client on each side of the ring, neither's arrow passes behind the other.
     const flank = { y: area.y + (row - height) / 2, width: 14 * clientFontPx, height };
     const between = insetBox({ ...area, height: row }, flank.width, 0);
-    if (fitsTwo && between.width >= row) {
+    if (!isLarge && between.width >= row) {
       const clientSlots = [area.x, between.x + between.width].map((x) => ({ ...flank, x }));
       return { clientFontPx, clientSlots, network, ring: layoutRing(request, between, labelsPx) };
     }
@@ -168,10 +165,11 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
     const client = {
       x: area.x,
       y: area.y + (row - column) / 2,
-      width: Math.min(0.54 * area.width, 16 * clientFontPx),
+      width: hasClients ? Math.min((isLarge ? 0.39 : 0.54) * area.width, 16 * clientFontPx) : 0,
       height,
     };
-    const clientSlots = fitsTwo ? [client, { ...client, y: client.y + height + gap }] : [client];
+    const slots = fitsTwo ? [client, { ...client, y: client.y + height + gap }] : [client];
+    const clientSlots = hasClients ? slots : [];
 
     const beside = { x: client.x + client.width, y: area.y, width: area.width - client.width, height: row };
     return { clientFontPx, clientSlots, network, ring: layoutRing(request, beside, labelsPx) };
@@ -188,6 +186,12 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
     network,
     ring: layoutRing(request, ring === 'none' ? undefined : network, labelsPx),
   };
+}
+
+/** Leaves room for an oval of cards below, unless the ring would then be too small to read. */
+function largeRingHeight({ width, height }: Size): number {
+  const aboveOval = height - MIN_OVAL_PX;
+  return Math.min(width, 0.56 * height, aboveOval < MIN_LARGE_RING_PX ? height : aboveOval);
 }
 
 /** Gives one client the top of an area, if that leaves the network most of it. */

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { countText } from '../../../format/numbers';
-import { type Box, boxAround, countCollisions } from '../geometry/label-placement';
-import { linkSegment } from '../geometry/message-paths';
-import { interpolatePoint, type Point } from '../geometry/ring-geometry';
+import { type Box, boxAround, centreOf, countCollisions, nearestOnEdge } from '../geometry/label-placement';
+import { linkSegment, type Segment } from '../geometry/message-paths';
+import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
 import type { RingFrame } from '../scene/use-ring-frame';
 
 interface TransferLinesProps {
@@ -15,16 +15,18 @@ interface TransferLinesProps {
 }
 
 const TEXT_SIZE = 12;
+const MIN_ARROW_PX = 14;
 const SPOTS = [0.5, 0.4, 0.6, 0.3, 0.7];
 
 export function TransferLines({ view: { transfers }, frame, boxes }: TransferLinesProps) {
   const { scale } = frame;
   const labels = [...boxes.values()];
-  /** Returns a position clear of nodes and earlier labels, or undefined if there is none. */
+  /** Returns a position clear of nodes, earlier labels and the arrow's head, or undefined if there is none. */
   const placeLabel = (text: string, a: Point, b: Point): Point | undefined =>
     SPOTS.map((fraction) => interpolatePoint(a, b, fraction)).find((at) => {
       const box = boxAround(at, (text.length * 0.6 + 0.6) * TEXT_SIZE * scale, 1.5 * TEXT_SIZE * scale);
-      if (countCollisions(box, { boxes: labels, band: undefined }) > 0) return false;
+      if (countCollisions(box, { boxes: [...labels, boxAround(b, MIN_ARROW_PX, MIN_ARROW_PX)], band: undefined }) > 0)
+        return false;
       labels.push(box);
       return true;
     });
@@ -34,9 +36,9 @@ export function TransferLines({ view: { transfers }, frame, boxes }: TransferLin
   const arrows = shown.flatMap(({ source, gainer, keys }) => {
     const from = boxes.get(source);
     const to = boxes.get(gainer);
-    const segment = from && to && linkSegment(from, to);
-    if (segment === undefined) return [];
-    const { a, b } = segment;
+    if (from === undefined || to === undefined) return [];
+
+    const { a, b } = arrowBetween(from, to, centreOf(frame.stage.network));
     const text = countText(keys, 'key');
     return {
       source,
@@ -85,6 +87,19 @@ export function TransferLines({ view: { transfers }, frame, boxes }: TransferLin
       </g>
     </g>
   );
+}
+
+/** Between cards that almost touch, the arrow cuts across their corner that faces away from `middle`. */
+function arrowBetween(from: Box, to: Box, middle: Point): Segment {
+  const direct = linkSegment(from, to);
+  if (direct !== undefined && distance(direct.a, direct.b) >= MIN_ARROW_PX) return direct;
+
+  const { x, y } = interpolatePoint(centreOf(from), centreOf(to), 0.5);
+  const corner = {
+    x: x < middle.x ? Math.min(from.x, to.x) : Math.max(from.x + from.width, to.x + to.width),
+    y: y < middle.y ? Math.min(from.y, to.y) : Math.max(from.y + from.height, to.y + to.height),
+  };
+  return { a: nearestOnEdge(from, corner), b: nearestOnEdge(to, corner) };
 }
 
 /** Returns the SVG path of an arrow along the x axis. `isPaired` shifts it aside for an opposite arrow. */
