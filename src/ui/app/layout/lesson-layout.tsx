@@ -27,6 +27,8 @@ const MIN_COLUMN_WIDTH_PX = 1000;
 const MIN_SPLIT_WIDTH_PX = 600;
 const MIN_STACKED_HEIGHT_PX = 440;
 const NODE_STAGES = ['ring', 'gossip', 'system'];
+/** On a phone, these diagrams would have to scroll. */
+const TALL_STAGES = ['merkle', 'storage'];
 /** A ring with named tokens and its nodes' cards do not fit in a low window together, so that picture scrolls. */
 const TALL_RING = 'overflow-y-auto *:has-data-token:min-h-120';
 
@@ -62,6 +64,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const hasCaptions =
     !lesson.autoplay &&
     alike.some((step) => step.captions?.length || (step.task && !step.show?.hide?.includes('caption')));
+  const needsCaptionRoom = isNarrow && lesson.phase !== 'playing' && TALL_STAGES.includes(scene.stage);
 
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
   const hasPanels =
@@ -107,7 +110,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         {!showsDetails && problem === undefined && (
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
             <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
-            {hasCaptions && <LessonCaption captions={captions} />}
+            {hasCaptions && <LessonCaption captions={captions} collapses={needsCaptionRoom} />}
             {!hasControlsInColumn && alike.some((step) => step.task) && (
               <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>{controls}</div>
             )}

@@ -186,6 +186,7 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
   const colour = `var(--${tone ?? 'ink'})`;
   const fill = tone === undefined ? 'var(--panel)' : `var(--${tone}-soft)`;
   const isLarge = radius >= 31;
+  const hasConditionInside = condition !== undefined && isLarge;
   const nameLength = Math.min(table.width > 150 ? 6 : 3, Math.max(...nodes.map(({ length }) => length)));
 
   return (
@@ -199,10 +200,10 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
           strokeWidth={isActing ? 2.5 : 1.5}
           strokeDasharray={isDown ? '4 3' : undefined}
         />
-        <text y={condition === undefined ? 4.5 : -1} fontSize={isLarge ? 16 : 14} fontWeight="650" fill={colour}>
+        <text y={hasConditionInside ? -1 : 4.5} fontSize={isLarge ? 16 : 14} fontWeight="650" fill={colour}>
           {truncateMiddle(node, Math.floor(radius / 4.5))}
         </text>
-        <text y={isLarge ? 14 : 11} fill={colour} {...HALO} stroke={fill} strokeWidth={3}>
+        <text y={isLarge ? 14 : radius + 13} fill={colour} {...(!isLarge && HALO)}>
           {condition}
         </text>
       </g>

@@ -24,6 +24,9 @@ export interface NetworkLayout extends Size {
   readonly places: ReadonlyMap<NodeId, Point & { readonly table: Point }>;
 }
 
+/** The room below a small node for a word such as "isolated". */
+const CONDITION_HEIGHT = 16;
+
 const tableHeight = (count: number): number => count * TABLE_ROW + 2 * TABLE_PADDING;
 
 export const minNetworkHeight = (count: number): number =>
@@ -42,7 +45,7 @@ export function layOutNetwork(nodes: readonly NodeId[], size: Size, minScale: nu
   const radius = Math.min(nodes.length > 4 ? 26 : 34, Math.max(17, width * 0.05));
   const gap = radius / 4;
   const reach = Math.min(270, width / 2 - table.width - gap - radius - 1);
-  const rise = Math.min(190, (height - Math.max(table.height, 2 * radius)) / 2 - 2);
+  const rise = Math.min(190, (height - Math.max(table.height, 2 * (radius + CONDITION_HEIGHT))) / 2 - 2);
   const right = nodes.slice(1, 1 + Math.ceil(nodes.length / 2));
   const left = [...nodes.slice(0, 1), ...nodes.slice(1 + right.length).reverse()];
   const placeColumn = (column: readonly NodeId[], side: number) =>

@@ -21,7 +21,7 @@ const MARGIN = 3;
 /** A tree narrower than this has no level labels. */
 const NARROW_WIDTH = 480;
 const MAX_ZOOM = 1.7;
-/** Trees of up to this many rows get two-line boxes even if the view must then scroll. */
+/** Trees of up to this many rows get two-line boxes even if the view must then scroll, except in a narrow lesson. */
 const ALWAYS_ROOMY_ROWS = 4;
 
 interface MerkleTreeProps {
@@ -45,7 +45,8 @@ export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleT
   // A lesson has less height, and its tree must fit without scrolling.
   const isLarge = useContext(MainDiagram);
   const compactHeight = rows * (isNarrow && !isLarge ? MIN_ROW.narrow : MIN_ROW.compact);
-  const treeHeight = stripHeight > 0 ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
+  const mayBeCompact = stripHeight > 0 || (isNarrow && isLarge);
+  const treeHeight = mayBeCompact ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
   const minHeight = treeHeight + stripHeight + 2 * MARGIN;
 
   const drawing = useMemo(() => {

@@ -120,7 +120,7 @@ export function MerkleView() {
       }
     >
       <div aria-busy={pending} className="flex grow flex-col gap-x-6 gap-y-3 @2xl:flex-row">
-        <div data-part="tree" className="flex min-w-0 flex-col gap-2 only:grow @2xl:flex-1">
+        <div data-part="tree" className="flex min-w-0 grow flex-col gap-2 @2xl:flex-1">
           <MerkleTree
             scene={scene}
             focus={
@@ -205,7 +205,7 @@ function Sidebar({ comparison, round, transfer, controls, children }: SidebarPro
   const lineHeight = ref.current === null ? 1 : Number.parseFloat(getComputedStyle(ref.current).lineHeight);
   return (
     <div className="flex flex-col gap-3 text-xs @2xl:w-[33%] @2xl:max-w-md @2xl:min-w-64 in-[.lesson-stage]:@4xl:text-sm @7xl:text-sm">
-      <div data-optional="" className="order-last @2xl:order-none">
+      <div data-optional="" className="order-last empty:hidden @2xl:order-none">
         {controls}
       </div>
       <div className="relative grow">

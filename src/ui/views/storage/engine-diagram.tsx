@@ -103,7 +103,7 @@ function chooseLessonCardLayout(
   const isWide = room.width >= 36;
   const columns = isWide ? Math.min(3, Math.max(1, ...levels.map(({ tables }) => tables.length))) : 1;
   const listsTables = !hidden.includes('table-entries') && (isWide || levels.every(({ tables }) => tables.length < 3));
-  const topRows = levels.length > 0 && listsTables && isWide ? Math.min(1, top.length) : top.length;
+  const topRows = levels.length > 0 && listsTables && (isWide || !read) ? Math.min(1, top.length) : top.length;
   let height =
     (topRows === 0 ? 0 : topRows * (CARD + LINE * entryLinesFor(top) + (read ? NOTE : 0))) + trailLines * LINE + 4;
   for (const { tables } of levels) {

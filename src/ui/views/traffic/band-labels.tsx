@@ -14,13 +14,13 @@ interface BandLabelsProps {
 }
 
 const MIN_LABEL_PX = 30;
-/** The width of one count. A narrow plot has two rows of them. */
+/** The width of one count. */
 const COUNT_PX = 62;
 /** A narrower label is shortened. */
 const FULL_LABEL_PX = 150;
 const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
 
-export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, selected, onSelect }: BandLabelsProps) {
+export function BandLabels({ scene: { bands, x, right, latency, countRows }, selected, onSelect }: BandLabelsProps) {
   const hidesStale = useScreen(({ hidden }) => hidden.includes('stale'));
 
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
@@ -30,7 +30,7 @@ export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, sele
 
     const isSelected = period.from === selected;
     const shown = hidesStale ? { ...period.counts, reads: 0 } : period.counts;
-    const counts = countTexts(shown, period.postponed, Math.max(1, Math.floor(width / COUNT_PX)) * (isNarrow ? 2 : 1));
+    const counts = countTexts(shown, period.postponed, Math.max(1, Math.floor(width / COUNT_PX)) * countRows);
     return (
       <button
         key={period.from}
@@ -40,7 +40,7 @@ export function BandLabels({ scene: { bands, x, right, latency, isNarrow }, sele
         title={`${label}: ${counts.join(', ') || 'no requests'}`}
         onClick={() => onSelect(isSelected ? undefined : period.from)}
         style={{ left, width, height: latency.top - 1 }}
-        className="absolute top-0 z-1 flex min-h-0! min-w-0! flex-col overflow-hidden border-l border-line-strong pl-1 text-left text-xs leading-[1.0625rem] -outline-offset-2 hover:bg-raised aria-pressed:bg-accent-soft @max-xl:pl-0.5 @max-xl:text-[0.6875rem] @max-xl:leading-3.5"
+        className="absolute top-0 z-1 flex min-h-0! min-w-0! flex-col overflow-hidden border-l border-line-strong pl-1 text-left text-xs leading-[1.0625rem] -outline-offset-2 hover:bg-raised aria-pressed:bg-accent-soft @max-xl:pl-0.5 @max-xl:text-[0.6875rem] @max-xl:leading-3.5 @max-xl:tracking-tight"
       >
         <span className={`w-full shrink-0 truncate font-semibold ${LABEL_TONES[kind]}`}>
           {width < FULL_LABEL_PX ? shortLabel : label}

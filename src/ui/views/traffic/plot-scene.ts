@@ -58,7 +58,7 @@ export interface PlotScene extends PlotData {
   /** The top of the latency panel, for the requests that did not succeed. They have no latency to compare. */
   readonly lane: Omit<Panel, 'y'>;
   readonly repairs: Panel;
-  readonly isNarrow: boolean;
+  readonly countRows: number;
   readonly markSize: number;
 }
 
@@ -75,8 +75,10 @@ const MIN_TOP_LATENCY_US = 1_000_000;
 const MIN_BACKLOG = 10;
 
 /** In px at the default text size. */
-const MARGIN = { left: 48, labels: 36, narrowLabels: 44, between: 22, axis: 18, inner: 8, rowLabels: 16, lane: 18 };
+const MARGIN = { left: 48, labelRow: 18, narrowLabels: 44, between: 22, axis: 18, inner: 8, rowLabels: 16, lane: 18 };
 const NARROW_PX = 560;
+/** A narrower plot has two rows of counts above each band. */
+const ONE_COUNT_ROW_PX = 660;
 const AGGREGATE_PX = 5;
 const HIT_RADIUS_PX = 16;
 /** An anomaly is selected in preference to an ordinary mark that is this much nearer. */
@@ -137,7 +139,8 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     sliceWidthFor(range.to - range.from, Math.max(1, (right - left) / AGGREGATE_PX)),
   );
 
-  const labelsHeight = (isNarrow ? MARGIN.narrowLabels : MARGIN.labels) * scale;
+  const countRows = width < ONE_COUNT_ROW_PX * scale ? 2 : 1;
+  const labelsHeight = (isNarrow ? MARGIN.narrowLabels : (1 + countRows) * MARGIN.labelRow) * scale;
   const namesFaults = row !== undefined && !row.hasBandLabels;
   const top = namesFaults ? 1 : labelsHeight;
   const bottom = height - MARGIN.axis * scale;
@@ -168,7 +171,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     latency: { top, bottom: latencyBottom, y: latencyY },
     lane,
     repairs: { top: repairsTop, bottom, y: repairsY },
-    isNarrow,
+    countRows,
     markSize: (isNarrow || namesFaults ? 0.75 : 1) * scale,
   };
 }

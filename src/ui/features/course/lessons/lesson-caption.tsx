@@ -10,7 +10,13 @@ const TONES: Readonly<Record<TimedCaption['tone'], string>> = {
   success: 'text-ok',
 };
 
-export function LessonCaption({ captions }: { readonly captions: readonly TimedCaption[] }) {
+interface LessonCaptionProps {
+  readonly captions: readonly TimedCaption[];
+  /** Whether the diagram gets the caption's room while there is no caption. */
+  readonly collapses: boolean;
+}
+
+export function LessonCaption({ captions, collapses }: LessonCaptionProps) {
   const from = useUiStore(({ viewPosition }) => (viewPosition === 'live' ? undefined : viewPosition.stretch?.from));
   // When the movement ends, the step's own text takes over, and only a caption of the last instant remains.
   const caption = useViewSelector(({ at }) =>
@@ -23,7 +29,7 @@ export function LessonCaption({ captions }: { readonly captions: readonly TimedC
       aria-live="polite"
       aria-atomic
       data-caption={caption?.kind ?? ''}
-      className={`flex h-[clamp(2.125rem,8vh,3.5rem)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] ${TONES[caption?.tone ?? 'neutral']}`}
+      className={`flex h-[clamp(2.125rem,8vh,3.5rem)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] ${collapses ? 'empty:h-0!' : ''} ${TONES[caption?.tone ?? 'neutral']}`}
     >
       {caption?.text}
     </p>

@@ -11,7 +11,7 @@ import { useLab } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
 
-const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11';
+const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11 max-sm:min-w-11 max-sm:px-2!';
 /** A focused button fades less, so that its outline keeps a contrast of 3:1. */
 const FADED = 'aria-disabled:opacity-45 aria-disabled:focus-visible:opacity-75';
 const ROW = 'flex flex-wrap items-center justify-center gap-2';
@@ -46,7 +46,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm low:gap-x-3 low:px-2 low:py-1.5 low:text-[0.8125rem] max-sm:mb-2 max-sm:gap-x-3 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
+      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm low:gap-x-3 low:px-2 low:py-1.5 low:text-[0.8125rem] max-sm:mb-2 max-sm:gap-x-2 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
