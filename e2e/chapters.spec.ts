@@ -8,7 +8,9 @@ import { answerKey } from '../src/course/problems/marking';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './support/chapter-steps';
 import { expectVisibleFocus, keyboard, pointer } from './support/input-devices';
+import { watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
+import { expectReadableAtAllSizes } from './support/window-sizes';
 
 const status = (page: Page, chapter: number) => page.locator(`[data-chapter="${chapter}"]`);
 const stepsOf = (name: string) => JSON.parse(readFileSync(`src/course/content/lessons/${name}.json`, 'utf8')).steps;
@@ -240,6 +242,12 @@ test('on a small phone, a step’s text and what it asks about are in view toget
   await card(page).getByRole('radio').first().click();
   await button(page, 'Get “kite”').click();
   await expectInView('Incorrect.', '5 / 7', /no block read/);
+  await page.goto('/#chapter=12/4');
+  await solveStep(page, pointer('click'), stepsOf('write-path')[3]);
+  await expectInView('SSTable 1', 'zoe');
+  await page.goto('/#chapter=11/6');
+  await solveStep(page, pointer('click'), stepsOf('merkle-trees')[5]);
+  await expectInView('n3 is repaired', 'Sold out.');
   await page.goto('/#chapter=10/1');
   await button(page, 'Run two turns').click();
   await expect(card(page)).toContainText('second-hand');
@@ -264,11 +272,14 @@ const LAPTOP_AT_200_PERCENT = { width: 683, height: 325 };
 for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
   test.describe(`by keyboard at ${viewport.width}×${viewport.height}`, () => {
     test.use({ viewport });
+    const checksText = viewport === LAPTOP;
+    const textClaim = checksText ? ' and the text readable at all sizes' : '';
 
     for (const [i, name] of CHAPTER_NAMES.entries())
-      test(`chapter ${i + 1} can be completed, with the focus always visible`, async ({ page }) => {
+      test(`chapter ${i + 1} can be completed, with the focus always visible${textClaim}`, async ({ page }) => {
         const steps: readonly WrittenStep[] = stepsOf(name);
         const keys = keyboard(page);
+        const watcher = await watchCanvases(page);
         await page.goto(`/#chapter=${i + 1}`);
 
         for (const [j, step] of steps.entries())
@@ -280,6 +291,7 @@ for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
 
             await solveStep(page, keys, step);
             await expectVisibleFocus(page);
+            if (checksText) await expectReadableAtAllSizes(page);
             await keys.activate(button(page, 'Next'));
           });
 
@@ -287,6 +299,7 @@ for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
         await keys.activate(button(page, 'All lessons'));
         await expect(status(page, i + 1)).toContainText('Task solved');
         await expectVisibleFocus(page);
+        await watcher.dispose(); // lets the next test share the page
       });
   });
 

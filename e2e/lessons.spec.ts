@@ -4,9 +4,13 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { button, solveStep } from './support/chapter-steps';
+import { pointer } from './support/input-devices';
 import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } from './support/lab-page';
+import { watchCanvases } from './support/readable';
 import { cardFontPx, LAPTOP, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
+import { expectReadableAtAllSizes } from './support/window-sizes';
 
 const stage = (page: Page) => page.locator('[data-stage]');
 const press = (page: Page, name: string): Promise<void> =>
@@ -117,6 +121,25 @@ test.describe('on a laptop screen', () => {
     expect(await inPage(page, (lab) => lab.executor)).toBe('workers');
     await expect(page.getByTitle('Kill n3')).toBeInViewport();
     expect(await cardFontPx(page)).toBeGreaterThanOrEqual(15);
+  });
+
+  test('each step of the demo is readable at all sizes', async ({ page }) => {
+    const { steps } = JSON.parse(readFileSync('src/course/content/lessons/demo.json', 'utf8'));
+    await watchCanvases(page);
+    await page.goto('/#lesson=demo/1');
+    await page.getByRole('checkbox', { name: 'Advance automatically' }).uncheck();
+    await expect(async () => {
+      await page.keyboard.press('PageUp'); // on a busy machine, the demo may have advanced already
+      await expect(page.locator('[data-step-start]')).toHaveText(/^1 /, { timeout: 100 });
+    }).toPass();
+
+    for (const [i, step] of steps.entries())
+      await test.step(`step ${i + 1}`, async () => {
+        await expect(page.locator('[data-step-start]')).toHaveText(`${i + 1} / ${steps.length}`);
+        await solveStep(page, pointer('click'), step);
+        await expectReadableAtAllSizes(page);
+        await button(page, 'Next').click();
+      });
   });
 
   test('a lesson step hides unrelated panels, and “Open the lab” opens a form with its key and value', async ({

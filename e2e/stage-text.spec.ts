@@ -6,14 +6,9 @@ import { inPage, openQuiet } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { clippedTexts, smallTexts, watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
+import { WINDOW_SIZES } from './support/window-sizes';
 
 const STAGE = '[data-stage=ring]';
-const SIZES = [
-  [1024, 768],
-  [1366, 650],
-  [1920, 950],
-  [390, 700],
-] as const;
 const CLUSTERS = {
   '3 nodes': { nodes: 3 },
   '5 nodes': { nodes: 5 },
@@ -66,10 +61,10 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
     await openQuiet(page, config);
     await expect(page.getByRole('region', { name: 'Nodes' })).toBeAttached();
     let checked = 0;
-    for (const [j, [width, height]] of SIZES.entries()) {
+    for (const [j, { width, height }] of WINDOW_SIZES.entries()) {
       await page.setViewportSize({ width, height });
       const before = await shownBeat(page);
-      await inPage(page, actAtRandom, 1 + i * SIZES.length + j);
+      await inPage(page, actAtRandom, 1 + i * WINDOW_SIZES.length + j);
       await expect.poll(() => shownBeat(page)).toBeGreaterThan(before + 1);
       // Go back beat by beat, to the last one of the previous size.
       for (let beat = await shownBeat(page), later = -1; beat >= before && beat !== later; checked++) {
@@ -84,5 +79,5 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
       }
       await page.keyboard.press('Escape');
     }
-    expect(checked).toBeGreaterThan(5 * SIZES.length);
+    expect(checked).toBeGreaterThan(5 * WINDOW_SIZES.length);
   });

@@ -16,7 +16,9 @@ export const clippedTexts = (page: Page, within = 'body'): Promise<readonly stri
 
     const isCutOff = (box: DOMRect, element: Element): boolean => {
       for (let around: Element | null = element; around !== null; around = around.parentElement) {
-        const { overflowX, overflowY, textOverflow } = getComputedStyle(around);
+        const { overflowX, overflowY, textOverflow, clipPath } = getComputedStyle(around);
+        if (clipPath === 'inset(50%)') return false; // `sr-only` at this size, as in `max-sm:sr-only`
+
         const edge =
           around === document.documentElement
             ? new DOMRect(0, 0, innerWidth, innerHeight)
@@ -77,7 +79,7 @@ export const smallTexts = (page: Page, minPx = 11, within = 'body'): Promise<rea
   }, minPx);
 
 /** Records the texts, font sizes and text boxes drawn on each canvas. Call before navigating. */
-export const watchCanvases = (page: Page): Promise<unknown> =>
+export const watchCanvases = (page: Page): ReturnType<Page['addInitScript']> =>
   page.addInitScript(() => {
     const { prototype } = CanvasRenderingContext2D;
     const { fillText, clearRect } = prototype;
