@@ -30,7 +30,7 @@ const CONDITION_HEIGHT = 16;
 const tableHeight = (count: number): number => count * TABLE_ROW + 2 * TABLE_PADDING;
 
 export const minNetworkHeight = (count: number): number =>
-  Math.ceil(count / 2) * (Math.max(72, tableHeight(count)) + TABLE_GAP);
+  Math.ceil(count / 2) * (Math.max(72 + CONDITION_HEIGHT, tableHeight(count)) + TABLE_GAP);
 
 /**
  * Nodes go clockwise from the top left, in the places that they have in the main picture. `minScale` is above 1 in
