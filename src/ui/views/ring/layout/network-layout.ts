@@ -111,7 +111,7 @@ function variantsFor({ nodes, clientSlots = [] }: NetworkRequest, groupCount: nu
   const [best, other] = nodes.length === 2 || hasClientAboveEach ? (['x', 'y'] as const) : (['y', 'x'] as const);
   const along = (axis: 'x' | 'y', cost: number) => [
     { axis, mayUseRows: false, cost },
-    { axis, mayUseRows: true, cost: cost + (groupCount === 0 ? 0.6 : 0.25) },
+    { axis, mayUseRows: true, cost: cost + (groupCount === 0 ? 0.79 : 0.25) },
   ];
 
   return [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
