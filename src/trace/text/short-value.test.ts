@@ -39,6 +39,7 @@ describe('a value shortened against the other versions of its key', () => {
       ['pen, ink, …, jar', '«− cup»'],
     ],
     [[alice(2), alice(3), alice(2, 'Bergen')], 16, ['«qty: 2»', '«qty: 3»', '«city: Bergen»']],
+    [[alice(2), alice(3), alice(2, 'Bergen')], 8, ['«qty: 2»', '«qty: 3»', '«…Bergen»']],
     [[[{ sku: 'pen', count: 1 }], [{ sku: 'pen', count: 2 }]], 16, ['«pen.count: 1»', '«pen.count: 2»']],
     [
       ['please send the red one by Friday', 'please send the blue one by Friday'],

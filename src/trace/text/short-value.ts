@@ -241,7 +241,12 @@ function listWithin(texts: readonly string[], width: number): string {
     const text = [...texts.slice(0, kept), ...(kept < texts.length ? ['…'] : [])].join(', ');
     if (text.length <= width) return text;
   }
-  return truncateMiddle(texts[0] ?? '', width);
+
+  // A field's value says more than its name: `…Bergen`, not `city:…en`.
+  const [first = ''] = texts;
+  const shortened = truncateMiddle(first, width);
+  const value = /^[^\s:]+: (.+)$/.exec(first)?.[1] ?? '';
+  return value.length < width && !shortened.endsWith(value) ? `…${value}` : shortened;
 }
 
 /** Shows the words of `text` that differ from the most similar of `rivals`, with as much around them as fits. */
