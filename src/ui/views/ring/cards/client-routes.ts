@@ -1,14 +1,13 @@
 // Gives each client a slot, and routes its arrow to the node that received its request.
+import { least, range } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import {
   type Box,
-  boxesNear,
   boxesOverlap,
   centreOf,
   diagramBounds,
   distanceToBox,
   insetBox,
-  isBoxInside,
   nearestOnEdge,
 } from '../geometry/label-placement';
 import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
@@ -51,7 +50,7 @@ export interface RequestArrow {
 const BENDS = [0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 const SAMPLES = Array.from({ length: 31 }, (_, i) => (i + 1) / 32);
 const CLEARANCE_PX = 6;
-const TAG_EM = { character: 0.6, padding: 0.9, maxWidth: 7, height: 1.5, arrow: 1.3, reach: 12 };
+const TAG_EM = { character: 0.6, padding: 0.9, maxWidth: 7, height: 1.5, arrow: 1.3, heading: 14 };
 
 export const pointOnArrow = ({ from, via, end }: Omit<RequestArrow, 'client'>, t: number): Point =>
   interpolatePoint(interpolatePoint(from, via, t), interpolatePoint(via, end, t), t);
@@ -86,13 +85,18 @@ export function requestArrows(
 
 /** Returns the free place in a panel that is nearest to `target`, or undefined if there is none. */
 function placeTag(name: string, fontPx: number, target: Box, panel: Panel, others: readonly Box[]): Box | undefined {
-  const { character, padding, maxWidth, height, arrow, reach } = TAG_EM;
+  const { character, padding, maxWidth, height, arrow, heading } = TAG_EM;
   const size = { width: Math.min(maxWidth, name.length * character + padding) * fontPx, height: height * fontPx };
-  const taken = [...others, panel.heading, insetBox(target, -arrow * fontPx, -arrow * fontPx)];
+  const headingText = { ...panel.heading, x: panel.heading.x + Math.max(0, panel.heading.width - heading * fontPx) };
+  const taken = [...others, headingText, insetBox(target, -arrow * fontPx, -arrow * fontPx)];
 
-  return boxesNear(centreOf(target), size, reach * fontPx).find(
-    (box) => isBoxInside(box, panel.box) && !taken.some((other) => boxesOverlap(box, other)),
-  );
+  const { box: area } = panel;
+  const xs = range(area.x, area.x + area.width - size.width, fontPx);
+  const ys = range(area.y, area.y + area.height - size.height, fontPx / 2);
+  const free = xs
+    .flatMap((x) => ys.map((y) => ({ ...size, x, y })))
+    .filter((box) => !taken.some((other) => boxesOverlap(box, other)));
+  return least(free, (box) => distance(centreOf(box), centreOf(target)));
 }
 
 /** Returns a straight arrow, or a bent one if that passes behind fewer of `others`. */

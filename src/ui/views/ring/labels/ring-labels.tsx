@@ -86,9 +86,9 @@ export function RingLabels(props: RingLabelsProps) {
     .map(({ token }) =>
       boxAround(pointAtAngle(frame.layout.centre, frame.layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
     );
-  const arrows = arrowBoxes(props.arrows);
   const tags = props.arrows.flatMap(({ tag }) => tag ?? []);
-  const requests = isLesson || scene.quorums.length > 0 ? [...tags, ...arrows] : tags;
+  const arrows = [...tags, ...arrowBoxes(props.arrows)];
+  const requests = isLesson || scene.quorums.length > 0 ? arrows : tags;
   const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...requests]);
   const headings = useStableValue(
     panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden, arrows),
