@@ -60,24 +60,27 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
     await watchCanvases(page);
     await openQuiet(page, config);
     await expect(page.getByRole('region', { name: 'Nodes' })).toBeAttached();
-    let checked = 0;
+    const scrubber = page.getByRole('slider', { name: 'Position in the story' });
+    const lastBeat = async () => Number(await scrubber.getAttribute('max'));
+
+    let beat = 0;
     for (const [j, { width, height }] of WINDOW_SIZES.entries()) {
       await page.setViewportSize({ width, height });
-      const before = await shownBeat(page);
       await inPage(page, actAtRandom, 1 + i * WINDOW_SIZES.length + j);
-      await expect.poll(() => shownBeat(page)).toBeGreaterThan(before + 1);
-      // Go back beat by beat, to the last one of the previous size.
-      for (let beat = await shownBeat(page), later = -1; beat >= before && beat !== later; checked++) {
+      await expect.poll(lastBeat).toBeGreaterThan(beat);
+
+      // The story may still be growing. Its last position is the present.
+      for (beat = Math.max(0, beat - 1); beat <= (await lastBeat()); beat++) {
+        await scrubber.fill(`${beat}`);
+        await expect.poll(() => shownBeat(page)).toBeGreaterThanOrEqual(beat);
         const problems = await Promise.all([
           overlappingTexts(page, STAGE),
           clippedTexts(page, STAGE),
           smallTexts(page, 12, STAGE),
         ]);
         expect(problems.flat(), `${width}×${height}, beat ${beat}`).toEqual([]);
-        await page.keyboard.press('PageUp');
-        [beat, later] = [await shownBeat(page), beat];
       }
       await page.keyboard.press('Escape');
     }
-    expect(checked).toBeGreaterThan(5 * WINDOW_SIZES.length);
+    expect(beat).toBeGreaterThan(5 * WINDOW_SIZES.length);
   });
