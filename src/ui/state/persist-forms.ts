@@ -1,12 +1,16 @@
-// Persists the main cluster's client forms across reloads.
+// Persists the main cluster's client forms and workload across reloads.
 
 import { z } from 'zod';
+import { omitUndefined } from '../../base/collections';
+import { nodeId } from '../../base/ids';
+import { loadPlanSchema } from '../../lab/api/load-options';
 import { loadQuorumFields } from '../../lab/api/quorum-schema';
 import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, DEFAULT_FORM } from './client-form';
-import { mainRunForms } from './runs';
+import { MAIN_RUN, mainRunForms, rootRunId, useRuns } from './runs';
 import { useUiStore } from './ui-store';
+import { useWorkload } from './workload';
 
 const STORAGE_KEY = 'ringside.fields';
 /** If a form's value is longer than this, the form is saved without the value. */
@@ -14,6 +18,10 @@ const MAX_VALUE_LENGTH = 10_000;
 
 const fieldsSchema = z.object({
   client: z.string(),
+  workload: z
+    .object({ ...loadPlanSchema.shape, via: z.array(z.string().transform(nodeId)) })
+    .partial()
+    .catch({}),
   forms: z.record(
     z.string(),
     z.object({
@@ -38,11 +46,15 @@ export function persistForms(): void {
       forms: new Map(known.map(([name, { value, ...fields }]) => [name, { ...DEFAULT_FORM, ...fields, ...value }])),
       ...(clients.includes(saved.client) ? { client: saved.client } : {}),
     });
+    useWorkload.setState(omitUndefined(saved.workload));
   }
+
   onPageHidden(() => {
     const { client } = useUiStore.getState();
     const forms = [...mainRunForms()].map(([name, form]) => [name, toStoredForm(form)] as const);
-    writeStored(STORAGE_KEY, { client, forms: Object.fromEntries(forms) });
+    // Another run's workload may not suit the main cluster.
+    const workload = rootRunId(useRuns.getState().shown) === MAIN_RUN ? useWorkload.getState() : saved?.workload;
+    writeStored(STORAGE_KEY, { client, workload, forms: Object.fromEntries(forms) });
   });
 }
 

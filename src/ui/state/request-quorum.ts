@@ -42,8 +42,14 @@ export function setRequestLevel(level: QuorumLevel | undefined): void {
   useWorkload.setState({ quorum: level === undefined ? {} : { r: level, w: level } });
 }
 
-/** In a new cluster with regions, clients start with local quorums and send less traffic, because it costs more. */
+/**
+ * In a new cluster, clients forget their chosen entry nodes. With regions, they start with local quorums and send less
+ * traffic, because it costs more.
+ */
 export function prepareClientsFor(settings: Settings): void {
+  for (const name of useUiStore.getState().forms.keys()) changeForm(name, (form) => ({ ...form, via: 'auto' }));
+  useWorkload.setState({ via: undefined });
+
   const isLocal = errorMessageOf(() => checkQuorum(settings, { r: 'local_quorum', w: 'local_quorum' })) === undefined;
   setRequestLevel(isLocal ? 'local_quorum' : undefined);
 
@@ -54,5 +60,5 @@ export function prepareClientsFor(settings: Settings): void {
 
 // A new cluster starts with its own R and W: those chosen for the old one may not even be allowed.
 useRuns.subscribe(({ mainLab, shown }, before) => {
-  if (before.mainLab !== undefined && mainLab !== before.mainLab && shown === MAIN_RUN) resetRequestQuorum();
+  if (before.mainLab !== undefined && mainLab !== before.mainLab && shown === MAIN_RUN) setRequestLevel(undefined);
 });
