@@ -271,6 +271,9 @@ test('an edited call, an import and an expected value go from red to green, into
   await button('Share').click();
   await expect(page.getByRole('list', { name: 'Imported files' })).toHaveText('./pick');
   const link = await copyWith('Copy the link', 'Link copied');
+  await expect(page.getByText('Only this computer can open the link')).toBeVisible();
+  const [download] = await Promise.all([page.waitForEvent('download'), button('Download file').click()]);
+  expect(download.suggestedFilename()).toBe('conflict.json');
   await field('Remote').fill('"my own work"');
   await expect(verdict).toContainText('Not as expected');
   await page.goto(link);

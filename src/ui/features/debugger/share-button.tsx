@@ -9,15 +9,23 @@ import { saveJson } from '../../browser/download';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
+import { localhostWarning } from '../laboratory/sharing/run-names-and-links';
 
 export const FILE_NAME = 'conflict.json';
+/** Long enough to read the warning and press its button. */
+const WARNING_MS = 15_000;
 
 export const saveConflict = (work: SharedConflict): void => saveJson(conflictFile(work, 2), FILE_NAME);
 
 async function share(work: SharedConflict): Promise<void> {
   const link = tryIgnoringLabError(() => conflictLink(pageUrl(), work));
   if (link !== undefined && (await copyText(link))) {
-    toast('Link copied. It contains your code and data.');
+    const warning = localhostWarning();
+    const action = { label: 'Download file', onClick: () => saveConflict(work) };
+    toast(
+      'Link copied. It contains your code and data.',
+      warning === undefined ? {} : { description: `${warning} Share the file instead.`, action, duration: WARNING_MS },
+    );
     return;
   }
 
