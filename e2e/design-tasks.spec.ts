@@ -95,6 +95,8 @@ test('a design task is set on the page, and both graders pass one student and fa
   await page.locator('summary', { hasText: 'bo' }).click();
   await button(page, 'Open in Compare').click();
   await expect(page.getByRole('heading', { name: 'The design of bo' })).toBeVisible();
+  await expect(page.locator('[data-design="Submitted design"]')).toBeVisible();
+  await expect(page.getByText(/Seed \d+ decided the grade/)).toBeVisible();
   await button(page, 'Set as homework…').click();
   await expect(page.getByLabel('Task title')).toHaveValue('The design of bo (bo)');
 });

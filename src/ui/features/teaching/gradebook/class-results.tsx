@@ -2,7 +2,13 @@
 
 import { useState } from 'react';
 import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
-import { type Choices, type DesignTask, designOf, validateDesignTask } from '../../../../course/design/design-task';
+import {
+  type Choices,
+  choicesText,
+  type DesignTask,
+  designOf,
+  validateDesignTask,
+} from '../../../../course/design/design-task';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
 import { answersText } from '../../../../interop/gradebook/answers-report';
 import {
@@ -94,9 +100,10 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
 /** Opens the design in Compare, on the seed that decided its grade. */
 function showStudentDesign(student: StudentGrade, task: DesignTask, choices: Choices, seed: number): void {
   const scenario = validateDesignTask(task);
-  const design = { ...designOf(task, scenario, choices), name: `Seed ${seed}` };
+  const design = { ...designOf(task, scenario, choices), name: 'Submitted design' };
   openComparison({
     title: `The design of ${studentLabel(student)}`.slice(0, 200),
+    about: `Seed ${seed} decided the grade. The student chose ${choicesText(task, choices)}.`.slice(0, 400),
     scenario: { ...scenario, seed },
     designs: [design],
   });
