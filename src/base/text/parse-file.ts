@@ -36,7 +36,8 @@ export function validate<Schema extends z.ZodType>(
   if (issue.code === 'unrecognized_keys')
     return reject([...issue.path, ...issue.keys.slice(0, 1)], issue.message, undefined, issue);
   const field = issue.path.findLast((name) => typeof name === 'string');
-  return reject(issue.path, issueText(issue), field, issue);
+  const isQuotedVersion = issue.path[0] === 'version' && typeof Object(given).version === 'string';
+  return reject(issue.path, isQuotedVersion ? 'must be a number, without quotes' : issueText(issue), field, issue);
 }
 
 /**

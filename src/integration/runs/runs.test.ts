@@ -122,10 +122,12 @@ describe('a run', () => {
     expect(refusal(run('{"at": 0, "command": {"kind": "Kil", "node": "n1"}}'))).toMatch(
       /line 5, column \d+: must be one of .*Kill, Start/,
     );
-    expect(refusal(run('{"at": 0, "command": 7}'))).toMatch(/line 5, column \d+: must be an object/);
+    expect(refusal(run('{"at": 0, "command": 7}'))).toMatch(/line 5, column \d+: command must be an object/);
     expect(refusal(run('{"at": -4, "command": {"kind": "Kill", "node": "n1"}}'))).toMatch(/line 5.*at least 0/s);
     expect(refusal(run('', '"sed": 3,'))).toMatch(/line 3.*seed/s);
     expect(refusal(run('').replace('"version": 1', '"version": 99'))).toMatch(/unsupported version/);
+    expect(refusal(run('').replace('"version": 1', '"version": "1"'))).toMatch(/must be a number, without quotes/);
+    expect(refusal(run('{"at": 0, "command": {"kind": "Kill"}}'))).toMatch(/: node must be/);
     expect(refusal(run('', '"settings": {"w": 9},'))).toMatch(/w/);
     expect(refusal('[{"kill": "n1"}, {"runFor": 5}]')).toContain('{"steps": […]}');
   });

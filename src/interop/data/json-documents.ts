@@ -1,5 +1,5 @@
 // Parses JSON and JSON Lines. Numbers that would lose digits when parsed as doubles become strings.
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { errorMessageOf, LabError, thrownMessage } from '../../base/lab-error';
 import { parsesLosslessly } from '../../base/text/json-number';
 import { parseJson, tryParseJson } from '../../base/text/json-text';
 import type { PlainValue } from '../../lab/api/lab-api';
@@ -62,8 +62,10 @@ function parseJsonLines(text: string, expectsLines: boolean, maxLines: number): 
   if (filled.length > maxLines) return rejectData(`it has more than ${maxLines.toLocaleString('en')} lines: split it`);
   return filled.map(({ line, location }) => {
     const value = tryParseJson(line);
-    if (value === undefined) return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}”`);
-    return { location, value };
+    if (value !== undefined) return { location, value };
+
+    const cause = errorMessageOf(() => parseJson(line))?.replace(/^line 1, /, '');
+    return rejectData(`${location} is not valid JSON: “${line.trim().slice(0, 40)}” (${cause})`);
   });
 }
 

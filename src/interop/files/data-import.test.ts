@@ -216,6 +216,9 @@ it('the importer detects JSON Lines by content and reports errors by line', asyn
   await expect(read('# people\n{"id":"a","n":1}\n', {}, 'x.jsonl')).rejects.toThrow(
     'line 1 is not valid JSON: “# people”',
   );
+  await expect(read('{"id":"a"}\n{"id":"b","n":NaN}', {}, 'x.jsonl')).rejects.toThrow(
+    /line 2 .*column 15: JSON has no NaN/,
+  );
 });
 
 it.each<[string, string | Uint8Array, string]>([

@@ -120,7 +120,11 @@ export function validateRun(given: unknown, where: PathLocator = pathText): Run 
   if (isStepList(given))
     throw new LabError('bad-run', 'This is a list of steps, not a run: wrap it in {"steps": […]} to make it a script.');
   const file = Array.isArray(given) ? { format: RUN_FORMAT, version: NEWEST_VERSION, commands: given } : given;
-  const valid = validate(runSchema, file, createErrorThrower('bad-run', 'Invalid run', where));
+  const reject = createErrorThrower('bad-run', 'Invalid run', where);
+  // A missing field has no position of its own, so the message must name it.
+  const valid = validate(runSchema, file, (path, message, field, { code }) =>
+    reject(path, code === 'invalid_type' && field === path.at(-1) && field ? `${field} ${message}` : message),
+  );
   const { name, seed, commands, until, trace, protocol, shown, sessions } = valid;
   const named = valid.settings ?? {};
   const derived = isRecord(named) && 'replicasPerDc' in named ? { n: undefined } : {};

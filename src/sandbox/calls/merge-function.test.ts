@@ -80,6 +80,11 @@ describe('a merge function', () => {
       '(b, s) => {\n\n  return b.items.length;\n}',
       "line 3: TypeError: cannot read property 'length' of undefined",
     ],
+    [
+      'a dash from a word processor',
+      '(b, s) => {\n  return "’" + s[0] – b;\n}',
+      "line 2: syntax error: Unexpected character '–'. Replace the typographic – with a plain quote or minus sign",
+    ],
     ['a syntax error in TypeScript', '(b: B) => {\n  const all = ;\n}', 'line 2: syntax error: Unexpected token'],
     ['a missing return statement', '(b, s) => {\n  s.flat();\n}', 'it returns nothing: is a “return” missing?'],
     [

@@ -26,6 +26,13 @@ const MAX_REWRITES = 500;
 /** A parser's message without its position. */
 export const syntaxMessage = ({ message }: Error): string => message.replace(/ \(\d+:\d+\)$/, '');
 
+/** Word processors replace quotes and minus signs with characters that look almost the same. */
+function punctuationHint(text: string, line: number): string {
+  const code = text.split('\n')[line - 1]?.replace(/(["'`]).*?\1|\/\/.*/g, '');
+  const [character] = code?.match(/[‘’“”–—−]/) ?? [];
+  return character === undefined ? '' : `. Replace the typographic ${character} with a plain quote or minus sign`;
+}
+
 /** Rewrites syntax at `position` that a script cannot have. Returns undefined for a real syntax error. */
 function rewriteUnsupported(code: string, position: number): string | undefined {
   const before = code.slice(0, position);
@@ -106,7 +113,7 @@ function parseSource(source: string, isSloppy = false): ParsedSource | SyntaxPro
         if (STACK_OVERFLOW.test(error.message)) return TOO_DEEP;
 
         const line = Math.min(error.loc?.line ?? 1, lineCount);
-        if (line > furthest.line) furthest = { message: syntaxMessage(error), line };
+        if (line > furthest.line) furthest = { message: syntaxMessage(error) + punctuationHint(text, line), line };
       }
     }
 

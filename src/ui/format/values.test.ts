@@ -11,7 +11,7 @@ describe('parsing a value input', () => {
       as: 'JSON array of 2',
     });
     expect(parseValueInput('null', 'auto')).toEqual({ ok: true, value: null, as: 'JSON null' });
-    expect(parseValueInput("{'username':'john_doe'}", 'auto')).toEqual({
+    expect(parseValueInput("{'username':'john_doe'}", 'auto')).toMatchObject({
       ok: true,
       value: "{'username':'john_doe'}",
       as: 'text',
@@ -45,6 +45,14 @@ describe('parsing a value input', () => {
       as: 'text',
       note: expect.stringContaining(note),
     });
+  });
+
+  it.each(['{"a":1', "{'a':1}", ' [pen, ink]'])('warns that mistyped JSON is stored as text: %s', (text) => {
+    expect(parseValueInput(text, 'auto')).toMatchObject({
+      value: text,
+      note: expect.stringContaining('Not valid JSON'),
+    });
+    expect(parseValueInput(text, 'string')).not.toHaveProperty('note');
   });
 
   it('adds a note when a nested number is normalised, such as 1.10 to 1.1', () => {

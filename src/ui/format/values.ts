@@ -27,7 +27,10 @@ export function parseValueInput(text: string, type: ValueType): ParsedValue {
 function parseAuto(text: string): ParsedValue {
   const asText = { ok: true, value: text, as: 'text' } as const;
   const json = tryParseJson(text);
-  if (json instanceof Error || typeof json.value === 'string') return asText;
+  if (json instanceof Error)
+    return /^\s*[[{]/.test(text) ? { ...asText, note: 'Not valid JSON: it will be stored as text.' } : asText;
+  if (typeof json.value === 'string') return asText;
+
   const { value, lost, respelt } = json;
   if (lost !== undefined) return { ...asText, note: `As JSON, ${lost.what}.` };
   if (typeof value === 'number' && respelt !== undefined)
