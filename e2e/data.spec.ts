@@ -25,9 +25,7 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   await expect(preview).toBeHidden();
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
   await showTab(page, 'Versions');
-  await page.getByRole('region', { name: 'Value' }).getByRole('button', { name: /img/ }).click();
-  await expect(page.getByRole('dialog', { name: 'Whole value' })).toContainText(JSON.stringify(MARKUP));
-  await page.keyboard.press('Escape');
+  await expect(page.getByRole('region', { name: 'Value' })).toContainText(JSON.stringify(MARKUP));
 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Export' }).click();

@@ -70,6 +70,17 @@ describe('a value shortened against the other versions of its key', () => {
     ).toMatch(/qty":«2».*qty":«3»/);
   });
 
+  it('shows the items of both siblings in their merge, and only the new item in the next version', () => {
+    const added = [[], ['map'], ['jar'], ['map', 'jar'], ['map', 'jar', 'tea']];
+    const carts = added.map((items) => ({ items: [...CART, ...items] }));
+    expect(shorten(carts, 16).slice(1).map(marked)).toEqual([
+      '«+ items: map»',
+      '«+ items: jar»',
+      '«+ map, jar»',
+      '«+ items: tea»',
+    ]);
+  });
+
   it('shows a field that only one of two values has in both', () => {
     const without = { name: 'Alice', city: 'Oslo' };
     expect(shorten([without, alice(3)], 18).map(marked)).toEqual(['«no qty»', '«qty: 3»']);

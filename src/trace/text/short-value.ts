@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections';
 import { truncateMiddle } from '../../base/text/truncate';
 import type { ValueSummary } from '../events/event';
 import type { ClusterView } from '../views/views';
-import { partsOfJson, type ValueParts } from './value-parts';
+import { partsOfJson, type ValuePart, type ValueParts } from './value-parts';
 
 export interface ShortText {
   /** The parts joined, for captions, titles and measuring. */
@@ -193,9 +193,30 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
       width,
     );
 
+  const merged = mergedItems(one, own, earlier);
+  if (merged.length > 0) return joined([[`+ ${listWithin(merged, width - 2)}`, true]]);
+
   const texts = own.map(({ text, isItem }) => (isItem ? `+ ${text}` : text));
   const lacking = change.removed.map(([name, { text }]) => (isFirst ? `no ${name}` : `− ${text}`));
   return joined([[listWithin((own.length > 0 ? texts : lacking).map(oneLine), width), true]]);
+}
+
+/**
+ * If the value unites two earlier ones, returns the items that it has from each. `gained`, its difference from the more
+ * similar of them, would read as if only the other one had survived.
+ */
+function mergedItems(one: Subject, gained: readonly ValuePart[], earlier: readonly Subject[]): readonly string[] {
+  const itemsIn = (parts: readonly ValuePart[]) => parts.filter(({ isItem }) => isItem);
+  const ours = itemsIn(gained);
+  if (ours.length === 0) return [];
+
+  for (const other of earlier) {
+    const change = changeFrom(other, one);
+    const theirs = change?.removed.length === 0 ? itemsIn(change.own) : [];
+    if (theirs.length > 0 && !theirs.some((part) => ours.includes(part)))
+      return [...ours, ...theirs].map(({ item = '' }) => oneLine(item));
+  }
+  return [];
 }
 
 /** True if the value is closer to a later one than to any earlier one, from which it differs too much to show. */

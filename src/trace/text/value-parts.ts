@@ -5,6 +5,8 @@ export interface ValuePart {
   /** `qty: 3` for a field, `stapler` or `tags: red` for an item of an array. */
   readonly text: string;
   readonly isItem: boolean;
+  /** An item's text without its path: `red`. */
+  readonly item?: string;
 }
 
 /** Maps the name of each part, which is stable across versions, to the part. */
@@ -23,8 +25,8 @@ export function partsOfJson(json: string): ValueParts | undefined {
 }
 
 function flatten(value: unknown, path: string, into: Map<string, ValuePart>): void {
-  const withPath = (part: unknown) =>
-    `${path === '' ? '' : `${path}: `}${typeof part === 'string' && part.trim() !== '' ? part : JSON.stringify(part)}`;
+  const textOf = (part: unknown) => (typeof part === 'string' && part.trim() !== '' ? part : JSON.stringify(part));
+  const withPath = (part: unknown) => `${path === '' ? '' : `${path}: `}${textOf(part)}`;
   const childPath = (name: string) => (path === '' ? name : `${path}.${name}`);
   if (typeof value !== 'object' || value === null) into.set(path, { text: withPath(value), isItem: false });
   else if (!Array.isArray(value))
@@ -40,7 +42,7 @@ function flatten(value: unknown, path: string, into: Map<string, ValuePart>): vo
       }
       const text = withPath(item);
       counts.set(text, (counts.get(text) ?? 0) + 1);
-      into.set(`${text}\n${counts.get(text)}`, { text, isItem: true });
+      into.set(`${text}\n${counts.get(text)}`, { text, isItem: true, item: textOf(item) });
     }
   }
 }

@@ -149,6 +149,8 @@ function pickedOrDefaultPair([first, second]: readonly VersionNode[], model: Key
 const SHOWN_AT_FIRST = 5;
 /** Longer values are shortened in the list. */
 const MAX_LISTED_CHARACTERS = 34;
+/** A value without siblings may take three lines. */
+const MAX_SINGLE_CHARACTERS = 3 * MAX_LISTED_CHARACTERS;
 
 /** Lists a key's current values. */
 function SiblingList({ model }: { readonly model: KeyModel }) {
@@ -157,6 +159,7 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
   if (siblings.length === 0) return null;
 
   const title = siblings.length > 1 ? 'Siblings' : 'Value';
+  const maxWhole = siblings.length > 1 ? MAX_LISTED_CHARACTERS : MAX_SINGLE_CHARACTERS;
   return (
     <section aria-label={title} data-optional="">
       <h3 className="font-semibold">
@@ -173,7 +176,7 @@ function SiblingList({ model }: { readonly model: KeyModel }) {
             </span>
             {version.value === undefined ? (
               <TombstoneText version={version} model={model} />
-            ) : version.value.preview.length <= MAX_LISTED_CHARACTERS ? (
+            ) : version.value.preview.length <= maxWhole ? (
               <WholeValue name={model.name} value={version.value} />
             ) : (
               <span className="min-w-0 font-mono">
