@@ -43,6 +43,17 @@ it('heals in the order of the nodes, including cuts that are still queued', asyn
   await lab.close();
 }, 120_000);
 
+it('heals a large datacenter by naming only its cut links to other datacenters', async () => {
+  const nodes = namesUpTo(1001).map((id, i) => ({ id, dc: i < 500 ? 'east' : 'west' }));
+  const lab = await create({ nodes, replicasPerDc: { east: 2, west: 1 }, tokensPerNode: 1 });
+  await Promise.all([lab.cut('n1', 'n2'), lab.cut('n1', 'n900'), lab.healDatacenter('east')]);
+
+  expect([...lab.view('links').cut.keys()]).toEqual(['n1>n2', 'n2>n1']);
+  const command = lab.commandLog().at(-1)?.command;
+  expect(command?.kind === 'Heal' && command.links.length).toBe(2);
+  await lab.close();
+}, 120_000);
+
 it('keeps the membership tables of the past while verdicts arrive', async () => {
   const lab = await create({ nodes: 150, tokensPerNode: 1, suspectAfterMs: 3000, antiEntropy: false });
   await lab.partition([namesUpTo(75)]);

@@ -259,8 +259,7 @@ export class RingLab implements ObservableLab {
       if ((a ?? b) !== undefined || names.length <= MAX_NODES_TO_HEAL_ALL)
         return { kind: 'Heal', links: selectLinks(names, a, b) };
 
-      const cuts = [this.trace.latest().links.cut.values(), ...this.queue.upcomingCuts()];
-      return { kind: 'Heal', links: sortLinks(names, cuts) };
+      return { kind: 'Heal', links: this.cutLinks() };
     });
   }
 
@@ -475,7 +474,19 @@ export class RingLab implements ObservableLab {
 
   private submitDatacenterLinks(kind: 'Cut' | 'Heal', dc: string): Promise<void> {
     const { nodes } = this;
-    return this.submitCommand(() => ({ kind, links: linksAcrossGroups(nodes.names, [nodes.inDatacenter(dc)]) }));
+    return this.submitCommand(() => {
+      const members = nodes.inDatacenter(dc);
+      if (kind === 'Cut' || nodes.names.length <= MAX_NODES_TO_HEAL_ALL)
+        return { kind, links: linksAcrossGroups(nodes.names, [members]) };
+
+      const inside = new Set(members);
+      return { kind, links: this.cutLinks().filter(({ from, to }) => inside.has(from) !== inside.has(to)) };
+    });
+  }
+
+  /** Returns the links that are cut, or that a queued command will cut. */
+  private cutLinks() {
+    return sortLinks(this.nodes.names, [this.trace.latest().links.cut.values(), ...this.queue.upcomingCuts()]);
   }
 
   private requireOpenPort(): ConductorPort {
