@@ -6,6 +6,7 @@ import {
   inPage,
   lasso,
   liveNodes,
+  nodeName,
   nodeRow,
   openPage,
   openQuiet,
@@ -74,6 +75,14 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await expect(operations(page).last()).toContainText(/get keys .*?ok · 2 replies \(R=2\)/);
   expect(await inPage(page, (lab) => lab.status().transport)).toBe('on-demand');
   await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('the details of a paused node say since when it is paused', async ({ page }) => {
+  await openQuiet(page);
+  await putByHand(page, 'cart', 'pen');
+  await nodeName(page, 'n1').click();
+  await page.getByRole('menuitem', { name: 'Pause n1' }).click();
+  await expect(page.getByText(/^paused since/)).toBeVisible();
 });
 
 test('a deleted key is reported as not found', async ({ page }) => {

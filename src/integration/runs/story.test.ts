@@ -332,3 +332,26 @@ it('tells why a disk crashed its node, and the return of a value whose purge tha
     'The deleted “old 0” returns as the value of purged 0 on n5, because its tombstone was lost.',
   );
 });
+
+it('says that a request waits at a paused node', async () => {
+  const story = await narrate(async (lab) => {
+    await lab.pauseNode('n2');
+    const put = lab.put('cart', 'cup', { via: 'n2' });
+    await lab.runFor(100);
+    await lab.resumeNode('n2');
+    await put;
+  });
+  expect(story[1]).toBe('The put of cart gets no response, because n2 is paused. It waits until n2 resumes.');
+});
+
+it('keeps the order of disks that are wiped one after another while the clock is stopped', async () => {
+  const story = await narrate(async (lab) => {
+    for (const node of ['n1', 'n2']) await lab.wipe(node);
+  });
+  expect(story.slice(0, 4)).toEqual([
+    'n1 crashes.',
+    'n1’s disk is wiped, so it loses everything that it stored.',
+    'n1 restarts with an empty disk.',
+    'n2 crashes.',
+  ]);
+});

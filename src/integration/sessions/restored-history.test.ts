@@ -1,8 +1,12 @@
 // After a reload, the views and the clients continue from the restored history.
 import { expect, it } from 'vitest';
+import { findSiblingAncestry } from '../../analysis/merging/common-ancestor';
 import { nodeId } from '../../base/ids';
 import type { RingLab } from '../../lab/facade/ring-lab';
+import { checkLab } from '../../lab/guarantees/check-report';
+import { replayWithHistory } from '../../lab/node-lab';
 import { branchOf } from '../../lab/runs/branch';
+import { captureRun } from '../../lab/runs/run-file';
 import { TraceLog } from '../../trace/log/trace-log';
 import { beatsOf } from '../../trace/story/story';
 import { replayJournal } from '../testing/replay-journal';
@@ -91,4 +95,59 @@ it.each([
   await sessions.resume(undefined, { created: lab.opened.created, at: lab.now() });
   sessions.crash();
   expect(replayJournal(sessions.journal)[1]).toEqual(lab.events());
+});
+
+it.each<[string, (lab: RingLab) => Promise<unknown>]>([
+  ['node-crashed', (lab) => lab.kill('n1')],
+  ['node-restarted', (lab) => lab.start('n5')],
+  ['node-paused', (lab) => lab.pauseNode('n1')],
+  ['link-cut', (lab) => lab.cut('n1', 'n3')],
+])('the story has %s at the instant of a reload, but does not repeat earlier faults', async (kind, act) => {
+  const { lab } = await reloadAfter(async (first) => {
+    await first.kill('n5');
+    await first.pauseNode('n4');
+    await first.cut('n1', 'n2');
+    await first.runFor(100);
+  });
+  await act(lab);
+
+  const faults = beatsOf(lab.trace.events({ from: 0 })).filter(({ topic }) => topic === 'fault');
+  expect(faults.slice(3).map((beat) => beat.kind)).toEqual(['reloaded', kind]);
+});
+
+it('the report on a saved run includes the requests before a reload', async () => {
+  const { lab } = await reloadAfter(async (first) => {
+    await first.put('cart', 'pen');
+    await first.partition([['n3', 'n4']]);
+    await first.get('cart', { via: 'n3' });
+    await first.get('cart', { via: 'n3', r: 3 });
+    void first.put('note', 'ink', { via: 'n3' });
+    await first.runFor(50);
+  });
+  for (const node of ['n1', 'n2', 'n5']) await lab.wipe(node);
+
+  const replayed = await replayWithHistory(await captureRun(lab));
+  expect(checkLab(replayed).summary).toMatchInlineSnapshot(`
+    [
+      "Lost: cart: “pen” is lost: its last copy was on n5, whose disk was wiped.",
+      "Unanswered: put r4 of note: the page was reloaded.",
+      "Rejected: get r3 of cart: the entry node could not reach enough working nodes.",
+      "Stale: get r2 of cart. n3 and n4 had not received “pen”, acknowledged at 0.022 s: n3 responded as a fallback for n2, so the read quorum of 2 need not overlap the write quorum.",
+      "Inconclusive: 1 of 4 requests never got a response. Among the others, no guarantee was violated.",
+      "The guarantees were checked only since the page was reloaded at 329.116 ms. The search for lost writes, failed requests and stale reads covered the whole run.",
+    ]
+  `);
+  await replayed.close();
+});
+
+it('a merge of siblings from before the reload does not bring back a removed item', async () => {
+  const { lab } = await reloadAfter(async (first) => {
+    await first.client('phone').put('cart', ['pen', 'ink']);
+    await first.client('laptop').get('cart');
+    await first.client('phone').put('cart', ['pen']);
+    await first.client('laptop').put('cart', ['pen', 'ink', 'cup']);
+  });
+
+  const { request } = await lab.get('cart');
+  expect(findSiblingAncestry(lab, request)?.together).toEqual(['pen', 'cup']);
 });

@@ -142,6 +142,10 @@ export class StoryEvents {
       case 'RequestReceived':
         if (this.keys.includes(event.key)) this.requests.add(event.request);
         return this.requests.has(event.request);
+      case 'LabOpened':
+        return event.session > 1;
+      case 'RequestStalled':
+        return event.key !== undefined && this.keys.includes(event.key);
       default:
         return this.concernsKeys(event) ?? CLUSTER_EVENTS.has(event.kind);
     }

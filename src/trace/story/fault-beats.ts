@@ -1,6 +1,7 @@
 // Beats for injected faults, their repair, and the life cycle of nodes.
 
 import type { NodeId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { EventOf, LabEvent } from '../events/event';
 import { wholeDatacenters } from '../facts/datacenters';
@@ -96,9 +97,10 @@ export class FaultBeats {
     }
   }
 
-  /** Adds the node to the beat of this kind at this instant, so that a fault on several nodes is one sentence. */
+  /** Adds the node to this instant's latest fault if that is of the same kind, so that several nodes share a sentence. */
   private group(kind: string, tone: Beat['tone'], node: NodeId, verb: (nodes: readonly NodeId[]) => string): void {
-    const beat = this.list.current((each) => each.kind === kind && each.text === this.grouped);
+    const latest = this.list.current(({ topic }) => topic === 'fault');
+    const beat = latest?.kind === kind && latest.text === this.grouped ? latest : undefined;
     const nodes = [...new Set([...(beat?.nodes ?? []), node])];
     this.grouped = `${nodesText(nodes)} ${verb(nodes)}.`;
     this.list.extend(beat, { kind, topic: 'fault', tone, nodes, text: this.grouped });
@@ -132,6 +134,14 @@ export class FaultBeats {
         const fate = { MessageLost: 'dropped', MessageRetimed: 'rescheduled', MessageCopied: 'duplicated' }[event.kind];
         const text = `The message from ${event.from} to ${event.to} (${MESSAGE_NAMES[event.type]}) is ${fate} by hand.`;
         say('message-changed', 'waiting', [event.from, event.to], text);
+        return;
+      }
+
+      case 'RequestStalled': {
+        const { request, via, op, key } = event;
+        if (isLoadRequest(request) || key === undefined) return; // the beats of traffic cover a load
+        const text = `The ${op} of ${this.facts.keyText(key)} gets no response, because ${via} is paused. It waits until ${via} resumes.`;
+        say('request-stalled', 'waiting', [via], text);
         return;
       }
 

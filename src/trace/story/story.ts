@@ -3,6 +3,7 @@
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { isCut } from '../facts/faults';
+import { SessionOpening } from '../facts/session-opening';
 import { isReplacement } from '../projections/versions';
 import type { ClusterView } from '../views/views';
 import type { Beat } from './beat';
@@ -45,8 +46,7 @@ export class Story {
   private readonly membership: MembershipBeats;
   private readonly ring: RingBeats;
   private readonly datacenters: DatacenterBeats;
-  /** The time at which the page was last reloaded, until the first request after it. */
-  private openedAt: LabTime | undefined;
+  private readonly opening = new SessionOpening();
 
   /** With many requests or repairs at once, those of `key` are followed. Only the last `limit` beats are kept. */
   constructor(key?: string, limit = Number.POSITIVE_INFINITY, { start, only }: StoryScope = {}) {
@@ -154,14 +154,11 @@ export class Story {
 
   /** A session opens by restating its cut links and stopped nodes, and then starts the others. None of that is news. */
   private isNews(event: NodeEvent): boolean {
-    if (event.kind === 'LabOpened') {
-      this.openedAt = event.session > 1 ? event.at : undefined;
+    if (event.kind === 'LabOpened' && event.session > 1) {
       const text = 'The page was reloaded, so the running nodes restart from their disks.';
-      if (event.session > 1) this.list.add({ kind: 'reloaded', topic: 'fault', text, nodes: [] });
-      return false;
+      this.list.add({ kind: 'reloaded', topic: 'fault', text, nodes: [] });
     }
-    if (event.kind === 'RequestReceived') this.openedAt = undefined;
-    return event.at !== this.openedAt;
+    return !this.opening.includes(event);
   }
 }
 

@@ -3,6 +3,7 @@
 import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
 import { diagnoseRead } from '../../../trace/facts/read-diagnosis';
+import { SessionOpening } from '../../../trace/facts/session-opening';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
@@ -77,6 +78,7 @@ class ItemBuilder {
   private links: { readonly banner: Item; readonly names: Set<string> } | undefined;
   /** The stopped nodes, once each has its span. */
   private drawn: StoryEvent['stopped'] | undefined;
+  private readonly opening = new SessionOpening();
   private now: Moment = { at: labTime(0), index: 0, gossip: 0 };
 
   constructor(
@@ -87,6 +89,7 @@ class ItemBuilder {
 
   apply({ event, index, gossip, held, stopped }: StoryEvent): void {
     this.now = { at: event.at, index, gossip };
+    const isRestated = this.opening.includes(event);
     this.drawOutages(event, stopped);
     if (held !== undefined && 'request' in event) this.responses.set(`${event.node} ${event.request}`, held);
     if (event.kind === 'MessageSent') this.onSent(event, event.node);
@@ -95,11 +98,13 @@ class ItemBuilder {
     else if (event.kind === 'MessageRetimed') {
       const arrow = this.inFlight.get(event.id);
       if (arrow !== undefined) arrow.end = { ...arrow.end, at: event.due };
+    } else if (event.kind === 'RequestStalled') {
+      if (event.because === 'paused') this.note(event.via, `a ${event.op} is waiting`, 'warn');
     } else if ('request' in event) {
       const request = this.facts.requests.recent.get(event.request);
       if (request !== undefined) this.onRequestEvent(event, request);
     } else if ('key' in event) this.onKeyEvent(event, held);
-    else this.onClusterEvent(event);
+    else this.onClusterEvent(event, isRestated);
   }
 
   finish(): readonly Item[] {
@@ -357,8 +362,11 @@ class ItemBuilder {
     }
   }
 
-  private onClusterEvent(event: LabEvent): void {
+  private onClusterEvent(event: LabEvent, isRestated: boolean): void {
     switch (event.kind) {
+      case 'LabOpened':
+        this.add({ kind: 'banner', text: 'page reloaded', tone: 'plain', start: this.now });
+        break;
       case 'NodeKilled':
       case 'NodeCrashed':
         this.closeAll(({ lane, kind }) => lane === event.subject && kind !== 'down');
@@ -368,13 +376,13 @@ class ItemBuilder {
         this.lostHints.clear(); // the next attempt is news
         break;
       case 'NodePaused':
-        this.note(event.subject, 'pauses', 'warn');
+        if (!isRestated) this.note(event.subject, 'pauses', 'warn');
         break;
       case 'NodeAdded':
-        this.note(event.subject, 'joins', 'plain');
+        if (!isRestated) this.note(event.subject, 'joins', 'plain');
         break;
       case 'NodeLeft':
-        this.note(event.subject, 'leaves', 'plain');
+        if (!isRestated) this.note(event.subject, 'leaves', 'plain');
         break;
       case 'DiskWiped':
         this.note(event.subject, 'disk wiped', 'bad');
@@ -388,15 +396,16 @@ class ItemBuilder {
       case 'LinkCut':
       case 'LinkHealed':
         this.lostHints.clear();
-        this.onLinkChange(event);
+        this.onLinkChange(event, isRestated);
         break;
       default:
     }
   }
 
   /** Links that change at the same time share one banner. */
-  private onLinkChange({ kind, from, to, at }: EventOf<'LinkCut' | 'LinkHealed'>): void {
-    const [verb, tone] = kind === 'LinkCut' ? (['cut', 'bad'] as const) : (['healed', 'ok'] as const);
+  private onLinkChange({ kind, from, to, at }: EventOf<'LinkCut' | 'LinkHealed'>, isRestated: boolean): void {
+    const cut = isRestated ? 'still cut' : 'cut';
+    const [verb, tone] = kind === 'LinkCut' ? ([cut, 'bad'] as const) : (['healed', 'ok'] as const);
     if (
       this.links?.banner !== this.items.at(-1) ||
       this.links?.banner.start.at !== at ||

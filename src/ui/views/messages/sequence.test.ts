@@ -81,6 +81,18 @@ describe('the sequence diagram of a story', () => {
     await lab.close();
   });
 
+  it('shows a request that waits at a paused node', async () => {
+    const lab = await create({});
+    await lab.pauseNode('n1');
+    const puts = [KEY, 'another key'].map((key) => lab.put(key, 'pen', VIA_N1));
+    await lab.runFor(100);
+    expect(linesOf(storyOf(lab))).toEqual(['n1: pauses', 'n1: a put is waiting']);
+
+    await lab.resumeNode('n1');
+    await Promise.all(puts);
+    await lab.close();
+  });
+
   it('folds a quiet period, and counts the gossip that it leaves out', async () => {
     const lab = await create({ antiEntropy: false, w: 3 });
     await lab.put(KEY, 1);

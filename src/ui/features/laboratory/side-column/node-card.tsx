@@ -49,7 +49,7 @@ export function NodeCard() {
         data: state.rebuilding !== undefined && <WrappedText text={rebuildingText(state.rebuilding)} />,
         load: utilisationOf(view, node)?.description,
         ...nonDefaultNodeFields(view, node),
-        state: `${state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
+        state: `${state.paused ? 'paused' : state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
         holds:
           view.storage.get(node)?.imported === undefined
             ? `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`
