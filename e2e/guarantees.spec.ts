@@ -90,6 +90,11 @@ test('“replicas agree” stays pending after a reload while a partition keeps 
   await expect(guaranteeIndicator(page)).toHaveAttribute('data-indicator', 'not-yet');
   await guaranteeIndicator(page).click();
   await expect(guarantee(page, 'replicas agree')).toContainText('replicas of cart:alice differ');
+  await expect(page.getByText('only the time since the page was reloaded')).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await showTab(page, 'Messages');
+  await expect(page.locator('[data-stage]')).toContainText(/page reloaded.*6 links still cut/s);
 });
 
 test('“replicas agree” holds for the sample data once a new node has joined', async ({ page }) => {

@@ -15,7 +15,7 @@ import { EXPORTERS, type ExportFormat, exportTrace } from '../interop/exporters/
 import type { DetectedFile } from '../interop/files/detect-file';
 import type { Lab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
-import { create, replay } from '../lab/node-lab';
+import { create, replayWithHistory } from '../lab/node-lab';
 import { describeFailedAssertion } from '../lab/runs/failed-assertion';
 import {
   captureRun,
@@ -167,7 +167,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
 /** Waits until the cluster is idle. Traffic that would never end is stopped first. */
 async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'>): Promise<void> {
   const endless = [...lab.view('loads').all.values()].filter(
-    ({ plan, stoppedAt }) => plan.untilStopped && stoppedAt === undefined,
+    ({ plan, stoppedAt, endedAt }) => plan.untilStopped && stoppedAt === undefined && endedAt === undefined,
   );
   for (const { plan } of endless) await lab.stopLoad(plan.load);
   await lab.whenIdle();
@@ -175,7 +175,7 @@ async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'
 
 /** Returns the run's beats, with the flushes and compactions of one node and without routine gossip. */
 const storyOf = (lab: Pick<Lab, 'events'>) =>
-  beatsOf(lab.events(), { view: 'storage' })
+  beatsOf(lab.events({ from: 0 }), { view: 'storage' })
     .filter(({ kind }) => kind !== 'log-appended')
     .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 
@@ -272,7 +272,7 @@ async function playScript(
 /** Replays a saved run. The result omits `saved` if the seed is overridden, because the trace hash will differ. */
 async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<PlayResult> {
   const seed = givenSeed ?? run.seed;
-  const lab = await replay({ ...run, seed });
+  const lab = await replayWithHistory({ ...run, seed });
   return { lab, saved: seed === run.seed ? run : undefined, data: { steps: [] }, lines: [] };
 }
 

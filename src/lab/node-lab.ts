@@ -1,9 +1,12 @@
 // Creates labs in Node. The conductor and the nodes run in this thread, with in-memory disks.
 import { LabError } from '../base/lab-error';
+import { runSteps } from '../base/maybe-promise';
 import type { OpenOptions } from '../cluster/conductor/conductor-api';
+import { replayEarlierSessions } from '../cluster/conductor/replay/replay-sessions';
 import { realClock } from '../cluster/wall-clock';
 import { settingsFrom } from '../protocol/settings';
-import { MAX_EVENTS } from '../trace/log/trace-log';
+import type { LabEvent } from '../trace/events/event';
+import { MAX_EVENTS, TraceLog } from '../trace/log/trace-log';
 import { parseExecutor, parseSeed } from './api/arguments';
 import type { CreateOptions, ObservableLab } from './api/lab-api';
 import { ConductorService } from './conductor-client/conductor-service';
@@ -34,8 +37,30 @@ export async function replay(run: Run): Promise<ObservableLab> {
   return lab;
 }
 
+/** Like `replay`, but the views and `events({ from: 0 })` also have the history before the run's reloads. */
+export async function replayWithHistory(run: Run): Promise<ObservableLab> {
+  const logs = new Map<number, TraceLog>();
+  const events = (session: number, batch: readonly LabEvent[]): void => {
+    const log = logs.get(session) ?? new TraceLog();
+    logs.set(session, log);
+    log.append(batch);
+  };
+  await runSteps(replayEarlierSessions(run, run.sessions ?? [], { executorFor: createInProcessExecutor, events }));
+
+  let history: TraceLog | undefined;
+  for (const log of logs.values()) {
+    if (history !== undefined && log.firstIndex === 0) log.prepend(history);
+    history = log;
+  }
+
+  const lab = await openReplay(run);
+  if (history !== undefined) lab.prependHistory(history);
+  await lab.runFor((endOfRun(run) - lab.now()) / 1000);
+  return lab;
+}
+
 /** Returns a lab at the start of the run's last session. It applies the run's commands as its clock advances. */
-export const openReplay = ({ settings, seed, commands, sessions }: Run): Promise<ObservableLab> =>
+export const openReplay = ({ settings, seed, commands, sessions }: Run): Promise<RingLab> =>
   openInProcessLab({
     name: 'lab',
     cluster: { settings, seed, executor: 'in-process' },
@@ -43,7 +68,7 @@ export const openReplay = ({ settings, seed, commands, sessions }: Run): Promise
     ...(sessions === undefined ? {} : { sessions }),
   });
 
-const openInProcessLab = (options: OpenOptions): Promise<ObservableLab> =>
+const openInProcessLab = (options: OpenOptions): Promise<RingLab> =>
   RingLab.open({ ...options, traceBacklog: MAX_EVENTS }, (given, feed) =>
     ConductorService.open(given, feed, {
       executorFor: (_cluster, _name, diskOf) => createInProcessExecutor(diskOf),

@@ -2,6 +2,7 @@
 // command log, because the trace holds only previews.
 import type { RequestId } from '../../base/ids';
 import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
+import { isPreviewTruncated } from '../../lab/inspection/whole-values';
 import { unwrapValue } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
@@ -21,7 +22,8 @@ export interface SiblingAncestry {
 }
 
 /**
- * Returns undefined if a sibling's value is binary or was lost in a reload, or if the common ancestor is not unique.
+ * Returns undefined if a sibling's value is binary, or is long and was written before a reload, or if the common
+ * ancestor is not unique.
  */
 export function findSiblingAncestry(lab: ObservableLab, request: RequestId): SiblingAncestry | undefined {
   const read = lab.trace.latest().requests.recent.get(request);
@@ -80,8 +82,15 @@ const NOTHING: WrittenValue = { part: undefined };
 function writtenValueOf(lab: ObservableLab, version: VersionNode | undefined): WrittenValue | undefined {
   const requests = lab.commandLog().flatMap(({ command }) => (command.kind === 'Request' ? command.request : []));
   const written = requests.findLast(({ request }) => request === version?.request);
-  if (written === undefined) return undefined;
+  if (written === undefined) return version?.request === undefined ? undefined : previewedValueOf(version);
   if (written.op !== 'put') return NOTHING;
   const value = unwrapValue(written.value);
   return value instanceof Uint8Array ? undefined : { part: value };
+}
+
+/** The command log begins at the last reload, but the preview of a short value is the whole value. */
+function previewedValueOf({ value }: VersionNode): WrittenValue | undefined {
+  if (value === undefined) return NOTHING;
+  if (value.type === 'bytes' || isPreviewTruncated(value)) return undefined;
+  return { part: value.type === 'json' ? JSON.parse(value.preview) : value.preview };
 }

@@ -6,6 +6,7 @@ import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-
 import { versionCoverageTest } from '../../checks/trace-model/key-history';
 import { type Run, runFromTrace } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
+import type { LabEvent } from '../../trace/events/event';
 import type { ObservableLab } from '../api/lab-api';
 import { summariseChecks } from './check-summary';
 
@@ -28,6 +29,7 @@ export interface CheckReport {
  */
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const run = runFromTrace(lab.events());
+  const sessions = run.olderThanTrace ? sessionsIn(lab.events({ from: 0 })) : [run];
   const verdicts = allVerdicts(run);
   const lost = withoutReplaced(writesLostBeyondGuarantee(run), run);
 
@@ -35,8 +37,20 @@ export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
     verdicts,
     lost,
     passed: failedVerdicts(verdicts).length === 0,
-    summary: summariseChecks(run, verdicts, lost),
+    summary: [...summariseChecks(sessions, verdicts, lost), ...(run.olderThanTrace ? [scopeText(sessions)] : [])],
   };
+}
+
+/** Splits a trace at its reloads, and leaves out a session whose beginning is no longer retained. */
+function sessionsIn(events: readonly LabEvent[]): readonly Run[] {
+  const starts = events.flatMap(({ kind }, i) => (kind === 'LabOpened' ? i : []));
+  return starts.map((start, i) => runFromTrace(events.slice(start, starts[i + 1])));
+}
+
+function scopeText(sessions: readonly Run[]): string {
+  const startOf = (session: Run | undefined) => `${((session?.events[0]?.at ?? 0) / 1000).toFixed(3)} ms`;
+  const searched = sessions[0]?.olderThanTrace ? `the time since ${startOf(sessions[0])}` : 'the whole run';
+  return `The guarantees were checked only since the page was reloaded at ${startOf(sessions.at(-1))}. The search for lost writes, failed requests and stale reads covered ${searched}.`;
 }
 
 /** A write that a later lost write had replaced is not a loss of its own, as in `lostWrites`. */

@@ -15,20 +15,26 @@ import type { FactView, RequestRecord } from '../../trace/views/views';
 
 const MAX_EXAMPLES = 3;
 
-/** `lost` are the writes that faults beyond the guarantee destroyed. */
-export function summariseChecks(run: Run, verdicts: readonly Verdict[], lost: readonly Violation[]): readonly string[] {
+/** `sessions` are the parts of the run between reloads. `lost` are the writes that faults beyond the guarantee destroyed. */
+export function summariseChecks(
+  sessions: readonly Run[],
+  verdicts: readonly Verdict[],
+  lost: readonly Violation[],
+): readonly string[] {
   const violated = failedVerdicts(verdicts).map(({ check, violations }) =>
     violations.every(({ undecided }) => undecided) ? `Inconclusive: ${check}.` : `Violated: ${check}.`,
   );
-  if (run.untracedReason !== undefined) return [...violated, `Inconclusive: ${run.untracedReason}.`];
+  const [untracedReason] = sessions.flatMap((session) => session.untracedReason ?? []);
+  if (untracedReason !== undefined) return [...violated, `Inconclusive: ${untracedReason}.`];
 
   // A read is diagnosed when it returns, because the views keep only recent requests.
   const staleReads: string[] = [];
-  const { records, view } = recordsIn(run.events, (record, current) => {
+  const events = sessions.flatMap((session) => session.events);
+  const { records, view } = recordsIn(events, (record, current) => {
     if (record.missed !== undefined) staleReads.push(staleText(record, current));
   });
 
-  const resurrectedKeys = new Set(findResurrections(run.events).map(({ key }) => key));
+  const resurrectedKeys = new Set(findResurrections(events).map(({ key }) => key));
   const findings = [
     ...examples('Lost', lossTexts(view, lost)),
     ...examples(
@@ -36,7 +42,7 @@ export function summariseChecks(run: Run, verdicts: readonly Verdict[], lost: re
       [...resurrectedKeys].map((key) => `a deleted value of ${key} came back, because ${GRACE_ONLY_PURGE}.`),
     ),
     ...unansweredLines(records),
-    ...failureLines(run, records),
+    ...failureLines(sessions, records),
     ...examples('Stale', staleReads),
     ...examples('Went backwards', records.flatMap(backwardText)),
   ];
@@ -86,8 +92,9 @@ function unansweredLines(records: readonly RequestRecord[]): readonly string[] {
   return [...groupBy(unanswered, causeOf)].map(([cause, group]) => `Unanswered: ${groupText(group)}: ${cause}.`);
 }
 
-function failureLines(run: Run, records: readonly RequestRecord[]): readonly string[] {
-  const causes = new Map(failedRequests(run).map((failure) => [failure.received.request, failureText(failure)]));
+function failureLines(sessions: readonly Run[], records: readonly RequestRecord[]): readonly string[] {
+  const failures = sessions.flatMap((session) => failedRequests(session));
+  const causes = new Map(failures.map((failure) => [failure.received.request, failureText(failure)]));
   const failed = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
   const causeOf = ({ request, end }: RequestRecord) =>
     end?.kind === 'ClientTimedOut' ? `the client gave up after ${end.afterMs} ms` : causes.get(request);

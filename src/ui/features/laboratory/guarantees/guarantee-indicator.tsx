@@ -48,6 +48,7 @@ export function GuaranteeIndicator() {
   }, [snapshot]);
 
   const hasTraffic = useViewSelector(({ view }) => sendingLoads(view.loads).length > 0);
+  const isAfterReload = useViewSelector(({ view }) => view.cluster.session > 1);
   const { state, text } = guaranteeHeadline(guarantees, losses, hasTraffic);
   const { icon: Icon, look } = STYLES[state];
   // With nothing to report there is no indicator, or only a tick that opens what was checked.
@@ -80,6 +81,9 @@ export function GuaranteeIndicator() {
           <div className="divide-y divide-line *:py-2.5">
             {losses.length > 0 && <Losses losses={losses} onGo={close} />}
             {guarantees.length === 0 && <p>{without ?? 'No request has tested a guarantee yet.'}</p>}
+            {guarantees.length > 0 && isAfterReload && (
+              <p className="text-ink-2">The checks below cover only the time since the page was reloaded.</p>
+            )}
             {guarantees.map((guarantee) => (
               <GuaranteeDetails key={guarantee.name} guarantee={guarantee} onGo={close} />
             ))}
