@@ -274,6 +274,7 @@ test('an edited call, an import and an expected value go from red to green, into
   await expect(page.getByText('Only this computer can open the link')).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent('download'), button('Download file').click()]);
   expect(download.suggestedFilename()).toBe('conflict.json');
+  await expect(button('Download file')).toHaveCount(0); // a closing toast moves the focus back
   await field('Remote').fill('"my own work"');
   await expect(verdict).toContainText('Not as expected');
   await page.goto(link);
