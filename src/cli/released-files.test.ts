@@ -50,7 +50,7 @@ test.each([0, 1])('link %i from an earlier release replays to its recorded trace
 });
 
 test.each([
-  ...RELEASES.map((release, i) => [`file in format ${i + 1}`, released(release, 'lesson.json')] as const),
+  ...RELEASES.map((release, i): [string, string] => [`file in format ${i + 1}`, released(release, 'lesson.json')]),
   ['link', links[2] ?? ''],
 ])('a lesson %s from an earlier release plays, and its claims hold', { tags: 'long' }, async (_, source) => {
   const { steps } = await play(source);
