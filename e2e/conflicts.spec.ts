@@ -183,6 +183,7 @@ test('in a laptop’s window, Versions shows the graph, five lanes and Resolve f
   await expect(parts).toHaveCount(3 + 5 + 1);
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(view.locator('[data-replica=stale]')).toHaveCount(0);
+  await expect(page.locator('[data-caption]')).toContainText('keeps the hint');
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
 

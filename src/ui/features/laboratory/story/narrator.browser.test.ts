@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { create } from '../../../../lab/node-lab';
+import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { Narrator } from './narrator';
 
@@ -20,3 +21,16 @@ it.each(['auto', { messageSeconds: 3 }] as const)(
     await lab.close();
   },
 );
+
+it('shows the latest caption if the view changes before the story has read the latest events', async () => {
+  const lab = await create({}, { seed: 1 });
+  vi.spyOn(lab, 'on').mockReturnValue(() => undefined); // as if the next update were not due yet
+  const disconnect = new Narrator(lab).connect();
+
+  await lab.partition([['n1', 'n2']]);
+  useUiStore.setState({ stage: 'versions' });
+  expect(useStoryStore.getState().current?.text).toContain('The network splits');
+
+  disconnect();
+  await lab.close();
+});

@@ -172,6 +172,7 @@ export class Narrator implements StoryNavigator {
       if (position === 'live') this.skipToEnd();
     } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
       // Background beats of the new view that are already past must not be narrated now.
+      this.refresh(before);
       const unread = this.unread()[0];
       this.refresh();
       if (!this.beats.some(({ id }) => id === this.current?.id))
@@ -219,14 +220,13 @@ export class Narrator implements StoryNavigator {
     this.isStepping = false;
   }
 
-  private refresh(): void {
+  private refresh({ selectedKey, selectedNode, stage }: UiState = useUiStore.getState()): void {
     const { watched } = useStoryStore.getState();
     if (watched !== undefined) {
       this.beats = watched.beats;
       return;
     }
 
-    const { selectedKey, selectedNode, stage } = useUiStore.getState();
     const { story } = this.feed;
     const { current } = this;
     this.feed.catchUp(selectedKey);
