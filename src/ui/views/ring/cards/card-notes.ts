@@ -117,10 +117,13 @@ export function roleOf(
 ): string | undefined {
   const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
   if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';
-  if (request?.coordinator === node) return 'coordinator';
+
+  // The caption can describe a request for another key than the one that the cards show.
+  const isShownKey = selectedKey === undefined || request?.key === selectedKey.name;
+  if (isShownKey && request?.coordinator === node) return 'coordinator';
   if (home.includes(node)) return 'replica';
 
-  const standsIn = request !== undefined && parts.get(node)?.standsInFor !== undefined;
+  const standsIn = isShownKey && request !== undefined && parts.get(node)?.standsInFor !== undefined;
   return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
 }
 

@@ -144,14 +144,21 @@ const clientName = ({ client }: RequestView): string => client ?? 'client';
  * Returns each client's last request, oldest first. The anonymous client usually only sets up data, so it is omitted if
  * a named client made a later request.
  */
-function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[] {
+function lastRequestPerClient({ requests, records }: ClusterView): readonly RequestView[] {
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
     if (last.size === MAX_CLIENTS) break;
     if (isLoadRequest(request.request) || (request.client === undefined && last.size > 0)) continue;
     if (!last.has(clientName(request))) last.set(clientName(request), request);
   }
-  return [...last.values()].reverse();
+
+  // A request that waits at a paused node does not name its client, so an earlier result could be taken for its own.
+  const stalled = [...records.open.values()].findLast(
+    ({ request, obstacle }) => obstacle === 'paused' && !isLoadRequest(request) && !requests.recent.has(request),
+  );
+  return [...last.values()]
+    .filter(({ outcome, startedAt }) => outcome === 'running' || startedAt >= (stalled?.at ?? 0))
+    .reverse();
 }
 
 /** A request that no node accepted is drawn at the node that is down, if there is no doubt which one that is. */

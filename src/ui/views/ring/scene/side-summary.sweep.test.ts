@@ -147,3 +147,20 @@ it.each([5, 15])(
     await lab.close();
   },
 );
+
+it('shows no earlier result while a put waits at a paused node', async () => {
+  const lab = await create({}, { seed: 1 });
+  const phone = lab.client('phone');
+  await phone.put(KEY, 'pen');
+  await lab.pauseNode('n1');
+  expect(shown(lab).clients).toMatchObject([{ response: 'ok' }]);
+
+  const waiting = phone.put(KEY, 'ink', { via: 'n1' });
+  await lab.runFor(100);
+  expect(shown(lab).clients).toEqual([]);
+
+  await lab.resumeNode('n1');
+  await waiting;
+  expect(shown(lab).clients).toMatchObject([{ node: 'n1', response: 'ok' }]);
+  await lab.close();
+});
