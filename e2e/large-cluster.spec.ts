@@ -44,6 +44,15 @@ test('a cancelled start keeps the old cluster, and a finished one replaces it', 
   await expect(grid(page)).toHaveAccessibleName(/east: 65 nodes/);
   await click(page, 'undo');
   await expect(grid(page)).toHaveAccessibleName(/Side A: 60 nodes/);
+
+  await inPage(page, (lab) => lab.heal());
+  await page.keyboard.press('p');
+  await page.getByRole('textbox', { name: 'One side' }).fill('n1, n700');
+  await expect(page.getByRole('button', { name: 'Create partition' })).toBeDisabled();
+  await page.getByRole('textbox', { name: 'One side' }).fill('N1, n7-n9,');
+  await expect(page.getByRole('dialog')).toContainText('4 nodes | 126 nodes');
+  await click(page, 'Create partition');
+  await expect(grid(page)).toHaveAccessibleName(/Side A: 4 nodes/);
 });
 
 test('the grid shows a put, the news of a crash and a block that is cut off', async ({ page }) => {

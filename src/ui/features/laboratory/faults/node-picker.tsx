@@ -1,7 +1,11 @@
-// Toggle groups for selecting one or several nodes, navigable with the arrow keys.
+// Selects one or several nodes: with a button for each, or in a large cluster by typing their names.
 import { ToggleGroup } from 'radix-ui';
+import { useState } from 'react';
+import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
+import { Input, Labelled } from '../../../components/fields';
 import { NodeName } from '../../../components/node-name';
+import { findNodes } from '../../../views/grid/find-nodes';
 
 interface NodePickerProps {
   readonly label: string;
@@ -15,7 +19,37 @@ interface NodePickerProps {
   readonly onChoose: (nodes: readonly NodeId[]) => void;
 }
 
-export function NodePicker({ label, nodes, chosen, multiple, without, focusFirst, onChoose }: NodePickerProps) {
+export const NodePicker = (props: NodePickerProps) =>
+  isLargeCluster(props.nodes.length) ? <NodeField {...props} /> : <NodeButtons {...props} />;
+
+function NodeField({ label, nodes, chosen, multiple, onChoose }: NodePickerProps) {
+  const [typed, setTyped] = useState(chosen.join(', '));
+  const example = multiple ? `${nodes[0]}, ${nodes[6]}-${nodes[19]}` : nodes[6];
+  const isInvalid = typed.trim() !== '' && chosen.length === 0;
+
+  const choose = (text: string) => {
+    const parts = text.split(',').filter((part) => part.trim() !== '');
+    const matches = parts.map((part) => findNodes(nodes, part));
+    const found = [...new Set(matches.flat())];
+    const isValid = matches.every(({ length }) => length > 0) && (multiple || found.length === 1);
+
+    setTyped(text);
+    onChoose(isValid ? found : []);
+  };
+
+  return (
+    <div>
+      <Labelled label={label}>
+        <Input value={typed} aria-invalid={isInvalid} onChange={choose} />
+      </Labelled>
+      <p className={`mt-1 text-xs ${isInvalid ? 'text-bad' : 'text-ink-2'}`}>
+        Type {multiple ? 'names or ranges of this cluster’s nodes' : 'the name of one node'}, such as {example}.
+      </p>
+    </div>
+  );
+}
+
+function NodeButtons({ label, nodes, chosen, multiple, without, focusFirst, onChoose }: NodePickerProps) {
   const onValueChange = (values: string | string[]) => onChoose(nodes.filter((node) => [values].flat().includes(node)));
   const selection = multiple
     ? { type: 'multiple' as const, value: [...chosen] }

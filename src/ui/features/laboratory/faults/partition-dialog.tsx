@@ -1,12 +1,14 @@
 // Dialog for creating a partition by selecting one side: the keyboard and touch alternative to the ring's lasso.
 
 import { useState } from 'react';
+import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
+import { countText } from '../../../format/numbers';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { NodePicker } from './node-picker';
 
@@ -18,8 +20,12 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
     const { selectedNode } = useUiStore.getState();
     return selectedNode === undefined ? [] : [selectedNode];
   });
-  const side = nodes.filter((node) => chosen.includes(node));
-  const others = nodes.filter((node) => !chosen.includes(node));
+
+  const members = new Set(chosen);
+  const side = nodes.filter((node) => members.has(node));
+  const others = nodes.filter((node) => !members.has(node));
+  const sideText = (all: readonly NodeId[]) =>
+    isLargeCluster(nodes.length) ? countText(all.length, 'node') : all.join(' ');
   const hasEmptySide = side.length === 0 || others.length === 0;
   return (
     <DialogFrame
@@ -29,7 +35,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <span aria-live="polite" className="mr-auto min-w-0 break-words text-ink-2">
-            {hasEmptySide ? 'Choose the nodes for one side.' : `${side.join(' ')} | ${others.join(' ')}`}
+            {hasEmptySide ? 'Choose the nodes for one side.' : `${sideText(side)} | ${sideText(others)}`}
           </span>
           <Button
             look="primary"
