@@ -266,6 +266,10 @@ test('a node keeps its place between a step with controls and one without', asyn
   await expect.poll(place).toBeCloseTo(before, 0);
 });
 
+/** These chapters' tasks have every kind of control between them. ALL_LESSONS=1 selects all. */
+const isSampled = (chapter: number) =>
+  process.env.ALL_LESSONS !== undefined || [1, 2, 4, 6, 8, 10, 12, 13].includes(chapter);
+
 const LAPTOP = { width: 1366, height: 650 };
 const LAPTOP_AT_200_PERCENT = { width: 683, height: 325 };
 
@@ -275,7 +279,9 @@ for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
     const checksText = viewport === LAPTOP;
     const textClaim = checksText ? ' and the text readable at all sizes' : '';
 
-    for (const [i, name] of CHAPTER_NAMES.entries())
+    for (const [i, name] of CHAPTER_NAMES.entries()) {
+      if (viewport !== LAPTOP && !isSampled(i + 1)) continue;
+
       test(`chapter ${i + 1} can be completed, with the focus always visible${textClaim}`, async ({ page }) => {
         const steps: readonly WrittenStep[] = stepsOf(name);
         const keys = keyboard(page);
@@ -301,16 +307,14 @@ for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
         await expectVisibleFocus(page);
         await watcher.dispose(); // lets the next test share the page
       });
+    }
   });
-
-/** These chapters' tasks have every kind of control between them. ALL_LESSONS=1 solves all. */
-const BY_TOUCH = [1, 2, 4, 6, 8, 10, 12, 13];
 
 test.describe('by touch on a phone', () => {
   test.use({ hasTouch: true, ownPage: true, viewport: { width: 390, height: 780 } });
 
   for (const [i, name] of CHAPTER_NAMES.entries()) {
-    if (process.env.ALL_LESSONS === undefined && !BY_TOUCH.includes(i + 1)) continue;
+    if (!isSampled(i + 1)) continue;
 
     test(`the task of chapter ${i + 1} can be solved`, async ({ page }) => {
       const steps = stepsOf(name);
