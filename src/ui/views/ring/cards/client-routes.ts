@@ -115,5 +115,5 @@ function route({ stage }: Frame, source: Box, target: Box, others: readonly Box[
   const isBlocked = (at: Point) =>
     distanceToBox(bounds, at) > 0 || others.some((box) => distanceToBox(box, at) < CLEARANCE_PX);
   const blocked = (curve: typeof straight) => SAMPLES.filter((t) => isBlocked(pointOnArrow(curve, t))).length;
-  return curves.reduce((best, next) => (blocked(next) < blocked(best) ? next : best), straight);
+  return blocked(straight) === 0 ? straight : (least([straight, ...curves], blocked) ?? straight);
 }
