@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
 import { roleOf } from './card-notes';
 
 it.each([
@@ -11,5 +12,5 @@ it.each([
     parts: new Map([['n3', { standsInFor: 'n1' }]]),
   };
 
-  expect(['n1', 'n2', 'n3'].map((node) => roleOf(node, {} as never, scene as never))).toEqual(roles);
+  expect(['n1', 'n2', 'n3'].map((node) => roleOf(nodeId(node), {} as never, scene as never))).toEqual(roles);
 });
