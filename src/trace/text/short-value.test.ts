@@ -81,6 +81,17 @@ describe('a value shortened against the other versions of its key', () => {
     ]);
   });
 
+  it.each([8, 11, 16])('keeps the %i-character texts of two siblings after they are merged', (characters) => {
+    const cart = (qty: number, ...added: string[]) => ({ user: 'alice', items: ['pen', ...added], qty });
+    const versions = [cart(1), cart(2, 'ink'), cart(3, 'cup')];
+
+    const before = shorten(versions, characters).map(marked);
+    const after = shorten([...versions, cart(3, 'ink', 'cup')], characters).map(marked);
+
+    expect(before[2]).toMatch(/^«\+ (items: )?cup/);
+    expect(after.slice(0, 3)).toEqual(before);
+  });
+
   it('shows a field that only one of two values has in both', () => {
     const without = { name: 'Alice', city: 'Oslo' };
     expect(shorten([without, alice(3)], 18).map(marked)).toEqual(['«no qty»', '«qty: 3»']);

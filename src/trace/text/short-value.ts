@@ -16,7 +16,7 @@ export interface ShortText {
 /** A key's values, oldest first. Tombstones and repeated values are ignored. */
 export type OtherValues = readonly (ValueSummary | undefined)[];
 
-const MIN_CHARACTERS = 8;
+export const MIN_CHARACTERS = 8;
 /** A value is compared with the most similar of this many neighbours in the key's history. */
 const MAX_NEIGHBOURS = 8;
 const MAX_COMPARED_KEYS = 200;
@@ -224,6 +224,10 @@ function startsSeries(one: Subject, earlier: readonly Subject[], later: readonly
   const back = smallestChange(one, earlier);
   const forward = smallestChange(one, later);
   if (back !== undefined) {
+    // A sibling has nothing that its merge lacks, so only a related earlier value can show what it changed.
+    const isRelated = back.own.length !== one.parts?.size;
+    if (isRelated && forward?.own.length === 0 && !forward.isInFields) return false;
+
     const isTooLong = back.own.map(({ text }) => text).join(', ').length > width;
     return isTooLong && forward !== undefined && forward.size < back.size;
   }
@@ -263,8 +267,11 @@ function listWithin(texts: readonly string[], width: number): string {
     if (text.length <= width) return text;
   }
 
-  // A field's value says more than its name: `…Bergen`, not `city:…en`.
+  // A field's value says more than its name: `+ ink` and `…Bergen`, not `+ it…ink` and `city:…en`.
   const [first = ''] = texts;
+  const item = first.replace(/^\+ [^\s:]+: /, '+ ');
+  if (first.length > width && item.length <= width) return item;
+
   const shortened = truncateMiddle(first, width);
   const value = /^[^\s:]+: (.+)$/.exec(first)?.[1] ?? '';
   return value.length < width && !shortened.endsWith(value) ? `…${value}` : shortened;
