@@ -277,7 +277,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
 
   await inPage(page, (lab) => lab.whenIdle());
   await expect(nodeRow(page, 'n6')).toContainText(/^n6.*cap 2×.*\d+ keys/);
-  await expect(page.getByText('Last change: n6 joined the ring.', { exact: true })).toBeVisible();
+  await expect(page.getByText('Last ring change: n6 joined the ring.', { exact: true })).toBeVisible();
   await expect(page.locator('[data-band="n6"]')).toHaveCount(1);
 
   await page.getByRole('button', { name: 'More actions for n2' }).click();

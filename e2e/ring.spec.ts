@@ -171,6 +171,20 @@ test('the small ring beside another view has no cards, and cuts, heals, kills an
   }
 });
 
+test('a link’s tooltip follows a cut and a heal while the pointer is still', async ({ page }) => {
+  await openQuiet(page);
+  const { x, y } = await middleOf(ringLink(page, 'n1-n2'));
+  const tooltip = page.getByText(/^(Cut|Heal) n1 ↔ n2$/);
+  await page.mouse.move(x, y);
+  await expect(tooltip).toHaveText(/^Cut/);
+
+  await inPage(page, (lab) => lab.cut('n1', 'n2'));
+  await expect(tooltip).toHaveText(/^Heal/);
+
+  await inPage(page, (lab) => lab.heal());
+  await expect(tooltip).toHaveText(/^Cut/);
+});
+
 test('with a service rate from the form, nodes and cards show how busy they are', async ({ page }) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');

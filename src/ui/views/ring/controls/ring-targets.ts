@@ -43,14 +43,18 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
 
   const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), scene.isPlacement ? HIT_RADIUS : HIT_RADIUS / 2);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
-  const onBand = keyMarkAt(scene, point) ?? bandRangeAt(scene, point);
-  if (onBand !== undefined) return onBand;
-  const hit = nearestLink(point, scene.links, HIT_RADIUS);
-  const link = scene.links.find((each) => each === hit?.line);
-  if (hit !== undefined && link !== undefined)
-    return { kind: 'link', link, intent: linkClickAction(hit, link.cut, oneWay) };
+
+  const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene, point, oneWay);
+  if (target !== undefined) return target;
+
   const slice = scene.heat?.[sliceAt(scene.layout, point) ?? -1];
   return slice === undefined ? undefined : { kind: 'slice', slice };
+}
+
+export function linkAt({ links }: Scene, point: Point, oneWay: boolean): Target | undefined {
+  const hit = nearestLink(point, links, HIT_RADIUS);
+  const link = links.find((each) => each === hit?.line);
+  return hit && link && { kind: 'link', link, intent: linkClickAction(hit, link.cut, oneWay) };
 }
 
 function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {

@@ -110,7 +110,7 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
       )}
       {isFull && !isSmall && lastChange !== undefined && (
         <p className="pointer-events-none self-center text-xs text-ink-2 @max-5xl:sr-only">
-          Last change: {describeRingChange(lastChange, true)}.
+          Last ring change: {describeRingChange(lastChange, true)}.
         </p>
       )}
     </div>

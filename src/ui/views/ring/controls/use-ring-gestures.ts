@@ -4,7 +4,7 @@ import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 
 import { pointerPosition } from '../../common/canvas';
 import type { Point } from '../geometry/ring-geometry';
 import type { Stroke } from './ring-stroke';
-import { isSameTarget, type Scene, type Target, targetAt } from './ring-targets';
+import { isSameTarget, linkAt, type Scene, type Target, targetAt } from './ring-targets';
 
 interface Press {
   readonly pointer: number;
@@ -15,7 +15,7 @@ interface Press {
   again: boolean;
 }
 
-type Hovered = { readonly target: Target; readonly at: Point } | undefined;
+type Hovered = { readonly target: Target; readonly at: Point; readonly oneWay: boolean } | undefined;
 
 export interface RingGestureActions {
   readonly scene: Scene;
@@ -32,6 +32,14 @@ const STEP = 4;
 /** Buttons act by themselves. React also passes up the events of their menus, which are elsewhere in the document. */
 const isOnControl = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolean =>
   !(target instanceof Element) || !currentTarget.contains(target) || target.closest('button') !== null;
+
+/** A link can be cut, healed or moved under a pointer that is still, which changes what a click would do. */
+function withCurrentLink(hovered: Hovered, scene: Scene): Hovered {
+  if (hovered?.target.kind !== 'link') return hovered;
+
+  const target = linkAt(scene, hovered.at, hovered.oneWay);
+  return target && { ...hovered, target };
+}
 
 export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions) {
   const [hovered, setHovered] = useState<Hovered>();
@@ -62,8 +70,9 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
   }, [drawing]);
 
   const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
-    const target = isOnControl(event) ? undefined : targetAt(scene, at, event.altKey || event.shiftKey);
-    updateHover(target && { target, at });
+    const oneWay = event.altKey || event.shiftKey;
+    const target = isOnControl(event) ? undefined : targetAt(scene, at, oneWay);
+    updateHover(target && { target, at, oneWay });
   };
 
   const extendStroke = (start: Press, at: Point, event: PointerEvent<HTMLElement>) => {
@@ -77,7 +86,7 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
   };
 
   return {
-    hovered,
+    hovered: withCurrentLink(hovered, scene),
     stroke,
     handlers: {
       onPointerDown: (event: PointerEvent<HTMLElement>) => {
