@@ -64,6 +64,7 @@ export function useNetwork(
   const { sides, datacenters, scale } = frame;
   const links = linksToShow(geometry.paths, view, {
     ...{ focus, datacenters, scale },
+    featured: frame.isHeat ? [] : featured,
     hasRegions: frame.regions !== undefined,
     sides: gaps.length === 0 ? [] : sides,
     bounds: frame.inside === undefined ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),

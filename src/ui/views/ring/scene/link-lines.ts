@@ -27,6 +27,8 @@ export interface ShownLink extends LinkLine {
 
 interface LinkOptions {
   readonly focus?: NodeId | undefined;
+  /** The nodes that stay linked to each other if there are too many links to draw. */
+  readonly featured?: readonly NodeId[];
   /** The sides of a partition, if a gap separates them. */
   readonly sides?: readonly NodeGroup[];
   readonly datacenters?: readonly NodeGroup[];
@@ -46,11 +48,12 @@ interface LinkOptions {
 export function linksToShow(
   { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  { focus, sides = [], datacenters = [], hasRegions, bounds, reserved = [], scale }: LinkOptions,
+  { focus, featured = [], sides = [], datacenters = [], hasRegions, bounds, reserved = [], scale }: LinkOptions,
 ): readonly ShownLink[] {
   const nodes = [...boxes.keys()];
-  const usual = (nodes.length <= MAX_NODES_WITH_LINKS ? nodes : [])
-    .flatMap((from, i) => nodes.slice(i + 1).map((to) => [from, to] as const))
+  const linked = nodes.length <= MAX_NODES_WITH_LINKS ? nodes : featured.slice(0, MAX_NODES_WITH_LINKS);
+  const usual = linked
+    .flatMap((from, i) => linked.slice(i + 1).map((to) => [from, to] as const))
     .filter(([from, to]) => !inDifferentGroups(datacenters, from, to));
   const pairs = nodePairsToDraw(
     nodes,
