@@ -104,7 +104,7 @@ function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
 
 /** Actions that add, remove or replace a node. They have no undo, because membership changes are not faults. */
 function ringActions(lab: ObservableLab, run: ActionRunner) {
-  /** Announces the change until it begins or is refused. From then on, the ring shows it. */
+  /** Announces a change that waits for the lab to play. Once it begins or is refused, the ring shows it. */
   const announce = (request: () => Promise<string>) =>
     run(async () => {
       let isPending = true;
@@ -115,7 +115,7 @@ function ringActions(lab: ObservableLab, run: ActionRunner) {
         toast.dismiss('ring');
       });
       const text = await request();
-      if (isPending) toast(text, { id: 'ring' });
+      if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
     });
   return {
     addNode: (options: AddNodeOptions) =>
