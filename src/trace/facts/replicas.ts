@@ -98,17 +98,29 @@ export interface ReplicaStatus {
 export const replicaStatus = (state: KeyState, node: NodeId): ReplicaStatus =>
   statusOf(state, state.key?.holders.get(node)?.holds ?? []);
 
-/** Whether a current version that the node lacks is still on its way there: its write has not given up on the node. */
+/** Whether the node lacks versions, and all of them are still on their way there. One missed write makes this false. */
 export function awaitsWrite(view: FactView, state: KeyState, node: NodeId): boolean {
-  const { lacks } = replicaStatus(state, node);
+  const versionsOf = (ids: readonly string[]) => ids.flatMap((id) => state.key?.versions.get(id) ?? []);
+  const { holds, lacks } = replicaStatus(state, node);
+  const held = versionsOf(holds);
+  const isMissing = ({ id, dot, purge }: VersionNode) =>
+    purge === undefined && !held.some((own) => own.id === id || covers(own.context, dot));
 
-  return state.siblings.some(({ id, request }) => {
-    const write = request === undefined ? undefined : view.requests.recent.get(request);
-    if (!lacks.includes(id) || write === undefined || write.closedAt !== undefined) return false;
+  const missing = new Set(versionsOf(lacks));
+  for (const version of missing) {
+    if (!isBeingWritten(view, version, node)) return false;
+    for (const parent of versionsOf(version.parents).filter(isMissing)) missing.add(parent);
+  }
+  return missing.size > 0;
+}
 
-    const replica = write.replicas.find((each) => each.node === node);
-    return replica === undefined ? write.targets.some((target) => target.node === node) : replica.state === 'waiting';
-  });
+/** Whether the write that created the version has not given up on the node. */
+function isBeingWritten(view: FactView, { request }: VersionNode, node: NodeId): boolean {
+  const write = request === undefined ? undefined : view.requests.recent.get(request);
+  if (write === undefined || write.closedAt !== undefined) return false;
+
+  const replica = write.replicas.find((each) => each.node === node);
+  return replica === undefined ? write.targets.some((target) => target.node === node) : replica.state === 'waiting';
 }
 
 /** Like `replicaStatus`, for what the node would respond to a read: its replica merged with its hints. */

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
+import { MIN_CHARACTERS } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
@@ -73,6 +74,7 @@ const WIDTHS = {
   power: 1.75,
   heart: 1.25,
   heartbeat: 3.6,
+  linePadding: 0.4,
   envelope: 0.6,
   icon: 1.2,
   stamp: 5,
@@ -80,7 +82,6 @@ const WIDTHS = {
   bystander: 8.6,
   character: 0.5,
 };
-const MIN_CHARACTERS = 8;
 /** In a larger cluster, nodes that play no part have only a heading. */
 const MAX_NODES_WITH_EQUAL_CARDS = 6;
 const MAX_TILE_VERSIONS = 3;
@@ -185,7 +186,9 @@ function cardOf(
     notes,
     [
       hasBody && notes.length === 1 && status.label === undefined ? 0 : inner - nameEm - WIDTHS.gap - buttons,
-      ...Array<number>(isSmall ? 0 : lines - used).fill(inner - (heartbeat === 'below' ? WIDTHS.heartbeat : 0)),
+      ...Array<number>(isSmall ? 0 : lines - used).fill(
+        inner - (heartbeat === 'below' ? WIDTHS.heartbeat : WIDTHS.linePadding),
+      ),
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);

@@ -90,3 +90,34 @@ it('a replica is stale only once the write has given up on it', async () => {
   expect(shown(lab)).toContain('n3 no value (stale)');
   await lab.close();
 });
+
+it.each(['phone', 'laptop'])('a replica that missed a write stays stale while %s writes again', async (second) => {
+  const lab = await create({ hintedHandoff: false }, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(100);
+  await lab.cut('n1', 'n3');
+  await lab.client('phone').put(KEY, 'ink', { via: 'n1' });
+  expect(shown(lab)).toContain('n3 pen (pending)');
+
+  await lab.runFor(500);
+  await lab.client(second).put(KEY, 'cup', { via: 'n1' });
+  expect(shown(lab)).toContain('n3 pen (stale)');
+  await lab.close();
+});
+
+it('two objects that share a line are shortened until both fit', async () => {
+  const lab = await create({}, { seed: 1 });
+  for (const item of ['ink', 'cup']) await lab.client(item).put(KEY, { items: ['pen', item] }, { via: 'n1' });
+  expect(shown(lab, { lines: 1, characters: 16 })[0]).toBe('n1 + ink | + cup (sibling)');
+  await lab.close();
+});
+
+it('an old value names its key only if the current value has room to', async () => {
+  const lab = await create({ hintedHandoff: false }, { seed: 1 });
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.runFor(100);
+  await lab.kill('n3');
+  await lab.client('phone').put(KEY, 'pen, ink', { via: 'n1' });
+  expect(shown(lab, { naming: 'value only' }).slice(0, 2)).toEqual(['n1 pen, ink (stored)', 'n3 pen (stored)']);
+  await lab.close();
+});

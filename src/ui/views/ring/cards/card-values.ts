@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
-import { valuesOfKey } from '../../../../trace/text/short-value';
+import { MIN_CHARACTERS, shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
@@ -68,14 +68,19 @@ export function cardValues(
 
   const others = valuesOfKey(view, key);
   const { lines, characters, naming, namesKey, hasStamps } = options;
-  const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
-    const chip = { ...versionChip(version, others, characters), id: version.id };
+  const fitsWithKey = (text: string) => `${key} = ${text}`.length <= Math.min(characters, MAX_PAIR_CHARACTERS);
+  // An old value does not name its key beside a current one that is too long to do so.
+  const showsKey =
+    (namesKey || naming === 'value only') &&
+    state.siblings.every(({ value }) => value === undefined || fitsWithKey(shortValueText(value, characters, others)));
+
+  const chipOf = (version: VersionNode, mayNameKey: boolean, length = characters): Chip & Pick<CardValue, 'id'> => {
+    const chip = { ...versionChip(version, others, length), id: version.id };
     if (naming === 'version') return { ...chip, short: plainText(version.label) };
     if (hasStamps) return { ...chip, short: plainText(chip.short.text) };
+    if (!mayNameKey || !showsKey || version.value === undefined || !fitsWithKey(chip.short.text)) return chip;
 
     const text = `${key} = ${chip.short.text}`;
-    const isWanted = mayNameKey && (namesKey || naming === 'value only') && version.value !== undefined;
-    if (!isWanted || text.length > Math.min(characters, MAX_PAIR_CHARACTERS)) return chip;
     return { ...chip, short: { text, parts: [...plainText(`${key} = `).parts, ...chip.short.parts] } };
   };
 
@@ -88,20 +93,30 @@ export function cardValues(
     return { ...chipOf(version, false), status: 'hint', owners };
   });
 
+  const shortest = (value: CardValue): CardValue => {
+    const version = stored.find(({ id }) => id === value.id);
+    return { ...value, ...(version && chipOf(version, false, MIN_CHARACTERS)) };
+  };
+
   // A card with one line prefers its replica, and names its hint in the heading.
-  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), characters);
+  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), characters, shortest);
   const hintRows = inRows(envelopes, lines - replicaRows.length, 0);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
   return [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
 }
 
-function inRows(values: readonly CardValue[], lines: number, characters: number): readonly (readonly CardValue[])[] {
+function inRows(
+  values: readonly CardValue[],
+  lines: number,
+  characters: number,
+  shortest = (value: CardValue) => value,
+): readonly (readonly CardValue[])[] {
   if (lines < 1) return [];
   if (values.length <= lines) return values.map((value) => [value]);
 
   const alone = values.slice(values.length - lines + 1).map((value) => [value]);
   const rest = values.slice(0, values.length - alone.length);
-  const pair = (rest.length === 2 ? [rest, rest.map(withOnlyDifference)] : []).find((row) => {
+  const pair = (rest.length === 2 ? [rest, rest.map(withOnlyDifference), rest.map(shortest)] : []).find((row) => {
     const texts = row.map(({ short }) => short.text);
     return (row === rest || texts[0] !== texts[1]) && texts.join('').length + FRAME_CHARACTERS <= characters;
   });

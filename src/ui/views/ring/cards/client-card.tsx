@@ -2,7 +2,7 @@
 import { memo, type ReactNode } from 'react';
 import type { Box } from '../geometry/label-placement';
 import type { ClientAnnotation } from '../scene/annotations';
-import { chipsText } from '../scene/value-chips';
+import { type Chip, chipsText } from '../scene/value-chips';
 import { boxStyle, CARD_FRAME, CHIP_FRAME_EM, SMALL_TEXT, smallTextEm, textEm } from './card-text';
 import { ValueChip } from './value-chip';
 
@@ -100,9 +100,15 @@ interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
 }
 
 /** The values that a get returned, after the longest introduction that fits. */
-function Returned({ returned: { chips, leadIns }, tone, room, small }: ReturnedProps) {
-  const spare = room - textEm(chipsText(chips)) - chips.length * CHIP_FRAME_EM;
-  const leadIn = leadIns.find((text) => small * textEm(text) <= spare) ?? leadIns.at(-1);
+function Returned({ returned, tone, room, small }: ReturnedProps) {
+  const { leadIns, shortChips } = returned;
+  const fittingLeadIn = (shown: readonly Chip[]) => {
+    const spare = room - textEm(chipsText(shown)) - shown.length * CHIP_FRAME_EM;
+    return leadIns.find((text) => small * textEm(text) <= spare);
+  };
+
+  const chips = fittingLeadIn(returned.chips) === undefined ? shortChips : returned.chips;
+  const leadIn = fittingLeadIn(chips) ?? leadIns.at(-1);
 
   return (
     <>

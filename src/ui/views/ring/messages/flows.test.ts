@@ -5,7 +5,7 @@ import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { MessageKind } from '../../../../trace/events/event';
 import { annotationsOf } from '../scene/annotations';
-import { nodeStatus } from '../scene/node-status';
+import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';
 import { copyFlows, type Flow, keyFlows, messageFlows, timerFlows } from './flows';
@@ -240,6 +240,36 @@ describe('the ring during a membership change', () => {
     const frame = { ring: ringOf(lab.config, []), sides: [] };
     const cards = [{}, { narrated }].map((options) => annotationsOf(view, lab.config, frame, undefined, options));
     expect(cards.map(({ clients }) => clients[0]?.request)).toEqual(['put kale', 'put bread']);
+    await lab.close();
+  });
+
+  it('says that the narrated request is an earlier one, if its client has sent another since', async () => {
+    const lab = await create({}, { seed: 1 });
+    for (const value of ['pen', 'ink']) await lab.put('cart', value);
+    const view = lab.trace.latest();
+    const frame = { ring: ringOf(lab.config, []), sides: [] };
+
+    const cards = [...view.requests.recent.values()].map((narrated) =>
+      annotationsOf(view, lab.config, frame, undefined, { narrated }),
+    );
+
+    expect(cards.map(({ clients }) => clients[0]?.request)).toEqual(['earlier put cart', 'put cart']);
+    await lab.close();
+  });
+
+  it('keeps a card unchanged while the other side of a partition suspects its node and marks it down', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.partition([['n3', 'n4']]);
+
+    const statuses: NodeStatus[] = [];
+    for (let ms = 0; ms < 10_000; ms += 10) {
+      await lab.runFor(10);
+      const view = lab.trace.latest();
+      statuses.push(nodeStatus(nodeId('n3'), view, partitionSides([...view.nodes.keys()], view)));
+    }
+
+    expect(new Set(statuses.map(({ text, suspicion }) => `${text}, ${suspicion}`))).toEqual(new Set(['0 keys, none']));
+    expect(statuses.map(({ description }) => description).join()).toMatch(/suspected by.*marked down by/);
     await lab.close();
   });
 

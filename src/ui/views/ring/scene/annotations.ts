@@ -4,7 +4,7 @@ import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
-import { shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
 import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
@@ -25,7 +25,12 @@ export interface ClientAnnotation {
   /** Whether a put's value has yet to be stored. */
   readonly isSending: boolean;
   /** The values that a get returned, and the words that can introduce them, longest first. */
-  readonly returned?: { readonly chips: readonly Chip[]; readonly leadIns: readonly string[] };
+  readonly returned?: {
+    readonly chips: readonly Chip[];
+    /** The same values, for a card that has no room for `chips`. */
+    readonly shortChips: readonly Chip[];
+    readonly leadIns: readonly string[];
+  };
   /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
   readonly isCurrent: boolean;
   readonly response: string;
@@ -123,7 +128,11 @@ export function annotationsOf(
           hidden,
           characters,
         );
-        return (isStill && client ? withShortfall(client, request) : client) ?? [];
+        if (client === undefined) return [];
+
+        const isEarlier = latest.some((last) => last.client === request.client && last.startedAt > request.startedAt);
+        const named = isEarlier ? { ...client, request: `earlier ${client.request}` } : client;
+        return isStill ? withShortfall(named, request) : named;
       })
       .filter((_, i, all) => i >= all.length - clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
@@ -212,7 +221,11 @@ function clientAnnotationOf(
     ...client,
     tone,
     response: `${leadIn} ${chipsText(chips)}`,
-    returned: { chips, leadIns: [leadIn, prefix.trim()] },
+    returned: {
+      chips,
+      shortChips: chips.length === 2 ? siblingChips(view, key, siblings, MIN_CHARACTERS) : chips,
+      leadIns: [leadIn, prefix.trim()],
+    },
   };
 }
 

@@ -42,7 +42,7 @@ export interface NodeStatus {
 type Condition = readonly [label: string, text?: string, description?: string];
 
 /**
- * If only nodes on another side of a partition have marked the node down, only the description says so, because the
+ * If only nodes across a partition suspect the node or have marked it down, only the description says so, because the
  * ring already shows the partition. With `hidesBeliefs`, the status leaves out failure detection altogether.
  */
 export function nodeStatus(
@@ -117,10 +117,7 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
   const [suspecting = [], down = []] = ['suspected', 'down'].map((is) => doubts.filter(({ status }) => status === is));
   const { confirmers = [], needed = 0 } =
     suspecting.toSorted((a, b) => a.confirmers.length - b.confirmers.length).at(-1) ?? {};
-  const isBetweenSides =
-    // An isolated observer never marks a peer down, so its suspicion is final.
-    (down.length > 0 || suspecting.every(({ observer }) => nodes.get(observer)?.selfDoubt)) &&
-    doubts.every(({ observer }) => inDifferentGroups(sides, observer, subject));
+  const isBetweenSides = doubts.every(({ observer }) => inDifferentGroups(sides, observer, subject));
   const isBetweenRegions = doubts.every(
     ({ observer }) => nodes.get(observer)?.dc !== nodes.get(subject)?.dc && isCut(view, subject, observer),
   );
