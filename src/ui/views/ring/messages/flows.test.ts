@@ -290,6 +290,19 @@ describe('the ring during a membership change', () => {
     await lab.close();
   });
 
+  it('does not call a node restarted if a partition made its peers mark it down after the restart', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.runFor(3000);
+    await lab.partition([['n3', 'n4']]);
+    await lab.kill('n3');
+    await lab.start('n3');
+    await lab.runFor(15_000);
+    await lab.heal();
+
+    expect(nodeStatus(nodeId('n3'), lab.trace.latest()).label).toBe('marked down');
+    await lab.close();
+  });
+
   it('says that a disk is full even if its node is cut off', async () => {
     const lab = await create({}, { seed: 1 });
     const n3 = nodeId('n3');

@@ -129,7 +129,11 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
     const unreachable = [...nodes.keys()].filter((other) => isCut(view, subject, other));
     const cutOff = doubts.filter(({ observer }) => unreachable.includes(observer)).length;
     if (cutOff === doubts.length) return ['cut off', `up, cut off from ${countText(unreachable.length, 'node')}`, ''];
-    if (since > 0 && cutOff === 0 && doubts.every((doubt) => doubt.incarnation < incarnation))
+
+    const predatesRestart =
+      doubts.every((doubt) => doubt.incarnation < incarnation) &&
+      doubts.some(({ statusSince }) => statusSince <= since);
+    if (since > 0 && cutOff === 0 && predatesRestart)
       return ['restarted', `restarted, not yet seen by ${doubts.length}`];
     const label = worst === 'down' ? 'marked down' : worst;
     return [label, `up, but ${label} by ${down.length || doubts.length}`, ''];
