@@ -74,7 +74,6 @@ const WIDTHS = {
   power: 1.75,
   heart: 1.25,
   heartbeat: 3.6,
-  linePadding: 0.4,
   envelope: 0.6,
   icon: 1.2,
   stamp: 5,
@@ -186,9 +185,7 @@ function cardOf(
     notes,
     [
       hasBody && notes.length === 1 && status.label === undefined ? 0 : inner - nameEm - WIDTHS.gap - buttons,
-      ...Array<number>(isSmall ? 0 : lines - used).fill(
-        inner - (heartbeat === 'below' ? WIDTHS.heartbeat : WIDTHS.linePadding),
-      ),
+      ...Array<number>(isSmall ? 0 : lines - used).fill(inner - (heartbeat === 'below' ? WIDTHS.heartbeat : 0)),
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);
