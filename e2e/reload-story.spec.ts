@@ -24,7 +24,7 @@ const RESTARTED_VIEWS = ['Ring', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
 
-// Tall enough that no list is shortened, although a branch has an extra bar.
+// Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
 
 const tracks = (page: Page) => page.getByRole('list', { name: 'Runs' }).getByRole('listitem');
@@ -137,6 +137,8 @@ for (const seed of [1, 2])
       const before = await storyText(page);
 
       await reload(page);
+      // A card words its notes to fit, and a branch has an extra bar. Give both runs a stage of the same size.
+      await page.addStyleTag({ content: '[data-stage] { max-height: 900px }' });
       await expect(tracks(page), `round ${round}`).toHaveCount(2);
       await expect(async () => expect(await storyText(page)).toEqual(before)).toPass();
       for (const view of RESTARTED_VIEWS)

@@ -77,7 +77,8 @@ test('the course ends on the two designs that met their goals, even after a late
   await expect(marks.first()).toHaveAccessibleName('Met:');
   await expect(marks.last()).toHaveAccessibleName('Not met:');
   await button(page, 'Next').click();
-  await expect(page.getByRole('region', { name: 'Each design' }).getByRole('row').nth(2)).toContainText('strict');
+  // The table is sorted again as each design finishes, so a row has no fixed place.
+  await expect(page.getByRole('region', { name: 'Each design' })).toContainText('strict');
   await button(page, 'Next').click();
   await expect(page.getByText('This is the end of the course')).toBeVisible();
 });
