@@ -25,7 +25,7 @@ export interface LabelledValue extends CardValue {
   readonly hasIcon?: boolean;
 }
 
-interface NodeLook extends Omit<NodeStatus, 'text' | 'label' | 'role'> {
+interface NodeLook extends Omit<NodeStatus, 'text' | 'conditionText' | 'pendingHints' | 'label' | 'role'> {
   readonly node: NodeId;
   readonly box: Box;
   /** 0 for a tile that is too small for a name. */
@@ -78,6 +78,8 @@ const WIDTHS = {
   icon: 1.2,
   stamp: 5,
   gap: 0.45,
+  linePadding: 0.4,
+  colouredBorder: 0.2,
   bystander: 8.6,
   character: 0.5,
 };
@@ -115,7 +117,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
 
 function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box): Omit<NodeLook, 'fontPx'> {
   const { config, frame, scene, hidden } = context;
-  const { text: _, label, role, ...marks } = status;
+  const { text: _, conditionText: _conditions, pendingHints: _hints, label, role, ...marks } = status;
   const isBystander =
     (scene.selectedKey?.replicas.home.length ?? 0) > 0 &&
     scene.transfers === undefined &&
@@ -172,20 +174,21 @@ function cardOf(
     notes.every(({ tone }) => tone === 'plain');
   const nameEm = NAME_EM * textEm(node, 700);
   const width = isSmall ? Math.min(slotWidth, Math.max(WIDTHS.bystander, nameEm + 5) * fontPx) : slotWidth;
-  const inner = width / fontPx - CARD_PADDING_EM;
+  const inner = width / fontPx - CARD_PADDING_EM - (look.colour === undefined ? 0 : WIDTHS.colouredBorder);
   const hasBody = used === 0 && !isSmall;
 
   const beats = status.state === 'live' && !hidden.includes('gossip');
   const place = hasBody && notes.length === 1 && status.label === undefined ? 'below' : 'heading';
   const heartbeat = beats && (place === 'below' || isSmall || inner > WIDTHS.bystander) ? place : undefined;
   const buttons = (scene.controls === 'none' ? 0 : WIDTHS.power) + (heartbeat === 'heading' ? WIDTHS.heart : 0);
+  const lineEm = inner - (heartbeat === 'below' ? WIDTHS.heartbeat : WIDTHS.linePadding);
 
   // A card without values has its key count below the heading, where its values will be.
   const [heading = [], ...below] = arrangeNotes(
     notes,
     [
       hasBody && notes.length === 1 && status.label === undefined ? 0 : inner - nameEm - WIDTHS.gap - buttons,
-      ...Array<number>(isSmall ? 0 : lines - used).fill(inner - (heartbeat === 'below' ? WIDTHS.heartbeat : 0)),
+      ...Array<number>(isSmall ? 0 : lines - used).fill(lineEm),
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);

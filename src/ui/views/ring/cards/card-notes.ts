@@ -55,7 +55,7 @@ export interface ShownValues {
 export function cardNotes(
   context: NoteContext,
   node: NodeId,
-  { label, text }: NodeStatus,
+  { label, conditionText, pendingHints }: NodeStatus,
   values: ShownValues,
 ): readonly CardNote[] {
   const { view, config, frame, scene, hidden } = context;
@@ -75,13 +75,14 @@ export function cardNotes(
 
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && {
-      text: hidden.includes('gossip') ? label : text,
+      text: hidden.includes('gossip') ? label : conditionText,
       shorter: [label],
       tone: shown.state === 'live' ? 'strong' : 'bad',
     },
     utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
+    pendingHints !== undefined && !hidden.includes('gossip') && { text: pendingHints, tone: 'plain' },
     values.siblings > 1 && { text: `${values.siblings} siblings`, tone: 'strong', isOptional: true },
     role !== undefined && {
       text: role,

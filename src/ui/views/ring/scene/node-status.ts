@@ -35,6 +35,10 @@ export interface NodeStatus {
   readonly label: string | undefined;
   /** All conditions on one line, or else the key count. */
   readonly text: string;
+  /** The same without the pending hints. */
+  readonly conditionText: string;
+  /** Such as "2 hints pending", if other nodes hold hints for this one while it is down. */
+  readonly pendingHints: string | undefined;
   /** Full description, for the tooltip and screen readers. */
   readonly description: string;
 }
@@ -69,12 +73,12 @@ export function nodeStatus(
   ].flatMap((condition): Condition[] => (condition ? [condition] : []));
   const settings = shown === undefined ? [] : clockAndDiskLabels(shown);
   const pending = isLive ? 0 : hintsWaitingFor(view.hints, node).reduce((sum, { count }) => sum + count, 0);
+  const pendingHints = pending > 0 ? `${countText(pending, 'hint')} pending` : undefined;
   const utilisation = utilisationOf(view, node);
 
   const texts = [
     ...conditions.map(([label, text = label]) => text),
     isLive && conditions.length === 0 && keyCountText(shown),
-    pending > 0 && `${countText(pending, 'hint')} pending`,
     ...(isLive ? settings : []),
   ];
   const descriptions = [
@@ -95,7 +99,9 @@ export function nodeStatus(
     utilisation: utilisation?.share ?? 0,
     loadLevel: utilisation?.level ?? 'normal',
     label: conditions[0]?.[0],
-    text: texts.filter(Boolean).join(' · '),
+    text: [...texts, pendingHints].filter(Boolean).join(' · '),
+    conditionText: texts.filter(Boolean).join(' · '),
+    pendingHints,
     description: `${node}: ${descriptions.filter(Boolean).join('; ')}`,
   };
 }
