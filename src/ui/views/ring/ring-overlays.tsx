@@ -24,7 +24,7 @@ export function GestureStroke({ stroke, loop }: { readonly stroke: Stroke; reado
   );
 }
 
-const THICK = 7;
+const MIN_THICKNESS = 7;
 const GAP = 2;
 
 /** Draws the ranges that a ring change moves, in the new owner's colour. They are dashed until streaming completes. */
@@ -36,6 +36,7 @@ export function MovingRanges({
   readonly view: ClusterView;
 }) {
   const rim = layout.inner - GAP;
+  const thickness = Math.max(MIN_THICKNESS, layout.outer - layout.inner);
   return (
     <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
       {moves.map((move) => {
@@ -44,10 +45,10 @@ export function MovingRanges({
           <path
             key={`${move.start}`}
             data-moves={`${move.from}>${move.to}`}
-            d={bandPath(rim - THICK, rim, move)}
-            fill={arrived ? nodeColour(indexOf(move.to)) : 'var(--stage)'}
-            stroke={nodeColour(indexOf(move.to))}
-            strokeWidth="1.4"
+            d={bandPath(rim - thickness, rim, move)}
+            fill={nodeColour(indexOf(move.to))}
+            fillOpacity={arrived ? 1 : 0.35}
+            stroke="var(--ink-2)"
             strokeDasharray={arrived ? undefined : '3 2'}
           >
             <title>{`${move.from} → ${move.to}: ${arrived ? 'streamed' : 'moves'}`}</title>
