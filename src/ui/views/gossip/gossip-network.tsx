@@ -3,6 +3,7 @@
 import { memo, useMemo } from 'react';
 import { type NodeId, usFromMs } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
+import { type Sides, sidesOf } from '../../../trace/facts/partition';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { useSize } from '../../browser/use-size';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
@@ -13,11 +14,12 @@ import { isIsolated } from '../../selectors/node-conditions';
 import { useAllows, useHiddenParts, useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useTheme } from '../common/use-theme';
+import { useStableValue } from '../ring/scene/use-stable-value';
 import type { GossipState } from './gossip-focus';
-import { type Counter, counterBefore, recentRounds, roundToShow } from './gossip-rounds';
+import { type Counter, counterBefore, type Flight, recentRounds, roundToShow } from './gossip-rounds';
 import { type CellState, describeMembership, membershipCellState } from './membership-text';
 import { layOutNetwork, linkPath, minNetworkHeight, type NetworkLayout, TABLE_ROW } from './network-layout';
-import { RoundMessages } from './round-messages';
+import { isLost, partOf, RoundMessages } from './round-messages';
 
 /** `index` is the number of trace events before the playhead. */
 export function GossipNetwork({ state, index }: { readonly state: GossipState; readonly index: number }) {
@@ -31,7 +33,12 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
   const narrated = beat?.messages ?? [];
   const rounds = useMemo(() => recentRounds(trace, index), [trace, index]);
   const round = roundToShow(rounds, narrated);
-  const layout = size !== undefined && size.width > 0 ? layOutNetwork(nodes, size, scale) : undefined;
+
+  const groups = useStableValue({ nodes, sides: sidesOf(nodes, view) });
+  const layout = useMemo(
+    () => (size !== undefined && size.width > 0 ? layOutNetwork(groups.nodes, groups.sides, size, scale) : undefined),
+    [groups, size, scale],
+  );
 
   const changesAt = (observer: NodeId) => {
     const changes = new Map<NodeId, Counter | undefined>();
@@ -45,8 +52,11 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
     return changes;
   };
 
+  const hidden = useHiddenParts();
+  const hasMessages = round !== undefined && !hidden.includes(partOf(round));
+
   // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
-  const verdict = useHiddenParts().includes('headline') ? describeVerdict(state) : undefined;
+  const verdict = hidden.includes('headline') ? describeVerdict(state) : undefined;
   const actor =
     round?.flights.some(({ id }) => narrated.includes(id)) || beat === undefined ? round?.sender : undefined;
   return (
@@ -62,7 +72,13 @@ export function GossipNetwork({ state, index }: { readonly state: GossipState; r
             fill="var(--ink)"
             className="absolute inset-0 tabular-nums"
           >
-            <Links state={state} layout={layout} />
+            {layout.gaps.length > 0 && <Partition layout={layout} />}
+            <Links
+              state={state}
+              layout={layout}
+              sides={groups.sides}
+              lost={hasMessages ? round.flights.filter(isLost) : []}
+            />
             {nodes.map((node) => (
               <NodeWithTable
                 key={node}
@@ -109,7 +125,27 @@ function describeTables({ view, nodes }: GossipState): string {
   return `Heartbeat tables: ${tables.join('; ')}.`;
 }
 
-function Links({ state: { view, nodes }, layout }: { readonly state: GossipState; readonly layout: NetworkLayout }) {
+/** Shades the sides of a partition, and leaves a gap with a dashed line between them. */
+function Partition({ layout: { width, height, gaps } }: { readonly layout: NetworkLayout }) {
+  const d = gaps.map(({ a, b }) => `M${a.x} ${a.y}L${b.x} ${b.y}`).join('');
+  return (
+    <g data-gap="">
+      <rect width={width} height={height} rx="10" fill="var(--group)" />
+      <path d={d} stroke="var(--stage)" strokeWidth="12" strokeLinecap="square" />
+      <path d={d} stroke="var(--bad)" strokeWidth="2" strokeDasharray="7 5" />
+    </g>
+  );
+}
+
+interface LinksProps {
+  readonly state: GossipState;
+  readonly layout: NetworkLayout;
+  readonly sides: Sides;
+  /** The label of a lost message takes the place of its link's label. */
+  readonly lost: readonly Flight[];
+}
+
+function Links({ state: { view, nodes }, layout, sides, lost }: LinksProps) {
   const { cutLink, healLink } = useActions();
   const isLive = useViewSelector(({ live }) => live);
   const canAct = useCanAct();
@@ -123,17 +159,23 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
       const forth = view.links.cut.has(`${a}>${b}`);
       const back = view.links.cut.has(`${b}>${a}`);
       const isCut = forth || back;
+      // The gap already shows that the links across it are cut.
+      const isMarked = isCut && !(forth && back && sides.some((side) => side.includes(a) !== side.includes(b)));
+      const colour = isMarked ? 'bad' : sides.length > 0 ? 'line-strong' : 'line';
+
       const mark = path?.at(forth === back ? 0.5 : forth ? 0.25 : 0.75);
       const text = forth === back ? 'cut' : forth ? `${a}→${b} cut` : `${b}→${a} cut`;
       const reach = 4 * text.length;
+      const hasLostMessage = lost.some(({ from, to }) => [a, b].includes(from) && [a, b].includes(to));
       const hasLabel =
-        isCut &&
+        isMarked &&
+        !(forth && back && hasLostMessage) &&
         mark !== undefined &&
         !labels.some((other) => Math.abs(other.x - mark.x) < other.reach + reach && Math.abs(other.y - mark.y) < 16);
       if (hasLabel) labels.push({ ...mark, reach });
       return (
-        <g key={`${a} ${b}`} data-cut={isCut ? `${a}-${b}` : undefined} stroke={isCut ? 'var(--bad)' : 'var(--line)'}>
-          <path d={path?.d} fill="none" strokeDasharray={isCut ? '3 5' : undefined} />
+        <g key={`${a} ${b}`} data-cut={isCut ? `${a}-${b}` : undefined} stroke={`var(--${colour})`}>
+          <path d={path?.d} fill="none" strokeDasharray={isCut ? '3 5' : undefined} className={GLIDE} />
           {hasLabel && (
             <text {...mark} dy="0.35em" textAnchor="middle" fill="var(--bad)" {...HALO} fontSize="12">
               {text}
@@ -159,6 +201,8 @@ function Links({ state: { view, nodes }, layout }: { readonly state: GossipState
   );
 }
 
+/** Nodes glide when a partition regroups them, as in the main picture. */
+const GLIDE = 'ease-in-out motion-safe:transition-[transform,d] motion-safe:duration-700';
 const HALO = { stroke: 'var(--stage)', strokeWidth: 8, strokeLinejoin: 'round', paintOrder: 'stroke' } as const;
 const LINK_TARGET_WIDTH = 18;
 const CHARACTER_WIDTH = 7.2;
@@ -191,7 +235,13 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
 
   return (
     <>
-      <g data-node={node} data-part={`node:${node}`} transform={`translate(${place.x} ${place.y})`} textAnchor="middle">
+      <g
+        data-node={node}
+        data-part={`node:${node}`}
+        transform={`translate(${place.x} ${place.y})`}
+        textAnchor="middle"
+        className={GLIDE}
+      >
         <title>{node}</title>
         <circle
           r={radius}
@@ -208,7 +258,7 @@ function NodeWithTable({ node, state, layout, changes, isActing }: NodeWithTable
         </text>
       </g>
       {!isDown && (
-        <g data-table={node} transform={`translate(${place.table.x} ${place.table.y})`}>
+        <g data-table={node} transform={`translate(${place.table.x} ${place.table.y})`} className={GLIDE}>
           <rect {...table} rx="6" fill="var(--panel)" stroke="var(--line-strong)" />
           {nodes.map((subject, row) => {
             const belief = entries?.get(subject);

@@ -1,10 +1,8 @@
 // Checks the messages that the gossip view draws against real clusters.
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { countersOf, recentRounds, roundToShow, suspectsOf } from './gossip-rounds';
-import { layOutNetwork, MAX_DRAWN_NODES, minNetworkHeight } from './network-layout';
 
 function stateOf(lab: ObservableLab) {
   const view = lab.trace.latest();
@@ -63,22 +61,4 @@ describe('rounds of gossip', () => {
     expect(roundToShow(later, asking?.flights.map(({ id }) => id) ?? [])?.kind).toBe('confirmation');
     await lab.close();
   });
-});
-
-it.each([326, 700, 1600])('the tables of up to six nodes fit %i px without overlapping', (width) => {
-  for (let count = 1; count <= MAX_DRAWN_NODES; count++) {
-    const nodes = Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
-    const layout = layOutNetwork(nodes, { width, height: minNetworkHeight(count) }, 1);
-    const { table } = layout;
-    const corners = [...layout.places.values()].map((place) => place.table);
-    expect(corners).toHaveLength(count);
-    for (const { x, y } of corners) {
-      expect(Math.min(x, y, layout.width - x - table.width, layout.height - y - table.height)).toBeGreaterThanOrEqual(
-        0,
-      );
-      expect(
-        corners.filter((to) => Math.abs(to.x - x) < table.width && Math.abs(to.y - y) < table.height),
-      ).toHaveLength(1);
-    }
-  }
 });

@@ -4,6 +4,7 @@ import type { MessageId, NodeId } from '../../../base/ids';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
+import { boxAround, countCollisions } from '../ring/geometry/label-placement';
 import { textWidth } from '../ring/geometry/text-fit';
 import type { GossipState } from './gossip-focus';
 import { type Counter, countersOf, type Flight, type Round, suspectsOf } from './gossip-rounds';
@@ -31,7 +32,9 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   const byLink = new Map(flights.map((flight) => [flight.from === round.sender ? flight.to : flight.from, flight]));
   const links = [...byLink.values()].flatMap((flight) => {
     const path = linkPath(layout, flight.from, flight.to);
-    return path === undefined ? [] : { flight, path };
+    // A message that arrived before its link was cut would seem to cross the cut.
+    const predatesCut = flight.end?.how === 'delivered' && state.view.links.cut.has(`${flight.from}>${flight.to}`);
+    return path === undefined || predatesCut ? [] : { flight, path };
   });
   const canArrive = ({ from, to }: Flight) =>
     state.view.nodes.get(to)?.state === 'live' && !state.view.links.cut.has(`${from}>${to}`);
@@ -42,7 +45,7 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   const followed = (preferred[0] ?? links[0])?.flight;
   const suspects = round.kind === 'confirmation' ? suspectsOf(state, round) : [];
   const textOf = (flight: Flight) => (round.kind === 'gossip' ? 'lost' : confirmationText(flight, suspects));
-  const drawn = withRestingPlaces(links, (flight) =>
+  const drawn = withRestingPlaces(links, layout, (flight) =>
     flight === followed && !isLost(flight) && round.kind === 'gossip' ? undefined : textOf(flight),
   );
 
@@ -70,7 +73,7 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   useEffect(() => void draw(frameClock.now()));
 
   return (
-    <g data-part={round.kind === 'gossip' ? 'exchange' : 'confirmation'} textAnchor="middle" fontWeight="600">
+    <g data-part={partOf(round)} textAnchor="middle" fontWeight="600">
       {drawn.map(({ flight, path }) => {
         const tip = path.at(1);
         const before = path.at(0.97);
@@ -125,11 +128,20 @@ interface Link {
 }
 
 /**
- * Adds the share of its link at which each label stops: the first that does not cover an earlier label. Short links
- * choose first. `textOf` returns undefined for the card of counters.
+ * Adds the share of its link at which each label stops: the first that does not cover an earlier label and, if
+ * possible, no node or table. Short links choose first. `textOf` returns undefined for the card of counters.
  */
-function withRestingPlaces(links: readonly Link[], textOf: (flight: Flight) => string | undefined) {
+function withRestingPlaces(
+  links: readonly Link[],
+  { places, table, radius }: NetworkLayout,
+  textOf: (flight: Flight) => string | undefined,
+) {
   const taken: (Point & { readonly width: number })[] = [];
+  const boxes = [...places.values()].flatMap((place) => [
+    boxAround(place, 2 * radius, 2 * radius),
+    { ...place.table, ...table },
+  ]);
+
   return links
     .toSorted((a, b) => a.path.length - b.path.length)
     .map((link) => {
@@ -143,13 +155,19 @@ function withRestingPlaces(links: readonly Link[], textOf: (flight: Flight) => s
       const width = textWidth(text, 600) + 16;
       const isFree = ({ x, y }: Point) =>
         taken.every((other) => Math.abs(other.y - y) > 21 || Math.abs(other.x - x) > (width + other.width) / 2);
-      const rest = [preferred, 0.4, 0.6, 0.3, 0.7, 0.2].find((share) => isFree(path.at(share))) ?? preferred;
+      const isClear = (at: Point) => countCollisions(boxAround(at, width, 20), { boxes, band: undefined }) === 0;
+
+      const free = [preferred, 0.4, 0.5, 0.6, 0.3, 0.7, 0.2].filter((share) => isFree(path.at(share)));
+      const rest = free.find((share) => isClear(path.at(share))) ?? free[0] ?? preferred;
       taken.push({ ...path.at(rest), width });
       return { ...link, rest };
     });
 }
 
-const isLost = ({ end }: Flight): boolean => end !== undefined && end.how !== 'delivered';
+/** The name by which a lesson highlights or hides the round's messages. */
+export const partOf = ({ kind }: Round) => (kind === 'gossip' ? 'exchange' : 'confirmation');
+
+export const isLost = ({ end }: Flight): boolean => end !== undefined && end.how !== 'delivered';
 
 type Tone = 'accent' | 'ok' | 'warn' | 'bad';
 
