@@ -29,6 +29,9 @@ describe('a value shortened against the other versions of its key', () => {
   it.each([
     [CARTS, 30, ['pen, ink, cup', 'pen, ink, cup, «notebook»', 'pen, ink, cup, «stapler»']],
     [CARTS, 16, ['pen, ink, cup', '«+ notebook»', '«+ stapler»']],
+    [[{ items: ['pen'] }], 10, ['items: pen']],
+    [[{ items: ['pen', 'ink'], paid: true }], 30, ['items: pen, ink; paid: true']],
+    [[{ items: [], paid: true }], 21, ['{"items":[],…d":true}']],
     [CARTS.slice(1), 16, ['«+ notebook»', '«+ stapler»']],
     [
       [

@@ -324,12 +324,27 @@ function shortenAlone({ value, line, items }: Subject, width: number): string {
   if (line.length <= width) return line;
   // The end of a truncated preview is not the end of the value, so only its start is worth showing.
   if (value.preview.endsWith('…')) return `${line.slice(0, boundary(line, width - 1, 0))}…`;
+
+  const fields = flatObjectText(value);
+  if (fields !== undefined && fields.length <= width) return fields;
+
   const all = items ?? (value.type === 'string' ? line.split(', ') : []);
   for (let kept = Math.min(all.length - 2, width); kept > 0; kept--) {
     const text = [...all.slice(0, kept), '…', all.at(-1)].join(', ');
     if (text.length <= width) return text;
   }
   return truncateMiddle(line, width);
+}
+
+/** Writes an object of primitives and flat lists without its quotes and brackets: `items: pen, ink; paid: true`. */
+function flatObjectText({ type, preview }: Subject['value']): string | undefined {
+  if (type !== 'json' || !/^\{[^{]+\}$/.test(preview) || partsOfJson(preview) === undefined) return undefined;
+
+  const fields = Object.entries(JSON.parse(preview)).map(([name, field]) => ({ name, items: [field].flat() }));
+  const isPlain = (item: unknown) => !Array.isArray(item) && String(item).trim() !== '';
+  if (!fields.every(({ items }) => items.length > 0 && items.every(isPlain))) return undefined;
+
+  return oneLine(fields.map(({ name, items }) => `${name}: ${items.map(String).join(', ')}`).join('; '));
 }
 
 function withDigest(one: Subject, digits: number, width: number): ShortText {
