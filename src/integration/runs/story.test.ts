@@ -92,6 +92,11 @@ it.each([
   expect(story.some((text) => text.startsWith('Last-write-wins discards laptop’s acknowledged'))).toBe(isDiscarded);
 });
 
+it('counts the sides of a three-way partition', async () => {
+  const story = await narrate((lab) => lab.partition([['n1', 'n3'], ['n2']]));
+  expect(story).toContain('The network splits into 3 sides that cannot reach each other.');
+});
+
 it('explains siblings once, however many replicas receive them', async () => {
   const story = await narrate(async (lab) => {
     await lab.client('laptop').get('cart');

@@ -179,12 +179,12 @@ export class FaultBeats {
     const { pairs } = this.links;
     const which = isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`;
     const links = pairs === 1 ? `The link ${which} is` : `${countText(pairs, 'link')} are`;
-    const [smaller, larger] = (isCutting && isLast ? this.sides() : undefined) ?? [];
+    const sides = isCutting && isLast ? exactSidesOf(this.facts.view) : [];
     const whole =
       !isCutting && pairs > 1 && this.facts.view.links.cut.size === 0
         ? ['The network heals: no link is cut any more.']
         : [];
-    const split = smaller && larger ? [this.splitText(smaller, larger)] : [];
+    const split = sides.length > 1 ? [this.splitText(sides)] : [];
     this.list.extend(earlier, {
       kind,
       topic: 'fault',
@@ -194,7 +194,10 @@ export class FaultBeats {
     });
   }
 
-  private splitText(smaller: readonly NodeId[], larger: readonly NodeId[]): string {
+  private splitText(sides: Sides): string {
+    if (sides.length > 2) return `The network splits into ${sides.length} sides that cannot reach each other.`;
+
+    const [smaller = [], larger = []] = sides.toSorted((a, b) => a.length - b.length);
     const [few, rest] = [smaller, larger].map((side) => wholeDatacenters(this.facts.view, side));
     if (few === undefined || rest === undefined)
       return `The network splits: ${nodesText(smaller)} cannot reach ${nodesText(larger)}.`;
@@ -210,13 +213,5 @@ export class FaultBeats {
     const to = [...new Set(links.map(([, node]) => node))];
     if (from.length * to.length !== links.length || links.some(([a, b]) => isCut(this.facts.view, b, a))) return [];
     return [`The links from ${nodesText(from)} to ${nodesText(to)} are cut, in that direction only.`];
-  }
-
-  /** Returns the two sides, the smaller first, if exactly the links between them are cut. */
-  private sides(): Sides | undefined {
-    const sides = exactSidesOf(this.facts.view);
-    const [first = [], second = []] = sides;
-    if (sides.length !== 2) return undefined;
-    return second.length < first.length ? [second, first] : sides;
   }
 }

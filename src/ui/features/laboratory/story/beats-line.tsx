@@ -111,18 +111,35 @@ interface BeatButtonProps {
   readonly className: string;
 }
 
-const BeatButton = ({ beat, isCurrent, className }: BeatButtonProps) => (
-  <button
-    type="button"
-    data-beat={beat.kind}
-    aria-current={isCurrent ? 'step' : undefined}
-    title={`Go to ${clockText(beat.at)}`}
-    onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(beat))}
-    className={className}
-  >
-    <span className={beat.kind === 'traffic-period' ? 'font-semibold' : isCurrent ? 'line-clamp-1' : ''}>
-      {beat.text}
-      {beat.kind === 'traffic-period' && beat.detail && <span className="font-normal text-ink-2"> {beat.detail}</span>}
-    </span>
-  </button>
-);
+/** These sentences can fit on one line, which would repeat the whole caption. A heading stands in while one is current. */
+const FAULT_HEADINGS: Readonly<Record<string, string>> = {
+  'link-cut': 'Network fault',
+  'link-healed': 'Network repair',
+  'node-crashed': 'Crash',
+  'node-restarted': 'Restart',
+};
+
+function BeatButton({ beat, isCurrent, className }: BeatButtonProps) {
+  const heading = isCurrent ? FAULT_HEADINGS[beat.kind] : undefined;
+  const isPeriod = beat.kind === 'traffic-period';
+  const currentClass = heading === undefined ? 'line-clamp-1' : 'sr-only';
+
+  return (
+    <button
+      type="button"
+      data-beat={beat.kind}
+      aria-current={isCurrent ? 'step' : undefined}
+      title={`Go to ${clockText(beat.at)}`}
+      onClick={ignoreDoubleClick(() => useStoryStore.getState().navigator?.goTo(beat))}
+      className={className}
+    >
+      {heading && (
+        <span aria-hidden data-heading={heading} className="font-semibold before:content-[attr(data-heading)]" />
+      )}
+      <span className={isPeriod ? 'font-semibold' : isCurrent ? currentClass : ''}>
+        {beat.text}
+        {isPeriod && beat.detail && <span className="font-normal text-ink-2"> {beat.detail}</span>}
+      </span>
+    </button>
+  );
+}
