@@ -22,6 +22,7 @@ import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { toValueInput } from '../format/values';
 import { branchFromLesson, shownLesson } from '../session/commands';
+import { useScreen } from '../session/use-screen';
 import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory, snapshotLinks } from '../state/fault-history';
@@ -273,9 +274,11 @@ function showPartitionTip(): void {
   const { clients, forms, stage } = useUiStore.getState();
   if (stage === 'traffic') return; // generated clients already use every node
   if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
+  if (useScreen.getState().size === 'phone') return; // the form below a phone's picture has no “via”
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {
     id: 'partition',
+    position: 'bottom-left', // below the form that it names, where it covers no node
   });
 }
 
