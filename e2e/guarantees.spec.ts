@@ -8,6 +8,7 @@ import {
   openQuiet,
   operations,
   ringLink,
+  runCommand,
   showTab,
   stageView,
 } from './support/lab-page';
@@ -23,6 +24,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(indicator).toBeHidden();
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'pen'));
   await expect(indicator).toHaveAttribute('data-indicator', 'holds');
+  await expect(indicator).toBeHidden();
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'ink', { via: 'n1' }));
   await inPage(page, (lab) => lab.runFor(2000));
@@ -59,7 +61,11 @@ test('the indicator says that replicas differ, and that a write is lost once all
 test('the guarantees depend on the settings, and the indicator stays in view on a phone', async ({ page }) => {
   await openQuiet(page, { consistency: 'cp' });
   await page.setViewportSize({ width: 390, height: 700 });
-  await inPage(page, (lab) => lab.put('cart', 'pen'));
+  await inPage(page, async (lab) => {
+    await lab.partition([['n3']]);
+    await lab.put('cart:alice', 'pen', { via: 'n1' });
+    await lab.runFor(2000);
+  });
   await expect(page.getByRole('banner').locator('[data-indicator]')).toBeInViewport({ ratio: 1 });
   await guaranteeIndicator(page).click();
   await expect(details(page).locator('summary')).toHaveCount(5);
@@ -108,7 +114,7 @@ test('“replicas agree” holds for the sample data once a new node has joined'
   });
   await expect(page.getByRole('region', { name: 'Guarantees' })).toHaveAttribute('aria-busy', 'false');
   await expect(guaranteeIndicator(page)).toHaveText('All guarantees hold');
-  await guaranteeIndicator(page).click();
+  await runCommand(page, 'Show the guarantees');
   await expect(guarantee(page, 'replicas agree')).toContainText('Checked 6 keys.');
 });
 

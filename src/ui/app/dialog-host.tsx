@@ -8,6 +8,7 @@ import { CommandPalette } from '../features/laboratory/command-palette/command-p
 import { ClockAndDiskDialog } from '../features/laboratory/faults/clock-and-disk-dialog';
 import { CutLinkDialog } from '../features/laboratory/faults/cut-link-dialog';
 import { PartitionDialog } from '../features/laboratory/faults/partition-dialog';
+import { GuaranteesDialog } from '../features/laboratory/guarantees/guarantees-dialog';
 import { GlossaryDialog } from '../features/laboratory/help/glossary-dialog';
 import { HelpDialog } from '../features/laboratory/help/help-dialog';
 import { SaveImageDialog } from '../features/laboratory/image-export/save-image-dialog';
@@ -44,6 +45,7 @@ const DIALOGS = {
   partition: PartitionDialog,
   'switch-executor': SwitchExecutorDialog,
   'find-seed': FindSeedDialog,
+  guarantees: GuaranteesDialog,
   glossary: GlossaryDialog,
   'save-image': SaveImageDialog,
   request: RequestDialog,

@@ -78,6 +78,7 @@ export type Dialog =
   | 'request'
   | 'save-image'
   | 'glossary'
+  | 'guarantees'
   | 'make-lesson';
 
 interface Preferences {

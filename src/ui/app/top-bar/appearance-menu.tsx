@@ -27,7 +27,7 @@ export const HelpMenu = () => (
   </Menu>
 );
 
-export function AppearanceItems() {
+function AppearanceItems() {
   const theme = useUiStore((ui) => ui.theme);
   const projector = useUiStore((ui) => ui.projector);
   const hasShortcuts = useUiStore((ui) => ui.hasCharacterShortcuts);

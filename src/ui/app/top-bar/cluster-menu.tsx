@@ -1,4 +1,5 @@
-// The most used cluster-wide actions; the palette has all. On small screens it also holds the items that do not fit in the top bar.
+// The most used cluster-wide actions; the palette has all. On a phone, the demo, the lessons and the help take the
+// place of three of them.
 
 import { ChevronDown } from 'lucide-react';
 import { navigate } from '../../browser/address';
@@ -7,9 +8,8 @@ import { Menu } from '../../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions } from '../../context/lab-context';
 import { useScreen } from '../../session/use-screen';
-import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../../state/routes';
 import { type Dialog, useUiStore } from '../../state/ui-store';
-import { AppearanceItems } from './appearance-menu';
 
 export function ClusterMenu({ compact = false }: { readonly compact?: boolean }) {
   const { loadSamples } = useActions();
@@ -26,7 +26,7 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
   return (
     <Menu trigger={trigger}>
       <MenuItem onSelect={createDialogOpener('new-cluster')}>New cluster…</MenuItem>
-      <MenuItem onSelect={createDialogOpener('switch-executor')}>Workers or Simulation…</MenuItem>
+      {!compact && <MenuItem onSelect={createDialogOpener('switch-executor')}>Workers or Simulation…</MenuItem>}
       <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
       <MenuItem onSelect={createDialogOpener('data')}>Import data…</MenuItem>
       <hr className="my-1 border-line" />
@@ -34,20 +34,15 @@ export function ClusterMenu({ compact = false }: { readonly compact?: boolean })
       <MenuItem onSelect={() => navigate(DEBUG_CONFLICT_ROUTE)}>Debug a conflict</MenuItem>
       <hr className="my-1 border-line" />
       <MenuItem onSelect={createDialogOpener('share')}>Share…</MenuItem>
-      <MenuItem onSelect={createDialogOpener('save-image')}>Save a diagram…</MenuItem>
+      {!compact && <MenuItem onSelect={createDialogOpener('save-image')}>Save a diagram…</MenuItem>}
       <MenuItem onSelect={createDialogOpener('runs')}>Open a run…</MenuItem>
-      <MenuItem onSelect={createDialogOpener('make-lesson')}>Create or edit a lesson…</MenuItem>
+      {!compact && <MenuItem onSelect={createDialogOpener('make-lesson')}>Create or edit a lesson…</MenuItem>}
       <hr className="my-1 border-line" />
+      {compact && <MenuItem onSelect={() => navigate(DEMO_ROUTE)}>Watch the demo</MenuItem>}
       {!isDesk && <MenuItem onSelect={() => navigate(COURSE_ROUTE)}>Lessons</MenuItem>}
       <MenuItem onSelect={createDialogOpener('palette')} hint="Ctrl K">
         Command palette…
       </MenuItem>
-      {compact && (
-        <>
-          <hr className="my-1 border-line" />
-          <AppearanceItems />
-        </>
-      )}
       {compact && <MenuItem onSelect={createDialogOpener('help')}>Help</MenuItem>}
     </Menu>
   );

@@ -145,12 +145,16 @@ function messageItems({ view, actions, canAct }: PaletteContext): readonly Palet
 }
 
 function pageItems(): readonly PaletteItem[] {
-  const { choose, projector, showsLanes } = useUiStore.getState();
+  const { choose, projector, showsLanes, hasCharacterShortcuts } = useUiStore.getState();
   return [
     ...[...STAGES, ...SIDE_TABS].map((tab) => ({ label: `Show ${tab}`, run: () => showTab(tab) })),
     { label: showsLanes ? 'Hide the timeline' : 'Show the timeline', run: () => choose({ showsLanes: !showsLanes }) },
     ...THEMES.map((theme) => ({ label: `Theme: ${theme}`, run: () => choose({ theme }) })),
     { label: projector ? 'Projector off' : 'Projector on', run: () => choose({ projector: !projector }) },
+    {
+      label: `Single-key shortcuts ${hasCharacterShortcuts ? 'off' : 'on'}`,
+      run: () => choose({ hasCharacterShortcuts: !hasCharacterShortcuts }),
+    },
     { label: 'Help and keyboard shortcuts', key: '?', run: () => openDialog('help') },
   ];
 }
@@ -248,6 +252,7 @@ function analysisItems({ view: { requests, versions } }: PaletteContext): readon
         choose({ explained: 'key', phoneTab: 'ring' });
       },
     })),
+    { label: 'Show the guarantees', words: ['checks', 'lost'], run: () => openDialog('guarantees') },
     { label: 'Open Dynamo’s example, D1 to D5', words: ['Figure 3', 'E1', 'E5'], run: openDynamoExample },
     { label: 'Save a diagram…', words: ['SVG', 'PNG', 'export'], run: () => openDialog('save-image') },
   ];
