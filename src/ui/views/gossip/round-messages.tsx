@@ -133,7 +133,7 @@ interface Link {
  */
 function withRestingPlaces(
   links: readonly Link[],
-  { places, table, radius }: NetworkLayout,
+  { places, table, radius, gaps }: NetworkLayout,
   textOf: (flight: Flight) => string | undefined,
 ) {
   const taken: (Point & { readonly width: number })[] = [];
@@ -150,7 +150,11 @@ function withRestingPlaces(
       const farthest = Math.max(0.5, 1 - (text === undefined ? 80 : 52) / path.length);
       const isDropped = isLost(flight) && flight.end?.how !== 'dead';
       // Responses converge on one node, so they stop halfway.
-      const preferred = isDropped ? 0.3 : flight.type === 'AnswerSuspicion' ? 0.5 : farthest;
+      const preferred = isDropped
+        ? (shareAtGap(path, gaps) ?? 0.3)
+        : flight.type === 'AnswerSuspicion'
+          ? 0.5
+          : farthest;
       if (text === undefined) return { ...link, rest: preferred };
       const width = textWidth(text, 600) + 16;
       const isFree = ({ x, y }: Point) =>
@@ -162,6 +166,18 @@ function withRestingPlaces(
       taken.push({ ...path.at(rest), width });
       return { ...link, rest };
     });
+}
+
+const GAP_SAMPLES = 40;
+
+/** Returns the share of the link at which it first meets a partition's gap, if it does. */
+function shareAtGap(path: LinkPath, gaps: NetworkLayout['gaps']): number | undefined {
+  const step = path.length / GAP_SAMPLES;
+  const isBetween = (value: number, a: number, b: number) =>
+    value > Math.min(a, b) - step && value < Math.max(a, b) + step;
+  const isOnGap = ({ x, y }: Point) => gaps.some(({ a, b }) => isBetween(x, a.x, b.x) && isBetween(y, a.y, b.y));
+
+  return Array.from({ length: GAP_SAMPLES }, (_, i) => i / GAP_SAMPLES).find((share) => isOnGap(path.at(share)));
 }
 
 /** The name by which a lesson highlights or hides the round's messages. */
