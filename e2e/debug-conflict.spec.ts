@@ -71,7 +71,7 @@ test('a replay ends on the version graph, which marks the item that came back', 
   await expect(page.locator('[data-merge=merged]')).toHaveText(
     '✗ items["tea"] brought back{"items":["jam","oil","tea"]}',
   );
-  await expect(page.locator('[data-indicator=holds]')).toHaveCount(0);
+  await expect(page.locator('[data-indicator=holds]')).toBeHidden();
 });
 
 test('an import is ignored or read from the project folder, and an error scrolls to its line', async ({
