@@ -29,7 +29,7 @@ const bridgeScript = (port: number) => `<script>(async () => {
 export async function openRemotePage(launch: Launch) {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-smoke-'));
   const site = join(folder, 'site');
-  cpSync(dist, site, { recursive: true, filter: (path) => !/(\.map|sw\.js)$/.test(path) });
+  cpSync(dist, site, { recursive: true, filter: (path) => !path.endsWith('.map') && path !== join(dist, 'sw.js') });
   const polls = new EventEmitter();
   const commands = await serve(site, 0, (request, response) => {
     response.setHeader('Access-Control-Allow-Origin', '*');
