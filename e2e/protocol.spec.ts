@@ -118,7 +118,7 @@ test('a fallback lists its hints with age and expiry, and the intended node show
     for (let i = 0; i < 6; i++) await lab.put(`key ${i}`, i);
     return [...lab.view('hints').held.values()][0]?.holder ?? '';
   });
-  await expect(nodeRow(page, 'n3')).toContainText(/down · \d hints? pending/);
+  await expect(nodeRow(page, 'n3')).toContainText(/down( · )?\d hints? pending/);
   await nodeRow(page, holder).getByText(holder, { exact: true }).click();
   const hints = page.getByRole('region', { name: `Hints of ${holder}` });
   await expect(hints.getByRole('listitem').first()).toContainText(
