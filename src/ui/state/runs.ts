@@ -125,9 +125,8 @@ export function setMainLab(mainLab: ObservableLab): void {
   }
 }
 
-/** A branch uses its parent's executor. */
-const executorFor = (fork: Fork | undefined): ExecutorName =>
-  (fork === undefined ? undefined : labOf(fork.run))?.executor ?? 'workers';
+/** A branch uses its parent's executor, and any other run that of the user's own cluster. */
+const executorFor = (fork: Fork | undefined): ExecutorName => labOf(fork?.run ?? MAIN_RUN)?.executor ?? 'workers';
 
 let count = 0;
 
