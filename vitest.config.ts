@@ -6,6 +6,7 @@ import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { pageLaunchOptions } from './scripts/find-browser.mjs';
 import { bundledWorkers } from './scripts/test/bundled-workers.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
+import { TAG_FILTERS } from './scripts/test/stages.mjs';
 
 type Sweeps = 'whole' | 'sample';
 
@@ -13,8 +14,13 @@ const COMMON = {
   // These only catch hangs: on a busy machine a half-minute test can take ten times as long.
   testTimeout: 600_000,
   hookTimeout: 600_000,
-  tags: [{ name: 'long', description: 'Runs in `npm run test:full`, but not in `npm test`.' }],
+  tags: [
+    { name: 'long', description: 'Runs in CI, but not in `npm test`.' },
+    { name: 'nightly', description: 'Runs in `npm run test:full` and `npm run test:nightly`, but not in CI.' },
+  ],
 };
+
+const firstSeed = Number(process.env.NIGHTLY_SEED ?? 1);
 
 /** Disk tests that can run in a browser without an automation driver. */
 const DISK_TESTS = ['abstract-level', 'backend', 'indexeddb-disk', 'fencing', 'terminate'].map(
@@ -35,11 +41,17 @@ const PACKAGE_TEST = 'scripts/package.test.ts';
 
 /** Vitest loads a file and its imports even if the tag filter skips all of its tests. */
 function filesSkippedByTag(): string[] {
-  if (!process.argv.includes('--tagsFilter=not long')) return [];
+  const filter = process.argv.find((argument) => argument.startsWith('--tagsFilter='))?.split('=')[1];
+  const isSkipped = new Map([
+    [TAG_FILTERS.quick, (source: string) => /^\/\/ @module-tag (long|nightly)$/m.test(source)],
+    [TAG_FILTERS.long, (source: string) => /^\/\/ @module-tag nightly$/m.test(source) || !/\blong\b/i.test(source)],
+    [TAG_FILTERS.nightly, (source: string) => !/nightly/i.test(source)],
+  ]).get(filter ?? '');
+  if (isSkipped === undefined) return [];
 
   return ['src', 'scripts', 'examples']
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
-    .filter((path) => path.endsWith('.test.ts') && /^\/\/ @module-tag long$/m.test(readFileSync(path, 'utf8')));
+    .filter((path) => path.endsWith('.test.ts') && isSkipped(readFileSync(path, 'utf8')));
 }
 
 function plainProject(name: KindName, include: string[]): TestProjectConfiguration[] {
@@ -57,7 +69,7 @@ function plainProject(name: KindName, include: string[]): TestProjectConfigurati
         include,
         fileParallelism: false,
         ...COMMON,
-        provide: { sweeps: 'sample' },
+        provide: { sweeps: 'sample', firstSeed },
         env: { EXPECTED_BACKEND: KINDS[name].backend },
         browser: {
           enabled: true,
@@ -80,7 +92,8 @@ function nodeProject(name: string, sweeps: Sweeps, include: string[]): TestProje
       environment: 'node',
       include,
       exclude: ['src/**/*.browser.test.{ts,tsx}', PACKAGE_TEST, ...filesSkippedByTag()],
-      provide: { sweeps },
+      provide: { sweeps, firstSeed },
+      setupFiles: ['src/base/testing/seed-properties.ts'],
       // Reloading modules for each small test file takes longer than its tests.
       pool: 'threads',
       isolate: false,
@@ -100,7 +113,7 @@ function browserProject(
     test: {
       name,
       ...files,
-      provide: { sweeps },
+      provide: { sweeps, firstSeed },
       fileParallelism: false, // one page at a time: the machine may have two cores
       ...COMMON,
       browser: {

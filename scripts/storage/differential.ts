@@ -1,8 +1,9 @@
-// `npm run differential [operations]`: differential test of four engine configurations against LevelDB. Defaults to a
-// million operations.
+// `npm run differential [operations] [seed]`: differential test of four engine configurations against LevelDB.
+// Defaults to a million operations.
 import { compareWithLevel } from '../../src/storage/testing/differential';
 
 const total = Number(process.argv[2] ?? 1_000_000);
+const firstSeed = Number(process.argv[3] ?? 1);
 const SETTINGS = [
   { memtableBytes: 16_000, compaction: 'levelled' },
   { memtableBytes: 16_000, compaction: 'size-tiered' },
@@ -12,7 +13,7 @@ const SETTINGS = [
 
 for (const [i, settings] of SETTINGS.entries()) {
   const operations = Math.ceil(total / SETTINGS.length);
-  const counts = await compareWithLevel(i + 1, operations, settings);
+  const counts = await compareWithLevel(firstSeed + i, operations, settings);
   console.log(
     `${JSON.stringify(settings)}: ${operations} operations, ${counts.reads} reads and ${counts.entries} range entries matched, ${counts.compactions} compactions, ${counts.finalKeys} final keys read by LevelDB from the export`,
   );

@@ -1,6 +1,6 @@
 // Checks that every rule in docs/semantics.md is named by a passing test (“rule 12”, “rules 10, 12, 25–27”). Tests of
 // checkers, trace projections, the UI and scripts do not count, because they do not exercise the store.
-import { readReport } from './counts.mjs';
+import { testsIn } from './reports.mjs';
 
 export const RULE_COUNT = 48;
 
@@ -22,40 +22,16 @@ export function ruleNumbersIn(text) {
   return [...rules].sort((a, b) => a - b);
 }
 
-/**
- * Returns the full names of the passed tests in a Vitest or Playwright JSON report, or none if it is unreadable.
- * @param {string} path
- * @returns {string[]}
- */
-export function passedTests(path) {
-  const report = readReport(path);
-  if (report === undefined) return []; // the stage that writes this report has already failed
-  return report.suites === undefined ? vitestNames(report) : report.suites.flatMap(playwrightNames);
-}
-
 const EXCLUDED_PATHS = /[\\/](?:scripts|src[\\/](?:checks|trace|ui))[\\/]/u;
 
-/** @param {{ testResults: { name: string, assertionResults: { status: string, fullName: string }[] }[] }} report */
-function vitestNames({ testResults }) {
-  const results = testResults.filter(({ name }) => !EXCLUDED_PATHS.test(name)).flatMap((file) => file.assertionResults);
-  return results.filter(({ status }) => status === 'passed').map(({ fullName }) => fullName);
-}
-
 /**
- * @typedef {{ title: string, ok: boolean, tests: { status: string }[] }} Spec
- * @typedef {{ title: string, specs?: Spec[], suites?: Suite[] }} Suite
+ * Returns the full names of the passed tests that count, from a Vitest or Playwright JSON report.
+ * @param {string} path
  */
-
-/**
- * @param {Suite} suite
- * @returns {string[]}
- */
-function playwrightNames({ title, specs = [], suites = [] }) {
-  // Skipped and flaky tests do not count.
-  const passed = specs.filter((spec) => spec.ok && spec.tests.every(({ status }) => status === 'expected'));
-  const inner = [...passed.map((spec) => spec.title), ...suites.flatMap(playwrightNames)];
-  return inner.map((name) => `${title} ${name}`);
-}
+export const passedTests = (path) =>
+  testsIn(path)
+    .filter(({ file, isPassed }) => isPassed && !EXCLUDED_PATHS.test(file))
+    .map(({ name }) => name);
 
 /** @param {readonly string[]} names the names of the passed tests */
 export function uncoveredRules(names) {

@@ -1,16 +1,35 @@
 // Runs one test stage and saves its result, so that a later run with the same `--results` folder can reuse it.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { testsIn } from './reports.mjs';
 import { runCommand } from './run-command.mjs';
 import { npmScriptOf } from './stages.mjs';
+import { slowestOf } from './summary.mjs';
 
 /**
- * @typedef {import('./counts.mjs').Counts} Counts
+ * @typedef {import('./reports.mjs').Counts} Counts
  * @typedef {import('./stages.mjs').Stage} Stage
- * @typedef {Counts & { name: string, title: string, seconds: number, output: string }} StageResult
- * @typedef {{ folder: string, hasBrowser: boolean, signal: AbortSignal }} Run `folder` holds the reports and results
+ * @typedef {import('./reports.mjs').TestResult} TestResult
+ * @typedef {Counts & StageRecord} StageResult
+ *
+ * @typedef {object} StageRecord
+ * @property {string} name
+ * @property {string} title
+ * @property {number} seconds
+ * @property {string} output
+ * @property {readonly TestResult[]} slowest
+ * @property {string} command repeats the stage with the same seeds
+ *
+ * @typedef {object} Run
+ * @property {string} folder holds the reports and results
+ * @property {boolean} hasBrowser
+ * @property {AbortSignal} signal
+ * @property {number} [seed] the first of the nightly tier's seeds; without it, the tests use their fixed seeds
+ * @property {import('./stages.mjs').Shard} [shard]
  */
 
+const FIXED_SEED = 1;
+const WHOLE = { index: 1, count: 1 };
 const SILENCE_MS = 15 * 60_000; // the longest test takes half a minute on two idle cores
 const REPORT = '.report.json';
 
@@ -23,14 +42,34 @@ const REPORT = '.report.json';
 export async function runStage(stage, run) {
   const path = stageFilePath(stage, run, '.result.json');
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
+
   const startedMs = Date.now();
   let output = '';
   const counts = await executeStage(stage, run, (text) => {
     output += text;
   });
-  const result = { ...counts, name: stage.name, title: stage.title, seconds: (Date.now() - startedMs) / 1000, output };
-  writeFileSync(path, JSON.stringify(result));
+
+  const result = {
+    ...counts,
+    name: stage.name,
+    title: stage.title,
+    seconds: (Date.now() - startedMs) / 1000,
+    output,
+    slowest: slowestOf(testsIn(stageFilePath(stage, run, REPORT))),
+    command: repeatCommand(stage, run),
+  };
+  if (!run.signal.aborted) writeFileSync(path, JSON.stringify(result)); // a later run resumes an interrupted one
   return result;
+}
+
+/**
+ * @param {Stage} stage
+ * @param {Run} run
+ */
+function repeatCommand({ name, isSharded }, { seed, shard }) {
+  const command = seed === undefined ? 'npm test --' : `npm run test:nightly -- --seed ${seed}`;
+  const part = shard !== undefined && isSharded ? ` --shard ${shard.index}/${shard.count}` : '';
+  return `${command} --only ${name}${part}`;
 }
 
 /**
@@ -40,7 +79,7 @@ export async function runStage(stage, run) {
  * @returns {Promise<Counts>}
  */
 async function executeStage(stage, run, print) {
-  const { folder, hasBrowser, signal } = run;
+  const { folder, hasBrowser, signal, seed, shard = WHOLE } = run;
   if (signal.aborted || (stage.needsBrowser && !hasBrowser)) {
     print(`Not run, so counted as failed: ${signal.reason ?? 'Chromium is not installed'}.\n`);
     return singleTestCounts(false);
@@ -54,12 +93,18 @@ async function executeStage(stage, run, print) {
     const reports = readdirSync(folder).flatMap((file) => (file.endsWith(REPORT) ? join(folder, file) : []));
     return singleTestCounts(stage.checkReports(reports, print));
   }
+
   const reportPath = stageFilePath(stage, run, REPORT);
+  const stageArgs = [...(stage.args ?? []), ...(stage.runArgs?.(seed ?? FIXED_SEED, shard) ?? [])];
   const { args = [], env = {} } = stage.runner?.options(reportPath) ?? {};
   const succeeded = await runCommand({
     command: 'npm',
-    args: ['--silent', 'run', npmScriptOf(stage), '--', ...(stage.args ?? []), ...args],
-    env: process.stdout.isTTY ? { FORCE_COLOR: '1', ...env } : env, // the child writes to a pipe
+    args: ['--silent', 'run', npmScriptOf(stage), '--', ...stageArgs, ...args],
+    env: {
+      ...(process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}), // the child writes to a pipe
+      ...(seed === undefined ? {} : { NIGHTLY_SEED: String(seed) }),
+      ...env,
+    },
     silenceMs: SILENCE_MS,
     signal,
     onOutput: print,
@@ -76,7 +121,10 @@ async function executeStage(stage, run, print) {
  * @param {Run} run
  * @param {string} suffix
  */
-const stageFilePath = ({ name }, { folder }, suffix) => join(folder, name.replace(':', '-') + suffix);
+function stageFilePath({ name, isSharded }, { folder, shard }, suffix) {
+  const part = shard !== undefined && isSharded ? `-${shard.index}-of-${shard.count}` : '';
+  return join(folder, name.replace(':', '-') + part + suffix);
+}
 
 /** @param {boolean} succeeded */
 const singleTestCounts = (succeeded) => ({ passed: succeeded ? 1 : 0, failed: succeeded ? 0 : 1, skipped: 0 });

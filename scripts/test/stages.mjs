@@ -1,6 +1,6 @@
-// The stages of `npm test` and `npm run test:full`. They start in this order, so the slowest come first.
+// The stages of each tier of tests. They start in this order, so the slowest come first.
 import { readdirSync, readFileSync } from 'node:fs';
-import { playwrightCounts, vitestCounts } from './counts.mjs';
+import { playwrightCounts, vitestCounts } from './reports.mjs';
 import { checkRuleCoverage } from './rule-coverage.mjs';
 
 /**
@@ -8,7 +8,8 @@ import { checkRuleCoverage } from './rule-coverage.mjs';
  * @property {string} name an npm script, or `script:part` for a part of its tests
  * @property {string} title
  * @property {readonly string[]} [args] arguments of the npm script
- * @property {boolean} [long] left out of `npm test`
+ * @property {(seed: number, shard: Shard) => string[]} [runArgs] further arguments, which depend on the run
+ * @property {boolean} [isSharded] `runArgs` selects one shard's part of the work; other stages belong to the first shard
  * @property {readonly string[]} [after] stages that must finish first, if they are selected
  * @property {boolean} [alone] no other stage runs at the same time
  * @property {boolean} [needsBrowser] needs Chromium
@@ -16,25 +17,36 @@ import { checkRuleCoverage } from './rule-coverage.mjs';
  * @property {Runner} [runner] without one, the stage counts as a single test
  * @property {(reportPaths: readonly string[], print: (text: string) => void) => boolean} [checkReports] runs instead of a script
  *
+ * @typedef {{ index: number, count: number }} Shard one of `count` parts of a run, numbered from 1
+ * @typedef {keyof typeof STAGES_ADDED_BY} Tier
+ *
  * @typedef {object} Runner
  * @property {(reportPath: string) => { args: string[], env?: Record<string, string> }} options
- * @property {(reportPath: string) => import('./counts.mjs').Counts} counts
+ * @property {(reportPath: string) => import('./reports.mjs').Counts} counts
  */
 
 /**
- * @param {'quick' | 'long'} [part] the tests without or with the tag `long`; all by default
+ * A test belongs to the part that its tag names. Untagged tests are quick, and `nightly` overrides a file's `long`.
+ * @param {readonly string[]} tags
+ */
+const partOf = (tags) => ['nightly', 'long'].find((tag) => tags.includes(tag)) ?? 'quick';
+
+export const TAG_FILTERS = { quick: 'not long and not nightly', long: 'long and not nightly', nightly: 'nightly' };
+
+/**
+ * @param {keyof typeof TAG_FILTERS} [part] all tests by default
  * @returns {Runner}
  */
 const vitestRunner = (part) => ({
   options: (path) => ({
     args: [
-      ...(part === undefined ? [] : [`--tagsFilter=${part === 'long' ? 'long' : 'not long'}`]),
+      ...(part === undefined ? [] : [`--tagsFilter=${TAG_FILTERS[part]}`]),
       '--reporter=dot',
       '--reporter=json',
       `--outputFile.json=${path}`,
     ],
   }),
-  counts: (path) => vitestCounts(path, (tags) => part === undefined || tags.includes('long') === (part === 'long')),
+  counts: (path) => vitestCounts(path, (tags) => part === undefined || partOf(tags) === part),
 });
 
 /** @type {Runner} */
@@ -62,33 +74,26 @@ const QUICK = [
   { name: 'lint:quick', title: 'Lint and format', args: ['--skip=plugin', '--skip=nursery/noFloatingPromises'] },
 ];
 
+/** @type {Partial<Stage>} */
+const MANY_PAGE_TESTS = {
+  ...END_TO_END,
+  runArgs: (_, { index, count }) => [`--shard=${index}/${count}`],
+  isSharded: true,
+  alone: true, // its workers use every core
+};
+
 /** @type {readonly Stage[]} */
-const LONG = [
+const CI = [
   { name: 'unit:long', title: 'Long tests in Node', runner: vitestRunner('long') },
   {
     name: 'e2e:long',
-    title: 'All other flows in Chromium',
-    args: ['--grep-invert=@main', '--output=test-results/long'],
-    ...END_TO_END,
-    alone: true, // its workers use every core
+    title: 'Each feature in Chromium',
+    args: ['--grep-invert=@main|@nightly', '--output=test-results/long'],
+    ...MANY_PAGE_TESTS,
   },
-  { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },
   { name: 'smoke', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner() },
-  {
-    name: 'firefox',
-    title: 'Contract tests in Firefox',
-    skipReason: () => whyUnavailable('firefox'),
-    runner: vitestRunner('quick'),
-  },
-  { name: 'torture', title: 'Browsers killed while writing', ...ON_BUILT_PAGE },
+  { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },
   { name: 'package', title: 'The installed package', ...ON_BUILT_PAGE, runner: vitestRunner() },
-  {
-    name: 'sqlite',
-    title: "Contract tests on Chromium's SQLite",
-    needsBrowser: true,
-    skipReason: () => whyUnavailable('sqlite'),
-    runner: vitestRunner('quick'),
-  },
   // These short stages use the cores that the last browser stages leave idle.
   { name: 'lint:long', title: 'All lint rules' },
   { name: 'imports', title: 'Import rules' },
@@ -96,34 +101,112 @@ const LONG = [
 ];
 
 /** @type {readonly Stage[]} */
-export const STAGES = [
-  ...QUICK,
-  ...LONG.map((stage) => ({ ...stage, long: true })),
+const FULL = [
+  { name: 'unit:nightly', title: 'Exhaustive tests in Node', runner: vitestRunner('nightly') },
   {
-    name: 'rules',
-    title: 'Every rule has a passing test',
-    after: [...QUICK, ...LONG].map(({ name }) => name),
-    checkReports: checkRuleCoverage,
+    name: 'e2e:nightly',
+    title: 'Other sizes, devices and lessons',
+    args: ['--grep=@nightly', '--output=test-results/nightly'],
+    ...MANY_PAGE_TESTS,
+  },
+  {
+    name: 'firefox',
+    title: 'Contract tests in Firefox',
+    skipReason: () => whyUnavailable('firefox'),
+    runner: vitestRunner('quick'),
+  },
+  {
+    name: 'torture',
+    title: 'Browsers killed while writing',
+    ...ON_BUILT_PAGE,
+    runArgs: (seed) => [`--seed=${seed}`],
+  },
+  {
+    name: 'sqlite',
+    title: "Contract tests on Chromium's SQLite",
+    needsBrowser: true,
+    skipReason: () => whyUnavailable('sqlite'),
+    runner: vitestRunner('quick'),
   },
 ];
+
+/**
+ * Returns a shard's part of `total` consecutive seeds, as `first..last`.
+ * @param {number} firstSeed
+ * @param {number} total
+ * @param {Shard} shard
+ */
+function seedRange(firstSeed, total, { index, count }) {
+  const startOf = (/** @type {number} */ part) => firstSeed + Math.floor((total * part) / count);
+  return `${startOf(index - 1)}..${startOf(index) - 1}`;
+}
+
+/** @type {(part: string, title: string, seeds: number, args?: readonly string[]) => Stage} */
+const swarmStage = (part, title, seeds, args = []) => ({
+  name: `swarm:${part}`,
+  title,
+  args,
+  runArgs: (seed, shard) => ['--seeds', seedRange(seed, seeds, shard)],
+  isSharded: true,
+  alone: true, // it starts a thread for each core
+});
+
+/** @type {readonly Stage[]} */
+const NIGHTLY = [
+  { name: 'sweep', title: 'All seeds of the randomized tests', needsBrowser: true, runner: vitestRunner() },
+  { name: 'differential', title: 'The engine against LevelDB', runArgs: (seed) => ['1000000', `${seed}`] },
+  swarmStage('plain', 'Random clusters under random faults', 400),
+  swarmStage('quorums', 'The swarm with datacenters', 200, ['--quorums']),
+  swarmStage('faults', 'The swarm with lasting faults', 100, ['--scenario', 'all']),
+  {
+    name: 'soak',
+    title: 'Hangs and leaks under load',
+    args: ['--minutes=5', '--nodes=12'],
+    runArgs: (seed) => [`--seed=${seed}`],
+    ...ON_BUILT_PAGE,
+    alone: true, // it fails if the cluster makes no progress
+  },
+];
+
+/** A tier runs these stages, and those of the tiers before it. */
+const STAGES_ADDED_BY = { quick: QUICK, ci: CI, full: FULL, nightly: NIGHTLY };
+
+export const TIERS = /** @type {readonly Tier[]} */ (Object.keys(STAGES_ADDED_BY));
+
+const TEST_STAGES = Object.values(STAGES_ADDED_BY).flat();
+
+/** @type {Stage} */
+const RULES = {
+  name: 'rules',
+  title: 'Every rule has a passing test',
+  after: TEST_STAGES.map(({ name }) => name),
+  checkReports: checkRuleCoverage,
+};
+
+/** @type {readonly Stage[]} */
+export const STAGES = [...TEST_STAGES, RULES];
 
 /** @param {Stage} stage */
 export const npmScriptOf = ({ name }) => name.replace(/:.*/, '');
 
 /**
- * Returns the stages to run. `only` lists stage or npm script names, and overrides `full`. Throws on an unknown name.
- * @param {{ full?: boolean, only?: readonly string[] }} options
+ * Returns the stages to run. `only` lists stage or npm script names, and overrides `tier`. Throws on an unknown name.
+ * @param {{ tier?: Tier, only?: readonly string[], shard?: Shard }} options
  */
-export function selectStages({ full = false, only }) {
-  if (only === undefined) return STAGES.filter((stage) => full || !stage.long);
-  const selected = only
-    .flatMap((list) => list.split(','))
-    .flatMap((name) => {
-      const matches = STAGES.filter((stage) => stage.name === name || npmScriptOf(stage) === name);
-      if (matches.length === 0) throw new Error(`Unknown stage "${name}".`);
-      return matches;
-    });
-  return STAGES.filter((stage) => selected.includes(stage));
+export function selectStages({ tier = 'quick', only, shard }) {
+  const tiers = TIERS.slice(0, TIERS.indexOf(tier) + 1);
+  const selected = only?.flatMap(stagesNamedIn) ?? [...tiers.flatMap((each) => STAGES_ADDED_BY[each]), RULES];
+  const isFirstShard = shard === undefined || shard.index === 1;
+  return STAGES.filter((stage) => selected.includes(stage) && (isFirstShard || stage.isSharded));
+}
+
+/** @param {string} list */
+function stagesNamedIn(list) {
+  return list.split(',').flatMap((name) => {
+    const matches = STAGES.filter((stage) => stage.name === name || npmScriptOf(stage) === name);
+    if (matches.length === 0) throw new Error(`Unknown stage "${name}".`);
+    return matches;
+  });
 }
 
 /** @param {import('../browsers/browser-kinds.mjs').KindName} name */

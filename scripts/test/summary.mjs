@@ -1,34 +1,49 @@
-// The output of a test run: one line per stage, then the reasons for skips, the output of failed stages and the totals.
+// The output of a test run: one line per stage, then the slowest tests, the reasons for skips, the output of failed
+// stages and the totals.
+import { basename } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { totalsLine } from './counts.mjs';
+import { totalsLine } from './reports.mjs';
 
 /** @typedef {import('./run-stage.mjs').StageResult} StageResult */
+
+const SLOWEST_COUNT = 20;
+const MAX_LINE_LENGTH = 120;
+
+/** @param {readonly import('./reports.mjs').TestResult[]} tests */
+export const slowestOf = (tests) => tests.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_COUNT);
 
 /** @param {StageResult} result */
 export function stageLine(result) {
   const { name, title, seconds, passed, failed, skipped } = result;
   const status = failed > 0 ? 'FAIL' : passed > 0 ? 'ok' : 'skip';
   const counts = totalsLine(result) + (skipped > 0 ? `, ${skipped} skipped` : '');
-  return `${status.padEnd(5)}${name.padEnd(12)}${title.padEnd(36)}${seconds.toFixed(0).padStart(4)} s  ${counts}`;
+  return `${status.padEnd(5)}${name.padEnd(14)}${title.padEnd(36)}${seconds.toFixed(0).padStart(5)} s  ${counts}`;
 }
 
 /** @param {readonly StageResult[]} results */
 export function summarize(results) {
-  const sum = (/** @type {keyof import('./counts.mjs').Counts} */ field) =>
+  const sum = (/** @type {keyof import('./reports.mjs').Counts} */ field) =>
     results.reduce((total, result) => total + result[field], 0);
   const total = { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') };
   const skips = new Set(results.flatMap(({ output }) => stripVTControlCharacters(output).match(/SKIPPED\b.*/g) ?? []));
   const failures = results.filter(({ failed }) => failed > 0);
   const paragraphs = [
+    slowestLines(results).join('\n'),
     [...skips].join('\n'),
     ...failures.map(({ name, output }) => `== ${name} failed ==\n\n${output.trim()}`),
-    failures.length > 0
-      ? `Rerun the failed stages: npm test -- --only ${failures.map(({ name }) => name).join(',')}`
-      : '',
+    failures.map(({ command }) => `To repeat a failure: ${command}`).join('\n'),
     totalsLine(total),
   ];
   return {
     text: paragraphs.filter((text) => text !== '').join('\n\n'),
     succeeded: total.failed === 0 && total.passed > 0,
   };
+}
+
+/** @param {readonly StageResult[]} results */
+function slowestLines(results) {
+  const lines = slowestOf(results.flatMap(({ slowest }) => slowest)).map(({ seconds, file, name }) =>
+    `${seconds.toFixed(1).padStart(7)} s  ${basename(file)}: ${name.replace(/\s+/g, ' ')}`.slice(0, MAX_LINE_LENGTH),
+  );
+  return lines.length === 0 ? [] : ['The slowest tests:', ...lines];
 }

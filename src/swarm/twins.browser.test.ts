@@ -2,7 +2,7 @@
 // in process. Disk faults are omitted, because only the in-process executor supports them.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
-import { sweep } from '../base/testing/sweep';
+import { sweepSize } from '../base/testing/sweep';
 import type { ExecutorName } from '../lab/api/lab-api';
 import type { Feed } from '../lab/conductor-client/conductor-port';
 import { openWorkerConductor } from '../lab/conductor-client/worker-conductor';
@@ -29,7 +29,7 @@ async function play(executor: ExecutorName, seed: number, planOptions: Partial<P
 }
 
 describe('a swarm run has the same trace on Web Workers and in process', () => {
-  it.each(SEEDS.slice(0, sweep({ whole: SEEDS.length, sample: 1 }).length))('seed %i', async (seed) => {
+  it.each(SEEDS.slice(0, sweepSize({ whole: SEEDS.length, sample: 1 })))('seed %i', async (seed) => {
     const onWorkers = await play('workers', seed);
     const inProcess = await play('in-process', seed);
     const parting = onWorkers.events.findIndex((line, i) => line !== inProcess.events[i]);

@@ -1,6 +1,6 @@
 // Each ready experiment's conclusion holds on every seed.
 import { expect, test } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
+import { sweepSize } from '../../base/testing/sweep';
 import type { Figures } from '../../trace/traffic/figures';
 import { runComparison } from './compare';
 import { validateComparison } from './comparison';
@@ -9,7 +9,7 @@ import { summarise } from './report';
 
 type Row = Readonly<Record<keyof Figures, number>>;
 
-const SEEDS = sweep({ whole: 20, sample: 8 }).length;
+const SEEDS = sweepSize({ whole: 20, sample: 8 });
 
 const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) => void }> = {
   partition: {

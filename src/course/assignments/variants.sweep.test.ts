@@ -23,7 +23,7 @@ it.each(EXERCISES.filter(({ variation }) => variation !== undefined))(
     const item = exerciseItem(name);
     const solutionOf = (id: number) => knownSolutionFor(assignmentOf(item), item, `s${id}`);
     const seedOf = (id: number): number => 1 + (id % GRADED_SEEDS);
-    const ids = sweep({ whole: 200, sample: 4 });
+    const ids = sweep({ whole: 200, sample: 4 }, 1);
     expect(
       ids.map((id) => ({ id, ...checkGoalWithSeed(solutionOf(id), seedOf(id)) })).filter(({ holds }) => !holds),
     ).toEqual([]);

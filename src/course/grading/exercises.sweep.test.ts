@@ -9,8 +9,8 @@ import { REFERENCE_ATTEMPTS, workOf } from './testing/solutions';
 
 beforeAll(prepareGrading);
 
-const SEEDS = sweep({ whole: 100, sample: 1 });
-const NEARLY = sweep({ whole: 20, sample: 1 });
+const SEEDS = sweep({ whole: 100, sample: 1 }, 1);
+const NEARLY = sweep({ whole: 20, sample: 1 }, 1);
 
 const heldOn = (work: StudentWork, seeds: readonly number[]): number =>
   seeds.filter((seed) => checkGoalWithSeed(work, seed).holds).length;

@@ -16,7 +16,7 @@ describe.each(PROBLEM_KINDS)('$name', (kind) => {
   });
 
   it('has no constant answer that solves more than 40 % of its variants', { tags: 'long' }, () => {
-    const answers = sweep({ whole: 200, sample: 30 }).map((seed) =>
+    const answers = sweep({ whole: 200, sample: 30 }, 1).map((seed) =>
       kind.generated(seed).parts.map((part) => part.expected),
     );
     const counts = [...groupBy(answers, (answer) => JSON.stringify(answer)).values()].map(({ length }) => length);

@@ -285,6 +285,5 @@ describe('the fates of the writes in a swarm run', () => {
       expect(errors).toEqual([]);
       expect([...seen]).toEqual(expect.arrayContaining(['current replica', 'stale replica']));
     },
-    240_000,
   );
 });

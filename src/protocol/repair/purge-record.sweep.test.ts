@@ -1,7 +1,7 @@
 // The exhaustive comparison of the replica code with the reference model of rule 28.
 // @module-tag long
 import { expect, it } from 'vitest';
-import { sweep } from '../../base/testing/sweep';
+import { sweepSize } from '../../base/testing/sweep';
 import { type SearchLimits, searchPurges } from './testing/purge-search';
 
 const BASIC = { earlyWrites: 1, purges: 2, restores: 0, interruptsPurges: false, skewsMs: [0, 600_000] };
@@ -15,7 +15,7 @@ const SEARCHES: readonly SearchLimits[] = [
   { ...BASIC, writes: 2, earlyWrites: 2, interruptsPurges: true, skewsMs: [0, 600_000, -600_000] },
 ];
 
-it.each(SEARCHES.slice(0, sweep({ whole: SEARCHES.length, sample: 1 }).length))(
+it.each(SEARCHES.slice(0, sweepSize({ whole: SEARCHES.length, sample: 1 })))(
   'two replicas match the model in every reachable state (rule 28): %j',
   (limits) => {
     const { states, mismatches } = searchPurges(limits);

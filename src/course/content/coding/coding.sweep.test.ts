@@ -1,7 +1,7 @@
 // Every coding exercise accepts correct solutions and rejects typical mistakes with a run that shows them.
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../../base/assert';
-import { sweep } from '../../../base/testing/sweep';
+import { sweep, sweepSize } from '../../../base/testing/sweep';
 import { prepareReplay, replaySync } from '../../../lab/runs/replay-sync';
 import { parseRun, serialiseRun } from '../../../lab/runs/run-file';
 import { checkCode, gradeCode } from '../../coding/check';
@@ -16,7 +16,7 @@ describe.each(CODING_EXERCISES)('$name', (exercise) => {
     expect(await gradeCode(exercise, correct[i])).toMatchObject({ isPassed: true, feedback: '' });
   });
 
-  const tried = mistakes.slice(0, sweep({ whole: mistakes.length, sample: 1 }).length);
+  const tried = mistakes.slice(0, sweepSize({ whole: mistakes.length, sample: 1 }));
   test.for(tried)('rejects code that %s', { tags: 'long' }, async ([, from, to, consequence]) => {
     const source = correct[0].replace(from, to);
     const { isPassed, failure } = await checkCode(exercise, source);
@@ -43,7 +43,7 @@ test.for(CODING_EXERCISES.filter(({ functionName }) => functionName !== 'mergeCa
       replaySync(run)
         .filter(({ kind }) => ['MessageSent', 'VersionStored', 'HintStored', 'RequestAnswered'].includes(kind))
         .map((event) => JSON.stringify({ ...event, seq: 0 }));
-    for (const seed of sweep({ whole: SEEDS.length, sample: 1 })) {
+    for (const seed of sweep({ whole: SEEDS.length, sample: 1 }, 1)) {
       const run = buildCodingRun(exercise, exercise.solution, seed);
       await prepareReplay(run.settings);
       expect(behaviourOf(run)).toEqual(
