@@ -8,7 +8,7 @@ export default defineConfig({
   outputDir: 'test-results',
   forbidOnly: true,
   fullyParallel: true, // otherwise the longest file sets the total time
-  workers: 4, // the tests spend most of their time waiting
+  workers: 3, // fewer leave a core idle while tests wait; with more, every page that plays runs for longer
   retries: 0,
   // These timeouts only catch hangs; a busy machine can be ten times slower.
   timeout: 600_000,

@@ -8,6 +8,8 @@ import { startHostSite } from './support/host-site';
 import { client, clientTab, inPage, openQuiet, operations, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const SIBLINGS = 'Concurrent writes and siblings';
 const [CODING] = CODING_EXERCISES;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -255,10 +257,9 @@ test('editing the URL does not reveal hints that the assignment hides', async ({
 test.describe(() => {
   test.use({ allowedErrors: /Blocked form submission/, ownPage: true });
 
-  test('an assignment works in an iframe with the documented sandbox flags, and reports a missing flag', async ({
-    page,
-    baseURL,
-  }) => {
+  test('an assignment works in an iframe with the documented sandbox flags, and reports a missing flag', {
+    tag: '@nightly',
+  }, async ({ page, baseURL }) => {
     const documented = /`(allow-scripts [^`]*)`/.exec(readFileSync('docs/hosting.md', 'utf8'))?.[1] ?? '';
     const site = await startHostSite();
     const frame = page.frameLocator('iframe');
@@ -293,7 +294,7 @@ test.describe(() => {
     }
   });
 
-  test('work in a frame on another site is reported as unsaved, and moves to its own tab', async ({
+  test('work in a frame on another site is reported as unsaved, and moves to its own tab', { tag: '@nightly' }, async ({
     page,
     baseURL,
   }) => {

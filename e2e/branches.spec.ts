@@ -88,7 +88,7 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
 });
 
-test('a branch can be renamed, and at most four can open', async ({ page }) => {
+test('a branch can be renamed, and at most four can open', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
   await inPage(page, (lab) => lab.put('k', 'v'));
   await page.keyboard.press('b');
@@ -111,7 +111,7 @@ test('a branch can be renamed, and at most four can open', async ({ page }) => {
   await expect(client(page)).toBeVisible();
 });
 
-test('a branch can be cancelled while it is being created', async ({ page }) => {
+test('a branch can be cancelled while it is being created', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(2_000_000));
   await openLanes(page);

@@ -4,6 +4,8 @@ import type { Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function predict(page: Page, step: string, go: string): Promise<void> {
@@ -24,7 +26,9 @@ const nodeLooks = (page: Page) =>
       ]),
     );
 
-test('keys change owner while a token moves, and chapter 4 continues with that ring', async ({ page }) => {
+test('keys change owner while a token moves, and chapter 4 continues with that ring', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.goto('/#chapter=3/4');
   const token = page.getByRole('slider', { name: 'tokyo’s token' });
   const act = page.locator('[data-act]');
@@ -49,7 +53,7 @@ test('keys change owner while a token moves, and chapter 4 continues with that r
   await expect.poll(() => nodeLooks(page)).toEqual(looks);
 });
 
-test('a node’s bar keeps its length when another node joins', async ({ page }) => {
+test('a node’s bar keeps its length when another node joins', { tag: '@nightly' }, async ({ page }) => {
   const bar = page.locator('[data-card=oslo] [data-keys]');
   const filled = () => bar.evaluate((element) => element.style.width);
   await page.goto('/#chapter=3/2');
@@ -77,9 +81,9 @@ test('a lost item stays in view, and a merge marks the items that it brings back
   await expect(merged).toHaveText(/pen and cup$/);
 });
 
-test('clients show their contexts, and nodes their clocks and the values that they no longer store', async ({
-  page,
-}) => {
+test('clients show their contexts, and nodes their clocks and the values that they no longer store', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const chapter = JSON.parse(readFileSync('src/course/content/lessons/vector-clocks.json', 'utf8'));
   const put = (value: string, client: string, via: string) => [
     { put: ['cart', value], client, via },
@@ -118,7 +122,7 @@ test('Versions opens Dynamo’s example, and says why a higher counter of one no
   await expect(page.getByText('A:5 does not replace A:4: both writes went through A, but D7’s writer')).toBeVisible();
 });
 
-test('a Merkle tree is built upwards from the hashes of the keys', async ({ page }) => {
+test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#chapter=11/3');
   const built = page.locator('[data-built=true]');
   for (const count of [0, 4, 6, 7]) {
@@ -133,7 +137,7 @@ test('a Merkle tree is built upwards from the hashes of the keys', async ({ page
   await expect(page.locator('[data-hash="1"]')).toContainText(`n1${root}n3${root}`);
 });
 
-test('no request’s arrow crosses the name of a quorum', async ({ page }) => {
+test('no request’s arrow crosses the name of a quorum', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#chapter=5/4');
   await button(page, 'Show me').click();
   await button(page, 'Show the result').click();
@@ -152,7 +156,9 @@ test('no request’s arrow crosses the name of a quorum', async ({ page }) => {
   expect(crossed).toEqual([false, false]);
 });
 
-test('the version graph grows by one answer, and a retry resumes at the failed write', async ({ page }) => {
+test('the version graph grows by one answer, and a retry resumes at the failed write', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const boxes = page.getByRole('list', { name: 'Versions' }).getByRole('listitem');
   const answer = async (...texts: readonly string[]) => {
     for (const [i, text] of texts.entries()) await page.getByRole('textbox').nth(i).fill(text);

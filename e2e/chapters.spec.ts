@@ -9,8 +9,11 @@ import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './support/chapter-steps';
 import { expectVisibleFocus, keyboard, pointer } from './support/input-devices';
 import { watchCanvases } from './support/readable';
+import { HAS_ALL_LESSONS } from './support/samples';
 import { expect, test } from './support/test';
-import { expectReadableAtAllSizes } from './support/window-sizes';
+import { expectReadable, WINDOW_SIZES } from './support/window-sizes';
+
+test.use({ simulated: true });
 
 const status = (page: Page, chapter: number) => page.locator(`[data-chapter="${chapter}"]`);
 const stepsOf = (name: string) => JSON.parse(readFileSync(`src/course/content/lessons/${name}.json`, 'utf8')).steps;
@@ -98,7 +101,9 @@ test('work survives Previous, Next and a reload, and one live region outlasts th
   await expect(page.locator('[data-replica=n1]')).toHaveText('price = 77');
 });
 
-test('a wrong prediction is explained, and asked again after a later chapter', async ({ page }) => {
+test('a wrong prediction is explained, and asked again after a later chapter', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.goto('/#chapter=1/4');
   await card(page).getByRole('radio', { name: 'B. No value' }).click();
   await button(page, 'Restart the server').click();
@@ -149,7 +154,7 @@ const SHARES_LESSON = {
   ],
 };
 
-test('a picture shows what decides its step, and no term that comes later', async ({ page }) => {
+test('a picture shows what decides its step, and no term that comes later', { tag: '@nightly' }, async ({ page }) => {
   await page.goto(`/#${encodeLessonLink(JSON.stringify(SHARES_LESSON))}`);
   const disks = page.locator('[data-diagram=shares]');
   await expect(disks.locator('[data-node=n2]')).toContainText(/too full\d+\s%of the ring/);
@@ -172,7 +177,7 @@ test('a picture shows what decides its step, and no term that comes later', asyn
   await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^.?book and pen.?, written by phone\./);
 });
 
-test('a lesson hands over only the cluster that receives the user’s actions', async ({ page }) => {
+test('a lesson hands over only the cluster that receives the user’s actions', { tag: '@nightly' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#lesson=virtual-nodes/3');
   const comparison = page.getByRole('heading', { name: /^16 tokens each/ });
@@ -192,7 +197,9 @@ test('while presenting, an answer key does nothing unless a question is open', a
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('on a phone, both customers’ cards show their ticket, each with an arrow to its node', async ({ page }) => {
+test('on a phone, both customers’ cards show their ticket, each with an arrow to its node', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#chapter=6/4');
   await button(page, 'Show me').click();
@@ -201,7 +208,9 @@ test('on a phone, both customers’ cards show their ticket, each with an arrow 
   await expect(page.locator('[data-request-arrow]')).toHaveCount(2);
 });
 
-test('on a phone, a client stands above the nodes, and the deepest Merkle tree fits', async ({ page }) => {
+test('on a phone, a client stands above the nodes, and the deepest Merkle tree fits', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/#chapter=11/1');
   await button(page, 'Get the price').click();
@@ -223,7 +232,9 @@ test('on a phone, a client stands above the nodes, and the deepest Merkle tree f
   await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
 });
 
-test('on a small phone, a step’s text and what it asks about are in view together', async ({ page }) => {
+test('on a small phone, a step’s text and what it asks about are in view together', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const expectInView = async (...texts: readonly (string | RegExp)[]) => {
@@ -255,7 +266,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
   expect(y + height).toBeLessThan(await topOf(page, '[data-node=n4] circle'));
 });
 
-test('a node keeps its place between a step with controls and one without', async ({ page }) => {
+test('a node keeps its place between a step with controls and one without', { tag: '@nightly' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#chapter=5/1');
   const place = () => topOf(page, '[data-node=n2]');
@@ -266,51 +277,60 @@ test('a node keeps its place between a step with controls and one without', asyn
   await expect.poll(place).toBeCloseTo(before, 0);
 });
 
-/** These chapters' tasks have every kind of control between them. ALL_LESSONS=1 selects all. */
-const isSampled = (chapter: number) =>
-  process.env.ALL_LESSONS !== undefined || [1, 2, 4, 6, 8, 10, 12, 13].includes(chapter);
+/** These chapters' tasks have every kind of control between them. */
+const isSampled = (chapter: number) => HAS_ALL_LESSONS || [1, 2, 4, 6, 8, 10, 12, 13].includes(chapter);
 
 const LAPTOP = { width: 1366, height: 650 };
 const LAPTOP_AT_200_PERCENT = { width: 683, height: 325 };
 
-for (const viewport of [LAPTOP_AT_200_PERCENT, LAPTOP])
-  test.describe(`by keyboard at ${viewport.width}×${viewport.height}`, () => {
-    test.use({ viewport });
-    const checksText = viewport === LAPTOP;
-    const textClaim = checksText ? ' and the text readable at all sizes' : '';
+/** Calls `checkStep` when each step is solved. */
+async function completeByKeyboard(page: Page, chapter: number, checkStep?: () => Promise<void>): Promise<void> {
+  const steps: readonly WrittenStep[] = stepsOf(CHAPTER_NAMES[chapter - 1] ?? '');
+  const keys = keyboard(page);
+  await watchCanvases(page);
+  await page.goto(`/#chapter=${chapter}`);
 
-    for (const [i, name] of CHAPTER_NAMES.entries()) {
-      if (viewport !== LAPTOP && !isSampled(i + 1)) continue;
+  for (const [i, step] of steps.entries())
+    await test.step(`step ${i + 1}`, async () => {
+      await expect(page.locator('[data-step-start]')).toHaveText(`${i + 1} / ${steps.length}`);
+      await expect(card(page).locator('[aria-busy=true]')).toHaveCount(0);
+      await expect(page).toHaveTitle(new RegExp(`^Chapter ${chapter}: .*step ${i + 1}`));
+      await expectVisibleFocus(page);
 
-      test(`chapter ${i + 1} can be completed, with the focus always visible${textClaim}`, async ({ page }) => {
-        const steps: readonly WrittenStep[] = stepsOf(name);
-        const keys = keyboard(page);
-        const watcher = await watchCanvases(page);
-        await page.goto(`/#chapter=${i + 1}`);
+      await solveStep(page, keys, step);
+      await expectVisibleFocus(page);
+      await checkStep?.();
+      await keys.activate(button(page, 'Next'));
+    });
 
-        for (const [j, step] of steps.entries())
-          await test.step(`step ${j + 1}`, async () => {
-            await expect(page.locator('[data-step-start]')).toHaveText(`${j + 1} / ${steps.length}`);
-            await expect(card(page).locator('[aria-busy=true]')).toHaveCount(0);
-            await expect(page).toHaveTitle(new RegExp(`^Chapter ${i + 1}: .*step ${j + 1}`));
-            await expectVisibleFocus(page);
+  await expect(card(page)).toHaveAttribute('data-lesson-done', 'true');
+  await keys.activate(button(page, 'All lessons'));
+  await expect(status(page, chapter)).toContainText('Task solved');
+  await expectVisibleFocus(page);
+}
 
-            await solveStep(page, keys, step);
-            await expectVisibleFocus(page);
-            if (checksText) await expectReadableAtAllSizes(page);
-            await keys.activate(button(page, 'Next'));
-          });
+const CHAPTERS = CHAPTER_NAMES.map((_, i) => i + 1);
 
-        await expect(card(page)).toHaveAttribute('data-lesson-done', 'true');
-        await keys.activate(button(page, 'All lessons'));
-        await expect(status(page, i + 1)).toContainText('Task solved');
-        await expectVisibleFocus(page);
-        await watcher.dispose(); // lets the next test share the page
-      });
-    }
-  });
+test.describe('by keyboard, with the focus always visible,', () => {
+  test.use({ viewport: LAPTOP });
 
-test.describe('by touch on a phone', () => {
+  for (const chapter of [4, 6])
+    test(`chapter ${chapter} can be completed, and is readable on a laptop`, ({ page }) =>
+      completeByKeyboard(page, chapter, () => expectReadable(page)));
+
+  for (const chapter of CHAPTERS)
+    test(`chapter ${chapter} can be completed, and is readable at all sizes`, { tag: '@nightly' }, ({ page }) =>
+      completeByKeyboard(page, chapter, () => expectReadable(page, WINDOW_SIZES)),
+    );
+
+  for (const chapter of CHAPTERS.filter(isSampled))
+    test(`chapter ${chapter} can be completed at 200 % zoom`, { tag: '@nightly' }, async ({ page }) => {
+      await page.setViewportSize(LAPTOP_AT_200_PERCENT);
+      await completeByKeyboard(page, chapter);
+    });
+});
+
+test.describe('by touch on a phone', { tag: '@nightly' }, () => {
   test.use({ hasTouch: true, ownPage: true, viewport: { width: 390, height: 780 } });
 
   for (const [i, name] of CHAPTER_NAMES.entries()) {

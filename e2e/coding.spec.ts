@@ -4,6 +4,8 @@ import type { Page } from '@playwright/test';
 import { COMPARE_CLOCKS } from '../src/course/content/coding/versions';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Your JavaScript code' });
 const result = (page: Page) => page.getByRole('status', { name: 'Result' });
 
@@ -63,7 +65,7 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
 test.describe('student code that runs too long inside a built-in function', () => {
   test.use({ ownPage: true }); // the fake clock cannot be removed, so the browser context cannot be shared
 
-  test('is stopped by the time limit', async ({ page }) => {
+  test('is stopped by the time limit', { tag: '@nightly' }, async ({ page }) => {
     await page.clock.install();
     await page.goto('/#code=compare-clocks');
     const slow = "{ if (a.n3) for (const text = 'a'.repeat(4e6); ; ) text.indexOf('ab');";

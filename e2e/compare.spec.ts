@@ -56,7 +56,9 @@ test('two clicks after a partition show the put that differs, and each cell open
   expect(await inPage(page, (lab) => lab.traceHash())).toBe(hash);
 });
 
-test('rows have the figures of Node, survive an edit and a reload, and are shared', async ({ page }) => {
+test('rows have the figures of Node, survive an edit and a reload, and are shared', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const script = {
     steps: [
       { startLoad: { perSecond: 20, durationMs: 4000, keys: 5 } },
@@ -114,7 +116,7 @@ test('rows have the figures of Node, survive an edit and a reload, and are share
   await expect(toast(page)).toContainText('truncated');
 });
 
-test('a long comparison can be cancelled, and a mark opens by keyboard', async ({ page }) => {
+test('a long comparison can be cancelled, and a mark opens by keyboard', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#compare/concurrent-updates');
   await finished(page);
   await designs(page).last().getByRole('application').press('ArrowRight');

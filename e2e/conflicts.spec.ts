@@ -109,7 +109,9 @@ test('the command palette finds actions by common synonyms', async ({ page }) =>
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('every Resolve button responds to a tap, and adjacent controls do not intercept taps', async ({ page }) => {
+  test('every Resolve button responds to a tap, and adjacent controls do not intercept taps', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await openQuiet(page);
     await inPage(page, async (lab) => {
       await lab.put('cart:alice', ['pen']);
@@ -160,9 +162,9 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   await expect(holdingBoth).toHaveCount(1);
 });
 
-test('in a laptop’s window, Versions shows the graph, five lanes and Resolve for a write on each side of a partition', async ({
-  page,
-}) => {
+test('in a laptop’s window, Versions shows the graph, five lanes and Resolve for a write on each side of a partition', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   await inPage(page, async (lab) => {
@@ -187,9 +189,9 @@ test('in a laptop’s window, Versions shows the graph, five lanes and Resolve f
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
 
-test('siblings that differ only beyond their previews look different, and a click shows the whole value', async ({
-  page,
-}) => {
+test('siblings that differ only beyond their previews look different, and a click shows the whole value', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     for (const qty of [2, 3]) await lab.put('order', { note: 'fragile '.repeat(40), qty });

@@ -65,7 +65,9 @@ test('an imported Jepsen history is checked, and contradictory operations are hi
   await expect(view.getByRole('listitem').last()).toContainText(`read ${one} ✓`);
 });
 
-test('the import dialog states the file format that it detected, and the user can override it', async ({ page }) => {
+test('the import dialog states the file format that it detected, and the user can override it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   const dialog = page.getByRole('dialog');
   const open = async (name: string): Promise<void> => {

@@ -15,7 +15,9 @@ async function runCommand(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog').getByRole('option', { name }).first().click();
 }
 
-test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
+test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, TWO_REGIONS);
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
   const link = page.locator('[data-region-link]');
@@ -72,9 +74,9 @@ test('a first visit reaches a stale read in another region and a regional outage
   await expect(page.locator('[data-comparison=finished]')).toContainText(/each_quorum.*In eu, /s, { timeout: 60_000 });
 });
 
-test('the “What if”, “Add a node” and design dialogs work with a cluster that has three datacenters', async ({
-  page,
-}) => {
+test('the “What if”, “Add a node” and design dialogs work with a cluster that has three datacenters', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');
   await click(page, 'Three regions');

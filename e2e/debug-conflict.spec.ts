@@ -9,6 +9,8 @@ import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const readCase = (file: string, folder = 'merging') => readFileSync(fixturePath(folder, file), 'utf8');
 
 const partsOf = (page: Page) => ({

@@ -6,6 +6,8 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { seriousViolations } from './support/accessibility';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const limits = (page: Page) => page.getByRole('list', { name: 'Limits' }).getByRole('listitem');
 
@@ -101,7 +103,9 @@ test('a design task is set on the page, and both graders pass one student and fa
   await expect(page.getByLabel('Task title')).toHaveValue('The design of bo (bo)');
 });
 
-test('an assigned lesson earns its points once its task is solved, and not when it is skipped', async ({ page }) => {
+test('an assigned lesson earns its points once its task is solved, and not when it is skipped', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const file = JSON.parse(readFileSync(fixturePath('teaching/skip-earns-points.json'), 'utf8'));
   const buffer = Buffer.from(JSON.stringify(file));
   await page.goto('/#assign');

@@ -6,9 +6,9 @@ import { expect, test } from './support/test';
 
 test.use({ ownPage: true });
 
-test('a node reports that an old connection blocks its database, and can start once that connection closes', async ({
-  page,
-}) => {
+test('a node reports that an old connection blocks its database, and can start once that connection closes', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed('max'));
   expect(await inPage(page, async (lab) => (await lab.put('k', 'v')).outcome)).toBe('ok');
@@ -46,7 +46,9 @@ test('a node reports that an old connection blocks its database, and can start o
 const SHORTEN_OPEN_TIMEOUT =
   '{ const wait = self.setTimeout; self.setTimeout = (run, ms) => wait(run, ms === 60_000 ? 2000 : ms); }';
 
-test('the page reports databases that never open and offers to run as a Simulation', async ({ page }) => {
+test('the page reports databases that never open and offers to run as a Simulation', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const broken = await serveWithWorkerPrelude(
     `IDBFactory.prototype.databases = () => new Promise(() => {}); ${SHORTEN_OPEN_TIMEOUT}`,
   );

@@ -29,106 +29,110 @@ const inEmbed = <Result>(embed: FrameLocator, work: (lab: Lab) => Result): Promi
 const expectTransport = (embed: FrameLocator, transport: string) =>
   expect.poll(() => inEmbed(embed, (lab) => lab?.status().transport)).toBe(transport);
 
-test('five embeds work on one cross-origin page while browser storage is blocked', async ({ baseURL }, info) => {
-  const context = await launchWithoutStorage(info.outputPath('profile'));
-  const errors: unknown[] = [];
-  context.on('weberror', (error) => errors.push(error.error()));
-  const page = await context.newPage();
-  const hashes = [
-    '#exercise=two-truths',
-    '#exercise=two-truths',
-    '#lesson=crdt-counter/2',
-    '#lesson=consistent-hashing',
-  ];
-  const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
-  await page.goto(site.publish(`<input autofocus>${frames.join('<p style="height: 200px"></p>')}`));
-  const first = embedAt(page, 0);
-  const second = embedAt(page, 1);
-  const clocks = embedAt(page, 2);
-  const ring = embedAt(page, 3);
-  const run = embedAt(page, 4);
-  const scrollToEmbed = (embed: FrameLocator) => embed.owner().evaluate((frame) => frame.scrollIntoView());
-  const historyLength = await page.evaluate(() => history.length);
+test(
+  'five embeds work on one cross-origin page while browser storage is blocked',
+  { tag: '@nightly' },
+  async ({ baseURL }, info) => {
+    const context = await launchWithoutStorage(info.outputPath('profile'));
+    const errors: unknown[] = [];
+    context.on('weberror', (error) => errors.push(error.error()));
+    const page = await context.newPage();
+    const hashes = [
+      '#exercise=two-truths',
+      '#exercise=two-truths',
+      '#lesson=crdt-counter/2',
+      '#lesson=consistent-hashing',
+    ];
+    const frames = [...hashes, RELEASED_RUN].map((hash) => iframe(`${baseURL}?embed${hash}`));
+    await page.goto(site.publish(`<input autofocus>${frames.join('<p style="height: 200px"></p>')}`));
+    const first = embedAt(page, 0);
+    const second = embedAt(page, 1);
+    const clocks = embedAt(page, 2);
+    const ring = embedAt(page, 3);
+    const run = embedAt(page, 4);
+    const scrollToEmbed = (embed: FrameLocator) => embed.owner().evaluate((frame) => frame.scrollIntoView());
+    const historyLength = await page.evaluate(() => history.length);
 
-  await test.step('only the visible embed starts, and it leaves the focus alone', async () => {
-    await expect(button(first, 'Check')).toBeInViewport();
-    await expect(inEmbed(first, () => localStorage.length)).rejects.toThrow('Access is denied');
-    await expect(page.locator('input')).toBeFocused();
-    await expect(second.getByText('Starting the cluster')).toBeAttached();
-    expect(await inEmbed(second, (lab) => lab === undefined)).toBe(true);
-  });
+    await test.step('only the visible embed starts, and it leaves the focus alone', async () => {
+      await expect(button(first, 'Check')).toBeInViewport();
+      await expect(inEmbed(first, () => localStorage.length)).rejects.toThrow('Access is denied');
+      await expect(page.locator('input')).toBeFocused();
+      await expect(second.getByText('Starting the cluster')).toBeAttached();
+      expect(await inEmbed(second, (lab) => lab === undefined)).toBe(true);
+    });
 
-  await test.step('an exercise can be solved', async () => {
-    await inEmbed(first, (lab) => lab.speed(1));
-    await button(first, 'Put').click();
-    await first.getByRole('tab', { name: 'laptop' }).click();
-    await button(first, 'Put').click();
-    await expect(first.getByRole('button', { name: /now 2 siblings/ })).toBeVisible();
-    await button(first, 'Get').click();
-    await expect(first.getByRole('listitem').filter({ hasText: / get .*2 siblings/ })).toBeVisible();
-    await button(first, 'Check').click();
-    await expect(first.getByText('Solved.')).toBeVisible();
-    await expect(first.getByText('could not store')).toHaveCount(0);
-  });
+    await test.step('an exercise can be solved', async () => {
+      await inEmbed(first, (lab) => lab.speed(1));
+      await button(first, 'Put').click();
+      await first.getByRole('tab', { name: 'laptop' }).click();
+      await button(first, 'Put').click();
+      await expect(first.getByRole('button', { name: /now 2 siblings/ })).toBeVisible();
+      await button(first, 'Get').click();
+      await expect(first.getByRole('listitem').filter({ hasText: / get .*2 siblings/ })).toBeVisible();
+      await button(first, 'Check').click();
+      await expect(first.getByText('Solved.')).toBeVisible();
+      await expect(first.getByText('could not store')).toHaveCount(0);
+    });
 
-  await test.step('a second copy is independent, and the first pauses until it is visible again', async () => {
-    await scrollToEmbed(second);
-    await expect(second.getByText('0 commands')).toBeVisible();
-    await expectTransport(first, 'paused');
-    await button(second, 'Pause').click();
-    await scrollToEmbed(first);
-    await expectTransport(first, 'playing');
-    await scrollToEmbed(second);
-    await expectTransport(first, 'paused');
-    await expectTransport(second, 'paused');
-  });
+    await test.step('a second copy is independent, and the first pauses until it is visible again', async () => {
+      await scrollToEmbed(second);
+      await expect(second.getByText('0 commands')).toBeVisible();
+      await expectTransport(first, 'paused');
+      await button(second, 'Pause').click();
+      await scrollToEmbed(first);
+      await expectTransport(first, 'playing');
+      await scrollToEmbed(second);
+      await expectTransport(first, 'paused');
+      await expectTransport(second, 'paused');
+    });
 
-  await test.step('a lesson shows its caption and the whole version graph', async () => {
-    await scrollToEmbed(clocks);
-    await expect(clocks.getByText(/each client adds one like/)).toBeInViewport({ ratio: 1 });
-    await expect(clocks.getByRole('button', { name: /^D3 / })).toBeInViewport({ ratio: 1 });
-  });
+    await test.step('a lesson shows its caption and the whole version graph', async () => {
+      await scrollToEmbed(clocks);
+      await expect(clocks.getByText(/each client adds one like/)).toBeInViewport({ ratio: 1 });
+      await expect(clocks.getByRole('button', { name: /^D3 / })).toBeInViewport({ ratio: 1 });
+    });
 
-  await test.step('the wheel scrolls the page, also over a long panel and over the timeline', async () => {
-    const expectPageScrolls = async (over: Locator) => {
-      await over.hover();
-      const before = await page.evaluate(() => scrollY);
-      await page.mouse.wheel(0, 40);
-      await expect.poll(() => page.evaluate(() => scrollY)).toBe(before + 40);
-    };
-    await expectPageScrolls(clocks.getByRole('button', { name: /^D2 / }));
-    await button(clocks, 'Open the lab').click();
-    await clocks.getByRole('radio', { name: 'Timeline' }).click();
-    await expectPageScrolls(clocks.locator('.embed-panel canvas').last());
-  });
+    await test.step('the wheel scrolls the page, also over a long panel and over the timeline', async () => {
+      const expectPageScrolls = async (over: Locator) => {
+        await over.hover();
+        const before = await page.evaluate(() => scrollY);
+        await page.mouse.wheel(0, 40);
+        await expect.poll(() => page.evaluate(() => scrollY)).toBe(before + 40);
+      };
+      await expectPageScrolls(clocks.getByRole('button', { name: /^D2 / }));
+      await button(clocks, 'Open the lab').click();
+      await clocks.getByRole('radio', { name: 'Timeline' }).click();
+      await expectPageScrolls(clocks.locator('.embed-panel canvas').last());
+    });
 
-  await test.step('node names are whole, and the link to the full page follows the step', async () => {
-    await scrollToEmbed(ring);
-    await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
-    await expect(ring.locator('[data-stage=ring]')).toBeVisible();
-    await expect(ring.locator('[data-ring] [data-node=tokyo]').getByText('tokyo', { exact: true })).toBeVisible();
-    expect(
-      await ring.locator('[data-node=tokyo] [title=tokyo]').evaluate((name) => name.scrollWidth - name.clientWidth),
-    ).toBe(0);
-    await button(ring, 'Choose rome').click();
-    await expect(ring.locator('[data-act]')).toHaveAttribute('data-act', 'solved');
-    await button(ring, 'Next').click();
-    await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
-      'href',
-      /^http:\/\/[^/]+\/#lesson=consistent-hashing\/2$/,
-    );
-  });
+    await test.step('node names are whole, and the link to the full page follows the step', async () => {
+      await scrollToEmbed(ring);
+      await ring.owner().evaluate((frame) => frame.setAttribute('width', '360'));
+      await expect(ring.locator('[data-stage=ring]')).toBeVisible();
+      await expect(ring.locator('[data-ring] [data-node=tokyo]').getByText('tokyo', { exact: true })).toBeVisible();
+      expect(
+        await ring.locator('[data-node=tokyo] [title=tokyo]').evaluate((name) => name.scrollWidth - name.clientWidth),
+      ).toBe(0);
+      await button(ring, 'Choose rome').click();
+      await expect(ring.locator('[data-act]')).toHaveAttribute('data-act', 'solved');
+      await button(ring, 'Next').click();
+      await expect(ring.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute(
+        'href',
+        /^http:\/\/[^/]+\/#lesson=consistent-hashing\/2$/,
+      );
+    });
 
-  await test.step('a released run replays to its recorded trace', async () => {
-    await scrollToEmbed(run);
-    await expect(button(run, 'Play from the beginning')).toBeVisible();
-    await expect(run.getByText('replays the run differently')).toHaveCount(0);
-  });
+    await test.step('a released run replays to its recorded trace', async () => {
+      await scrollToEmbed(run);
+      await expect(button(run, 'Play from the beginning')).toBeVisible();
+      await expect(run.getByText('replays the run differently')).toHaveCount(0);
+    });
 
-  expect(await page.evaluate(() => history.length)).toBe(historyLength);
-  expect(errors).toEqual([]);
-  await context.close();
-});
+    expect(await page.evaluate(() => history.length)).toBe(historyLength);
+    expect(errors).toEqual([]);
+    await context.close();
+  },
+);
 
 test('the embed code from the Share dialog runs in a reveal.js slide and pauses on other slides', async ({ page }) => {
   await page.goto('/#exercise=bring-it-home');
@@ -161,7 +165,10 @@ test('the embed code from the Share dialog runs in a reveal.js slide and pauses 
   await expect(node).toHaveAttribute('data-state', 'dead');
 });
 
-test('embeds on the same site leave the visitor’s storage unchanged', async ({ page, baseURL }) => {
+test('embeds on the same site leave the visitor’s storage unchanged', { tag: '@nightly' }, async ({
+  page,
+  baseURL,
+}) => {
   const readStorage = async () => {
     await page.goto(site.publish(iframe(`${baseURL}favicon.svg`), 'localhost'));
     return embedAt(page, 0)

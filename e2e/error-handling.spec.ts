@@ -25,7 +25,9 @@ const WITHOUT_STORAGE = {
 } as const;
 
 for (const [what, line] of Object.entries(WITHOUT_STORAGE)) {
-  test(`with ${what} the page reports the problem and offers a working Simulation`, async ({ page }) => {
+  test(`with ${what} the page reports the problem and offers a working Simulation`, { tag: '@nightly' }, async ({
+    page,
+  }) => {
     const broken = await serveWithWorkerPrelude(line);
     try {
       await page.goto(broken.address);
@@ -104,9 +106,9 @@ async function runScenario(lab: Lab): Promise<string> {
   return lab.traceHash();
 }
 
-test('stray messages on a node’s BroadcastChannel are ignored and reported, and do not affect the cluster', async ({
-  page,
-}) => {
+test('stray messages on a node’s BroadcastChannel are ignored and reported, and do not affect the cluster', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, {}, { executor: 'workers', seed: 11 });
@@ -259,10 +261,9 @@ test('an uncaught error in a node’s worker stops the lab with a message, and h
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);
 });
 
-test('clearing site data crashes each running node with a reason, and the nodes can be restarted', async ({
-  page,
-  context,
-}) => {
+test('clearing site data crashes each running node with a reason, and the nodes can be restarted', {
+  tag: '@nightly',
+}, async ({ page, context }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed(2));
   await putByHand(page, 'k', 'v');
@@ -287,17 +288,18 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
 });
 
-test('a worker that exits silently is reported as a stall that names the node', async ({ page }) => {
+test('a worker that exits silently is reported as a stall that names the node', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openPage(page);
   const worker = await nodeWorker(page, 'n3');
   await worker.evaluate(() => self.close()).catch(() => undefined); // the worker may exit before responding
   await expect(page.getByRole('alert')).toContainText(/The lab has stalled\. n3 has not responded for \d+ s\./);
 });
 
-test('pausing a node in the debugger beyond the failure detector timeout causes no suspicion', async ({
-  page,
-  browser,
-}) => {
+test('pausing a node in the debugger beyond the failure detector timeout causes no suspicion', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed(1));
   const session = await browser.newBrowserCDPSession();

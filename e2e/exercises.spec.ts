@@ -3,12 +3,14 @@ import type { Page } from '@playwright/test';
 import { client, clientTab, inPage, nodeRow, operations, ringNode, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('an exercise can be completed by touch', async ({ page }) => {
+  test('an exercise can be completed by touch', { tag: '@nightly' }, async ({ page }) => {
     await page.goto('/#exercise=two-truths');
     await expect(card(page)).toContainText('0 commands · target 3');
     for (const name of ['Versions', 'Ring', 'Story']) {
@@ -41,9 +43,9 @@ test.describe('on a phone', () => {
   });
 });
 
-test('an exercise hides the user’s cluster while it starts, and then the buttons of forbidden actions', async ({
-  page,
-}) => {
+test('an exercise hides the user’s cluster while it starts, and then the buttons of forbidden actions', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const power = nodeRow(page, 'n1').getByRole('button', { name: 'Kill n1' });
   await page.goto('/#exercise=bring-it-home');
@@ -85,9 +87,9 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   await expect(card(page)).toContainText('Solved. The clocks of n4 and n6 were slow.');
 });
 
-test('the Check button of an exercise waits for the chosen settings to apply and for a pending request', async ({
-  page,
-}) => {
+test('the Check button of an exercise waits for the chosen settings to apply and for a pending request', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto('/#exercise=even-load');
   await expect(card(page)).toBeVisible();
   await expect(client(page)).toBeHidden(); // this exercise needs no requests
@@ -112,7 +114,7 @@ test('the Check button of an exercise waits for the chosen settings to apply and
   await expect(card(page)).toContainText('Solved.');
 });
 
-test('an exercise shows only what it needs, and leads back to the course', async ({ page }) => {
+test('an exercise shows only what it needs, and leads back to the course', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#exercise=read-the-past');
   await expect(client(page)).toBeVisible();
   await expect(page.locator('body')).not.toContainText(/sloppy|context|blind|sibling|Delete|Merkle/, {
@@ -125,7 +127,9 @@ test('an exercise shows only what it needs, and leads back to the course', async
   await expect(page.getByText('Chapter 4 of')).toBeVisible();
 });
 
-test('in Failure detection, the small ring is whole, and a click in Gossip cuts or heals a link', async ({ page }) => {
+test('in Failure detection, the small ring is whole, and a click in Gossip cuts or heals a link', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#exercise=living-dead');
   await card(page).waitFor();

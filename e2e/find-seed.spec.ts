@@ -19,7 +19,9 @@ test('seed search finds a stale read for R = W = 1, shrinks it to at most six co
   await expect(client(page)).toBeVisible();
 });
 
-test('a seed search for an impossible anomaly can be cancelled, and a new search started', async ({ page }) => {
+test('a seed search for an impossible anomaly can be cancelled, and a new search started', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page, { consistency: 'cp' });
   await page.keyboard.press('Control+k');
   await page.getByRole('option', { name: 'Find a seed' }).click();

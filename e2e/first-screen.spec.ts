@@ -75,7 +75,9 @@ test('the steppers appear after the first fault', async ({ page }) => {
   await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeHidden();
 });
 
-test('the Put and Kill buttons are each reachable within five presses of Tab and Enter', async ({ page }) => {
+test('the Put and Kill buttons are each reachable within five presses of Tab and Enter', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   for (let i = 0; i < 4; i++) await page.keyboard.press('Tab');
   await expect(page.locator(':focus')).toHaveText('Kill n1');
@@ -87,9 +89,9 @@ test('the Put and Kill buttons are each reachable within five presses of Tab and
   await expect(client(page).getByRole('button', { name: 'Put' })).toBeFocused();
 });
 
-test('each main view has its own URL, and links can be cut and nodes killed from the small ring beside it', async ({
-  page,
-}) => {
+test('each main view has its own URL, and links can be cut and nodes killed from the small ring beside it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   const stage = page.locator('[data-stage]');
   const views = page.getByRole('radiogroup', { name: 'View' });
@@ -114,7 +116,9 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await expect(page).toHaveURL(/\/$/);
 });
 
-test('a cluster that is created on the first screen shows its settings at once', async ({ page }) => {
+test('a cluster that is created on the first screen shows its settings at once', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.goto('/');
   await expect(page.getByRole('button', { name: 'Show all controls' })).toBeVisible();
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
@@ -124,9 +128,9 @@ test('a cluster that is created on the first screen shows its settings at once',
   await expect(page.getByRole('banner')).toContainText('linearizable');
 });
 
-test('with a write on each side of a partition, a laptop shows large cards and at most 60 controls', async ({
-  page,
-}) => {
+test('with a write on each side of a partition, a laptop shows large cards and at most 60 controls', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page);
   await inPage(page, async (lab) => {

@@ -58,7 +58,9 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(indicator).toHaveAttribute('data-indicator', 'lost');
 });
 
-test('the guarantees depend on the settings, and the indicator stays in view on a phone', async ({ page }) => {
+test('the guarantees depend on the settings, and the indicator stays in view on a phone', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page, { consistency: 'cp' });
   await page.setViewportSize({ width: 390, height: 700 });
   await inPage(page, async (lab) => {
@@ -84,7 +86,9 @@ test('a request that fails although a quorum was reachable shows the exception t
   await expect(guarantee(page, 'available')).toContainText('forwarded to an unreachable coordinator');
 });
 
-test('“replicas agree” stays pending after a reload while a partition keeps replicas apart', async ({ page }) => {
+test('“replicas agree” stays pending after a reload while a partition keeps replicas apart', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.partition([['n1', 'n2']]);
@@ -103,7 +107,7 @@ test('“replicas agree” stays pending after a reload while a partition keeps 
   await expect(page.locator('[data-stage]')).toContainText(/page reloaded.*6 links still cut/s);
 });
 
-test('“replicas agree” holds for the sample data once a new node has joined', async ({ page }) => {
+test('“replicas agree” holds for the sample data once a new node has joined', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();

@@ -17,7 +17,9 @@ async function createCluster(page: Page, preset: string, nodes: number): Promise
   await click(page, 'Create cluster');
 }
 
-test('a cancelled start keeps the old cluster, and a finished one replaces it', async ({ page }) => {
+test('a cancelled start keeps the old cluster, and a finished one replaces it', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.speed(1);

@@ -18,6 +18,7 @@ import {
   viewTab,
 } from './support/lab-page';
 import { coveredNodes, horizontalOverflow, nodesUnder, overlappingParts, overlappingTexts } from './support/layout';
+import { nightlyUnless } from './support/samples';
 import { expect, test } from './support/test';
 
 const SIZES = [
@@ -72,12 +73,17 @@ const selectTornKey = async (page: Page): Promise<void> => {
   await page.keyboard.press('Enter');
 };
 
-for (const nodes of [3, 5, 12, 32]) {
-  test(`with ${nodes} nodes nothing overlaps at any viewport size`, async ({ page }) => {
+const CROWDED_SCREENS = [
+  { nodes: 5, sizes: [SIZES[1], SIZES[4]], where: 'on a laptop or a phone' },
+  ...[3, 5, 12, 32].map((nodes) => ({ nodes, sizes: SIZES, where: 'at any viewport size' })),
+];
+
+for (const { nodes, sizes, where } of CROWDED_SCREENS) {
+  test(`with ${nodes} nodes nothing overlaps ${where}`, { tag: nightlyUnless(sizes !== SIZES) }, async ({ page }) => {
     await openQuiet(page, { nodes });
     await setUpCrowdedCluster(page);
     await selectTornKey(page);
-    for (const [width, height] of SIZES) {
+    for (const [width, height] of sizes) {
       const size = `${width}×${height}`;
       await page.setViewportSize({ width, height });
       await page.mouse.move(0, 0);
@@ -93,9 +99,9 @@ for (const nodes of [3, 5, 12, 32]) {
   });
 }
 
-test('cards and links follow a resized ring at once, and glide when a partition regroups the nodes', async ({
-  page,
-}) => {
+test('cards and links follow a resized ring at once, and glide when a partition regroups the nodes', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await expect(nodeRow(page, 'n1')).toBeVisible();
   await expectNoOverlaps(page, 'opened');
@@ -115,7 +121,9 @@ test('cards and links follow a resized ring at once, and glide when a partition 
   await expect(ring).toHaveAttribute('data-glided');
 });
 
-test('the node menu, history banner and projector mode do not cover any node', async ({ page }) => {
+test('the node menu, history banner and projector mode do not cover any node', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await setUpCrowdedCluster(page);
   await selectTornKey(page);
@@ -141,7 +149,9 @@ test('the node menu, history banner and projector mode do not cover any node', a
   }
 });
 
-test('the new cluster form marks every invalid field and keeps its buttons visible on a phone', async ({ page }) => {
+test('the new cluster form marks every invalid field and keeps its buttons visible on a phone', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('button', { name: 'Cluster' }).click();
@@ -165,7 +175,9 @@ test('the new cluster form marks every invalid field and keeps its buttons visib
   await expect(dialog.locator('[aria-invalid=true]')).toHaveCount(0);
 });
 
-test('the timeline says how many lanes do not fit, and a button scrolls to them', async ({ page }) => {
+test('the timeline says how many lanes do not fit, and a button scrolls to them', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 12 });
   await page.setViewportSize({ width: 1280, height: 720 });
   await openLanes(page);
@@ -180,9 +192,9 @@ test('the timeline says how many lanes do not fit, and a button scrolls to them'
   await expect(timeline.getByRole('button', { name: /more lanes? below$/ })).toBeVisible();
 });
 
-test('the request and node detail cards are not clipped at 1280×720, and the content below is reachable', async ({
-  page,
-}) => {
+test('the request and node detail cards are not clipped at 1280×720, and the content below is reachable', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('cart', 'milk'));
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -256,7 +268,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   }
 });
 
-test('selected options remain visible in forced-colours mode', async ({ page }) => {
+test('selected options remain visible in forced-colours mode', { tag: '@nightly' }, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await openQuiet(page);
   await page.getByRole('button', { name: 'Options', exact: true }).click();
@@ -304,7 +316,7 @@ test('every ring action is available by keyboard from the cluster list', async (
   await expect(page.locator('[data-caption][aria-live=polite]')).toContainText('between n1 and n4 is cut');
 });
 
-test('single-key shortcuts can be turned off', async ({ page }) => {
+test('single-key shortcuts can be turned off', { tag: '@nightly' }, async ({ page }) => {
   const toggleShortcuts = async () => {
     await page.getByRole('button', { name: 'Help and appearance' }).click();
     await page.getByRole('menu').getByText('Single-key shortcuts').click();

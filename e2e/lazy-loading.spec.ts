@@ -102,7 +102,9 @@ test('keys typed while the palette is loading reach the palette and the dialog o
   await expect(key).toHaveValue('mine');
 });
 
-test('keys pressed while a menu or dialog loads are passed to it and trigger no shortcuts', async ({ page, host }) => {
+test('keys pressed while a menu or dialog loads are passed to it and trigger no shortcuts', {
+  tag: '@nightly',
+}, async ({ page, host }) => {
   const release = host.delay(PALETTE);
   await open(page, host);
   await page.getByRole('button', { name: 'Help and appearance' }).press('Enter');
@@ -114,7 +116,10 @@ test('keys pressed while a menu or dialog loads are passed to it and trigger no 
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('Enter in the palette takes effect only after the list of lessons has loaded', async ({ page, host }) => {
+test('Enter in the palette takes effect only after the list of lessons has loaded', { tag: '@nightly' }, async ({
+  page,
+  host,
+}) => {
   const release = host.delay(LESSONS);
   await open(page, host);
   const { title } = JSON.parse(
@@ -164,10 +169,9 @@ test('the page reports a failed download of the dialog and toast code, and can r
   await expect(page.getByRole('combobox')).toBeFocused();
 });
 
-test('a failed download of the code editor can be retried, and the dialog keeps what the user typed', async ({
-  page,
-  host,
-}) => {
+test('a failed download of the code editor can be retried, and the dialog keeps what the user typed', {
+  tag: '@nightly',
+}, async ({ page, host }) => {
   const restore = host.fail('cm-scroller');
   const failedTypes = new Set<string>();
   page.on('requestfailed', (request) => failedTypes.add(request.resourceType()));
@@ -188,7 +192,10 @@ test('a failed download of the code editor can be retried, and the dialog keeps 
   await expect(page.locator('#merged')).toHaveValue('["typed"]');
 });
 
-test('events that occur while the screen reader announcer is loading are still announced', async ({ page, host }) => {
+test('events that occur while the screen reader announcer is loading are still announced', { tag: '@nightly' }, async ({
+  page,
+  host,
+}) => {
   const release = host.delay(PALETTE);
   await open(page, host);
   await inPage(page, (lab) => lab.kill('n3'));

@@ -109,7 +109,7 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await other.close();
 });
 
-test('the course page’s links open their dialogs', async ({ page }) => {
+test('the course page’s links open their dialogs', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('#lessons');
   await page.getByRole('link', { name: 'Write your own' }).click();
   await expect(field(page, 'Title')).toHaveValue('My lesson');

@@ -10,13 +10,17 @@ import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } fro
 import { watchCanvases } from './support/readable';
 import { cardFontPx, LAPTOP, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
-import { expectReadableAtAllSizes } from './support/window-sizes';
+import { expectReadable, WINDOW_SIZES } from './support/window-sizes';
+
+test.use({ simulated: true });
 
 const stage = (page: Page) => page.locator('[data-stage]');
 const press = (page: Page, name: string): Promise<void> =>
   page.getByRole('link', { name }).or(page.getByRole('button', { name })).first().press('Enter');
 
-test('a lesson can be completed by keyboard, from the top bar to its completion mark', async ({ page }) => {
+test('a lesson can be completed by keyboard, from the top bar to its completion mark', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   const next = card.getByRole('button', { name: 'Next' });
   const question = card.getByRole('radiogroup');
@@ -80,7 +84,9 @@ test('lessons still open under their former names in URLs, embeds and handouts',
   await expect(page.getByRole('link', { name: 'Open in Ringside' })).toHaveAttribute('href', /=vector-clocks\/2$/);
 });
 
-test('completing a custom lesson does not mark the built-in lesson of the same name as completed', async ({ page }) => {
+test('completing a custom lesson does not mark the built-in lesson of the same name as completed', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   const custom = JSON.parse(readFileSync(fixturePath('released/00dde93/lesson.json'), 'utf8'));
   const link = `/#${encodeLessonLink(JSON.stringify({ ...custom, name: 'replication', title: 'Custom', steps: [{ do: [{ put: ['k', 'v'] }], say: 'A write.' }], try: 'Read it.', takeaway: 'None.', differences: 'None.' }))}`;
@@ -113,7 +119,7 @@ test.describe('on a laptop screen', () => {
   test('one click plays the demo to its end on workers', async ({ page }) => {
     const card = page.getByRole('region', { name: 'Lesson', exact: true });
     await page.clock.install();
-    await openQuiet(page);
+    await openQuiet(page, {}, { executor: 'workers' });
     await press(page, 'Watch the demo');
     await expect(card).toBeVisible();
     while (!(await card.getByText('Takeaway:').isVisible())) await page.clock.fastForward(2000);
@@ -123,7 +129,7 @@ test.describe('on a laptop screen', () => {
     expect(await cardFontPx(page)).toBeGreaterThanOrEqual(15);
   });
 
-  test('each step of the demo is readable at all sizes', async ({ page }) => {
+  test('each step of the demo is readable at all sizes', { tag: '@nightly' }, async ({ page }) => {
     const { steps } = JSON.parse(readFileSync('src/course/content/lessons/demo.json', 'utf8'));
     await watchCanvases(page);
     await page.goto('/#lesson=demo/1');
@@ -137,14 +143,14 @@ test.describe('on a laptop screen', () => {
       await test.step(`step ${i + 1}`, async () => {
         await expect(page.locator('[data-step-start]')).toHaveText(`${i + 1} / ${steps.length}`);
         await solveStep(page, pointer('click'), step);
-        await expectReadableAtAllSizes(page);
+        await expectReadable(page, WINDOW_SIZES);
         await button(page, 'Next').click();
       });
   });
 
-  test('a lesson step hides unrelated panels, and “Open the lab” opens a form with its key and value', async ({
-    page,
-  }) => {
+  test('a lesson step hides unrelated panels, and “Open the lab” opens a form with its key and value', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await page.goto('/#lesson=crdt-counter/3');
     expect(await page.getByRole('region', { name: 'Lesson', exact: true }).textContent()).toContain('3 / 4');
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
@@ -158,7 +164,9 @@ test.describe('on a laptop screen', () => {
     await expect(stage(page)).toHaveAttribute('data-stage', 'versions');
   });
 
-  test('each lesson selects the view that it needs, and leaving restores the user’s view', async ({ page }) => {
+  test('each lesson selects the view that it needs, and leaving restores the user’s view', { tag: '@nightly' }, async ({
+    page,
+  }) => {
     await openQuiet(page);
     await press(page, 'Show all controls');
     await showTab(page, 'Gossip');
@@ -179,9 +187,9 @@ test.describe('on a laptop screen', () => {
     await expect(page).toHaveURL(/#stage=gossip$/);
   });
 
-  test('a lesson step that hides token ranges has no hash ring, and “Open the lab” shows the ranges', async ({
-    page,
-  }) => {
+  test('a lesson step that hides token ranges has no hash ring, and “Open the lab” shows the ranges', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await page.goto('/#lesson=sloppy-quorums/2');
     await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
     await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
@@ -191,7 +199,9 @@ test.describe('on a laptop screen', () => {
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });
 
-  test('leaving a lesson that compares two clusters restores the normal layout', async ({ page }) => {
+  test('leaving a lesson that compares two clusters restores the normal layout', { tag: '@nightly' }, async ({
+    page,
+  }) => {
     await page.goto('/#lesson=virtual-nodes/3');
     await expect(page.locator('[data-ring]')).toHaveCount(2);
     await expect(page.locator('[data-transfer^="n4>"]')).toHaveCount(4); // n4 has left both rings, but its data transfers are still drawn

@@ -32,7 +32,7 @@ const test = base.extend<{ server: Server }>({
   },
 });
 
-test.use({ ownPage: true, allowedErrors: /WebSocket connection|Failed to load resource/ });
+test.use({ simulated: true, ownPage: true, allowedErrors: /WebSocket connection|Failed to load resource/ });
 
 async function scanQrCode(teacher: Page): Promise<string> {
   const { data, width, height, channels } = decode(await teacher.getByRole('img', { name: /QR code/ }).screenshot());
@@ -97,11 +97,9 @@ test('a teacher and three students hold a poll and edit one cart across a partit
   await replayed.close();
 });
 
-test('student text is not interpreted as HTML, and the teacher can hide it, remove its author and end the class', async ({
-  page,
-  browser,
-  server,
-}) => {
+test('student text is not interpreted as HTML, and the teacher can hide it, remove its author and end the class', {
+  tag: '@nightly',
+}, async ({ page, browser, server }) => {
   const code = await teachWithOpenCart(page, server);
   const rude = await joinClass(browser, `${server.url}join.html`, '<u>Rude</u>', code);
   const bo = await joinClass(browser, `${server.url}join.html`, 'Bo', code);
@@ -138,11 +136,9 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
   }
 });
 
-test('a class continues after the teacher reloads, and the teacher’s lab keeps running if the server dies', async ({
-  page,
-  browser,
-  server,
-}) => {
+test('a class continues after the teacher reloads, and the teacher’s lab keeps running if the server dies', {
+  tag: '@nightly',
+}, async ({ page, browser, server }) => {
   const code = await teachWithOpenCart(page, server);
   const ann = await joinClass(browser, `${server.url}join.html`, 'Ann', code);
   await addItem(ann, 'apples');
@@ -170,7 +166,7 @@ test('a class continues after the teacher reloads, and the teacher’s lab keeps
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('a live class works over plain http', async ({ playwright }) => {
+test('a live class works over plain http', { tag: '@nightly' }, async ({ playwright }) => {
   const server = await startClassProcess(CLASS_FROM_SOURCE, ['--url', 'http://hall.test/']);
   const { args, ...options } = pageLaunchOptions();
   const rule = `--host-resolver-rules=MAP hall.test 127.0.0.1:${server.port}`;

@@ -80,7 +80,9 @@ test('a stale read is cured by a rerun with R = W = 2, from its row or from the 
   await expectCure();
 });
 
-test('the via menu names the sides of a partition, and a blind put leaves the Value box alone', async ({ page }) => {
+test('the via menu names the sides of a partition, and a blind put leaves the Value box alone', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', '["pen"]');
   await expect(operations(page).last()).toContainText('ok');
@@ -101,9 +103,9 @@ test('the via menu names the sides of a partition, and a blind put leaves the Va
   ]);
 });
 
-test('projector mode keeps the ring large, and every view keeps Put in place and the controls on screen', async ({
-  page,
-}) => {
+test('projector mode keeps the ring large, and every view keeps Put in place and the controls on screen', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', 'pen');
   await expect(operations(page).last()).toContainText('ok');
@@ -138,7 +140,7 @@ test('projector mode keeps the ring large, and every view keeps Put in place and
   for (const name of ['Put', 'Lower R', 'Kill n5']) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });
 
-test('an exercise has the steppers only if it allows other quorums', async ({ page }) => {
+test('an exercise has the steppers only if it allows other quorums', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#exercise=read-quorums');
   await expect(button(page, 'Raise R')).toBeVisible();
   await page.goto('/#exercise=two-truths');

@@ -45,7 +45,9 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
 });
 
-test('after a reload, the Merkle view steps through an earlier anti-entropy round level by level', async ({ page }) => {
+test('after a reload, the Merkle view steps through an earlier anti-entropy round level by level', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 4, hintedHandoff: false }, { executor: 'workers' });
   await inPage(page, async (lab) => {
     await lab.partition([['n3']]);
@@ -70,9 +72,9 @@ test('after a reload, the Merkle view steps through an earlier anti-entropy roun
   );
 });
 
-test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', async ({
-  page,
-}) => {
+test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 1024, antiEntropy: false });
   await inPage(page, async (lab) => {
     await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, i)));

@@ -71,9 +71,9 @@ test('the Gossip view separates the sides of a partition, and no earlier message
   await expect(stage.locator('[data-gap]')).toBeHidden();
 });
 
-test('the Gossip view draws the counters that a message carries, and the requests to confirm a suspicion', async ({
-  page,
-}) => {
+test('the Gossip view draws the counters that a message carries, and the requests to confirm a suspicion', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 4, fanout: 1, antiEntropy: false });
   await viewTab(page, 'Gossip').click();
   const stage = page.locator('[data-stage=gossip]');

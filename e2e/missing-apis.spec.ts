@@ -34,7 +34,9 @@ test('over plain http, settings and links can be copied and an exercise opens', 
   await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
 });
 
-test('without storage.estimate, a cluster that starts from existing disks can be saved as a run', async ({ page }) => {
+test('without storage.estimate, a cluster that starts from existing disks can be saved as a run', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const host = await serveWithWorkerPrelude('delete StorageManager.prototype.estimate;');
   try {
     // Simulate a cluster from the first release, which kept no journal. Opening it checks for free space (normally with

@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { inPage, openQuiet, runCommand } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const showView = (page: Page, view: string) =>
   page.getByLabel('View', { exact: true }).getByText(view, { exact: true }).click();
 const expectView = (page: Page, view: string) => expect(page.locator(`[data-stage=${view}]`)).toBeVisible();
@@ -39,7 +41,9 @@ test('Back closes a dialog and returns through the views, and Forward repeats th
   await expectView(page, 'gossip');
 });
 
-test('Back closes a dialog over a lesson, and then leaves the lesson for the view before it', async ({ page }) => {
+test('Back closes a dialog over a lesson, and then leaves the lesson for the view before it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await showView(page, 'Storage');
   await runCommand(page, 'Lesson: Hint expiry');
@@ -60,7 +64,7 @@ test('Back closes a dialog over a lesson, and then leaves the lesson for the vie
   await expect(page).toHaveURL(/#lesson=hint-expiry/);
 });
 
-test('Back stays in a branch while it returns through the branch’s views', async ({ page }) => {
+test('Back stays in a branch while it returns through the branch’s views', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await showView(page, 'Gossip');
   await runCommand(page, 'Branch from here');
@@ -72,7 +76,9 @@ test('Back stays in a branch while it returns through the branch’s views', asy
   await expect(strip).toBeVisible();
 });
 
-test('Back returns through the views of an exercise after its attempt was saved', async ({ page }) => {
+test('Back returns through the views of an exercise after its attempt was saved', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const card = page.getByRole('complementary', { name: 'Exercise' });
   await page.goto('/#exercise=two-truths');
   await expect(card).toContainText('0 commands');

@@ -9,6 +9,7 @@ import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type DeployedSite, deploySite } from './support/deployed-site';
 import { inPage, liveNodes, toast } from './support/lab-page';
+import { HAS_ALL_LESSONS } from './support/samples';
 import { test as base, expect } from './support/test';
 
 const test = base.extend<{ site: DeployedSite }>({
@@ -76,7 +77,7 @@ test('after one visit, a reload, lessons and the editor work with the server sto
   expect(hashes.size).toBe(CHAPTERS.flatMap(({ topics }) => topics).length + 1); // and the demo
   await expect(page.locator('[data-chapter]')).toHaveCount(13);
   // Each lesson starts its own workers, so only a sample opens unless ALL_LESSONS is set.
-  for (const hash of [...hashes].filter((_, index) => index % 15 === 0 || process.env.ALL_LESSONS !== undefined)) {
+  for (const hash of [...hashes].filter((_, index) => index % 15 === 0 || HAS_ALL_LESSONS)) {
     const file = new URL(`../src/course/content/lessons/${hash.split('=')[1]}.json`, import.meta.url);
     await page.evaluate((to) => location.assign(to), hash);
     await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText(
@@ -124,10 +125,9 @@ test('an update is offered, and an open tab keeps working on the old version unt
   await expect(toast(page)).toHaveCount(0);
 });
 
-test('the first reload after a rebuild shows the new build, and a deleted cache is filled again', async ({
-  page,
-  site,
-}) => {
+test('the first reload after a rebuild shows the new build, and a deleted cache is filled again', {
+  tag: '@nightly',
+}, async ({ page, site }) => {
   await visit(page, site);
   site.deploy('v2');
   await page.reload();
@@ -146,10 +146,9 @@ test('the first reload after a rebuild shows the new build, and a deleted cache 
   await expect(page.getByRole('searchbox')).toBeVisible();
 });
 
-test('a half-deployed update is not installed, and a failing or unresponsive server counts as offline', async ({
-  page,
-  site,
-}) => {
+test('a half-deployed update is not installed, and a failing or unresponsive server counts as offline', {
+  tag: '@nightly',
+}, async ({ page, site }) => {
   await visit(page, site);
   const oldPage = readFileSync(join(site.folder, 'index.html'));
   site.deploy('v2');
@@ -171,7 +170,7 @@ test('a half-deployed update is not installed, and a failing or unresponsive ser
   await expect(page.getByRole('searchbox')).toBeVisible();
 });
 
-test('requests of a live class bypass the service worker', async ({ page, site }) => {
+test('requests of a live class bypass the service worker', { tag: '@nightly' }, async ({ page, site }) => {
   await visit(page, site);
   site.respondWith((_, response) => response.writeHead(200, { 'Content-Type': 'text/html' }).end('live'));
   for (const path of ['join.html', 'socket.io/?EIO=4&transport=polling']) {
@@ -200,10 +199,9 @@ async function openInFrame(page: Page, site: DeployedSite, address: string, styl
 const heldLocks = (page: Page) =>
   page.evaluate(async () => (await navigator.locks.query()).held?.map(({ name }) => name));
 
-test('a page in a frame protects its cached build with a Web Lock and does not register the service worker', async ({
-  page,
-  site,
-}) => {
+test('a page in a frame protects its cached build with a Web Lock and does not register the service worker', {
+  tag: '@nightly',
+}, async ({ page, site }) => {
   const frame = await openInFrame(page, site, '#lessons');
   // A top-level page registers the service worker as soon as it holds the build's Web Lock. Wait for that lock to be
   // sure that the frame had its chance to register.
@@ -212,7 +210,10 @@ test('a page in a frame protects its cached build with a Web Lock and does not r
   expect(await cachedVersions(page)).toEqual([]);
 });
 
-test('an unused embed reloads itself after a redeploy, and holds no Web Lock', async ({ page, site }) => {
+test('an unused embed reloads itself after a redeploy, and holds no Web Lock', { tag: '@nightly' }, async ({
+  page,
+  site,
+}) => {
   const frame = await openInFrame(page, site, '?embed#lesson=consistent-hashing/2', 'margin-top: 200vh');
   await expect(frame.getByText('Starting the cluster')).toBeAttached();
   site.deploy('v2');
@@ -225,7 +226,10 @@ test('an unused embed reloads itself after a redeploy, and holds no Web Lock', a
   expect(await cachedVersions(page)).toEqual([]);
 });
 
-test('an embed in use asks before it reloads after a redeploy, and keeps its step', async ({ page, site }) => {
+test('an embed in use asks before it reloads after a redeploy, and keeps its step', { tag: '@nightly' }, async ({
+  page,
+  site,
+}) => {
   const lesson = {
     format: 'ringside-lesson',
     version: 5,
@@ -255,17 +259,21 @@ test('an embed in use asks before it reloads after a redeploy, and keeps its ste
   await expect(dialog).toHaveCount(0);
 });
 
-test('with storage blocked, the page says so and runs as a Simulation', async ({ baseURL }, info) => {
-  const context = await launchWithoutStorage(info.outputPath('profile'));
-  const errors: unknown[] = [];
-  context.on('weberror', (error) => errors.push(error.error()));
-  const page = await context.newPage();
-  await page.goto(baseURL ?? '');
-  await expect(page.getByRole('alert')).toContainText('Allow cookies and site data');
-  await page.getByRole('button', { name: 'Run as Simulation' }).click();
-  await expect(liveNodes(page)).toHaveCount(5);
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toContainText('not saved for offline use');
-  await context.close();
-  expect(errors).toEqual([]);
-});
+test(
+  'with storage blocked, the page says so and runs as a Simulation',
+  { tag: '@nightly' },
+  async ({ baseURL }, info) => {
+    const context = await launchWithoutStorage(info.outputPath('profile'));
+    const errors: unknown[] = [];
+    context.on('weberror', (error) => errors.push(error.error()));
+    const page = await context.newPage();
+    await page.goto(baseURL ?? '');
+    await expect(page.getByRole('alert')).toContainText('Allow cookies and site data');
+    await page.getByRole('button', { name: 'Run as Simulation' }).click();
+    await expect(liveNodes(page)).toHaveCount(5);
+    await page.keyboard.press('?');
+    await expect(page.getByRole('dialog')).toContainText('not saved for offline use');
+    await context.close();
+    expect(errors).toEqual([]);
+  },
+);

@@ -54,7 +54,9 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} home.*D2 writecurrent$`)));
 });
 
-test('a put and a get work by keyboard, and Space activates the focused button', async ({ page }) => {
+test('a put and a get work by keyboard, and Space activates the focused button', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await client(page).getByLabel('Key').focus();
   await page.keyboard.press('Control+a');
@@ -77,7 +79,7 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('the details of a paused node say since when it is paused', async ({ page }) => {
+test('the details of a paused node say since when it is paused', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', 'pen');
   await nodeName(page, 'n1').click();
@@ -96,7 +98,9 @@ test('a deleted key is reported as not found', async ({ page }) => {
   await expect(operations(page).last()).toContainText(/get gone .*?not found · 2 replies \(R=2\)/);
 });
 
-test('loading the sample data shows six keys on the ring and in the key list', async ({ page }) => {
+test('loading the sample data shows six keys on the ring and in the key list', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
@@ -137,7 +141,9 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   await expect(toast(page)).toContainText('Undone: cut n1 → n3');
 });
 
-test('dragging a line across links cuts them all, and one undo heals them all', async ({ page }) => {
+test('dragging a line across links cuts them all, and one undo heals them all', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   const { x = 0, y = 0, width = 0, height = 0 } = (await ringNode(page, 'n1').boundingBox()) ?? {};
   await page.mouse.move(x + width + 15, y);
@@ -284,10 +290,9 @@ test('the event feed describes events, and clicking one jumps to its time', asyn
   await expect(page.getByTestId('lab-clock')).toHaveText('1.500 s');
 });
 
-test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', async ({
-  page,
-  context,
-}) => {
+test('the settings dialog is read-only, and its “Copy as JSON” output recreates the same cluster', {
+  tag: '@nightly',
+}, async ({ page, context }) => {
   await openQuiet(page, { w: 3 }, { seed: 42 });
   await page.getByRole('button', { name: /5 nodes.*N3/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Settings of this cluster' });
@@ -330,7 +335,9 @@ test('the new cluster form rejects R > N with a reason and keeps the old cluster
   await expect(page.getByRole('banner')).toContainText(/4 nodes.*N3R1W2/);
 });
 
-test('the user can switch from Web Workers to Simulation mode and back, and no error is shown', async ({ page }) => {
+test('the user can switch from Web Workers to Simulation mode and back, and no error is shown', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => {
     const alarming = window as typeof window & { alarms: string[] };
@@ -361,7 +368,7 @@ test('the user can switch from Web Workers to Simulation mode and back, and no e
   expect(await page.evaluate(() => (window as typeof window & { alarms: string[] }).alarms)).toEqual([]);
 });
 
-test('clusters requested at the same time are created one after another', async ({ page }) => {
+test('clusters requested at the same time are created one after another', { tag: '@nightly' }, async ({ page }) => {
   await openPage(page);
   await page.evaluate(() =>
     Promise.all([window.ringside?.create({ nodes: 3 }), window.ringside?.create({ nodes: 4, r: 1 })]),

@@ -57,9 +57,9 @@ test('a hint is labelled with its owner and delivered after the partition heals'
   await expect(page.locator('[data-hints]')).toHaveCount(0);
 });
 
-test('a partition side’s summary hides the read result while a lesson asks the student to predict it', async ({
-  page,
-}) => {
+test('a partition side’s summary hides the read result while a lesson asks the student to predict it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const lesson = JSON.parse(await readFile('src/course/content/lessons/sloppy-quorums.json', 'utf8'));
   const [partition, write, read] = lesson.steps;
   const steps = [{ do: [...partition.do, ...write.do], say: 'Two sides.', show: { key: 'price' } }, read];

@@ -33,9 +33,9 @@ test('the placement comparison shows how many keys a join or leave would move, w
   expect(await inPage(page, (lab) => lab.config.nodes.length)).toBe(5);
 });
 
-test('the page explains a key’s placement and a request’s quorum; a saved SVG keeps special characters in keys', async ({
-  page,
-}) => {
+test('the page explains a key’s placement and a request’s quorum; a saved SVG keeps special characters in keys', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const key = 'a <b>&amp; "key" 名前';
   await openQuiet(page);
   await inPage(page, (lab, name) => lab.put(name, 1), key);

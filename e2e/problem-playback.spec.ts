@@ -7,6 +7,8 @@ import type { Problem } from '../src/course/problems/problem';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const SEED = 417;
 
 interface Playback {
@@ -152,7 +154,7 @@ async function skipToEnd(page: Page, text: string): Promise<void> {
   }).toPass();
 }
 
-test('the playback of every kind of problem draws its answer', async ({ page }) => {
+test('the playback of every kind of problem draws its answer', { tag: '@nightly' }, async ({ page }) => {
   expect(Object.keys(CHECKS)).toEqual(PROBLEM_KINDS.map(({ name }) => name));
 
   for (const [name, check] of Object.entries(CHECKS))

@@ -7,6 +7,8 @@ import { dropFile } from './support/drop-file';
 import { openQuiet, operations } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const WORDING = 'The <b>shop</b> has {n1, n2} and three more.';
 const OWN_LESSON = {
@@ -41,7 +43,7 @@ async function solveRing(page: Page): Promise<string[]> {
   return [...new Set(clockwise.map(({ node }) => node))].slice(0, n);
 }
 
-test('a figure is saved in dark ink on white, also from the dark theme', async ({ page }) => {
+test('a figure is saved in dark ink on white, also from the dark theme', { tag: '@nightly' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto('/#problem=moved-keys&seed=417');
   await button(page, 'Save the figure').click();
@@ -116,10 +118,9 @@ async function checkMistakeInGrader(page: Page): Promise<void> {
   );
 }
 
-test('problems are assigned, printed, solved by keyboard and by touch, and a mistake is found in the grader', async ({
-  page,
-  browser,
-}) => {
+test('problems are assigned, printed, solved by keyboard and by touch, and a mistake is found in the grader', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   await page.goto('/#assign');
   await page.getByLabel('Title').fill('Rings');
   await page.getByText('Problems', { exact: true }).click();
@@ -205,7 +206,10 @@ test('problems are assigned, printed, solved by keyboard and by touch, and a mis
   await checkMistakeInGrader(page);
 });
 
-test('on a phone, the ring stays in view while the last field is answered', async ({ browser, baseURL }) => {
+test('on a phone, the ring stays in view while the last field is answered', { tag: '@nightly' }, async ({
+  browser,
+  baseURL,
+}) => {
   const phone = await browser.newPage({ ...PHONE, viewport: { width: 390, height: 700 } });
   await phone.goto(new URL('/#problem=moved-keys&seed=42', baseURL).href);
   await button(phone, 'Check').scrollIntoViewIfNeeded();

@@ -19,7 +19,9 @@ import { expect, test } from './support/test';
 
 test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
 
-test('the new cluster form offers every setting, validates while typing, and resets to defaults', async ({ page }) => {
+test('the new cluster form offers every setting, validates while typing, and resets to defaults', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { w: 3 });
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'New cluster…' }).click();
@@ -45,9 +47,9 @@ test('the new cluster form offers every setting, validates while typing, and res
   expect(await inPage(page, (lab) => [lab.config.clockLimit, lab.config.consistency])).toEqual([4, 'ap']);
 });
 
-test('suspicions, confirmations and refutations are described and drawn, also in the past (rule 23)', async ({
-  page,
-}) => {
+test('suspicions, confirmations and refutations are described and drawn, also in the past (rule 23)', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await showTab(page, 'Gossip');
   await page.getByRole('radio', { name: 'Matrix and plot' }).click();
@@ -146,9 +148,9 @@ test('a deletion appears as a tombstone with a grace period countdown (rule 28)'
   await expect(page.getByRole('region', { name: 'Value' })).toContainText('once every replica is known to have it');
 });
 
-test('purged tombstones are reported, and under “grace-only” a stale node resurrects the value (rule 28)', async ({
-  page,
-}) => {
+test('purged tombstones are reported, and under “grace-only” a stale node resurrects the value (rule 28)', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const graceOnly = { tombstoneGraceMs: 3000, antiEntropyIntervalMs: 1000, hintedHandoff: false } as const;
   await openQuiet(page, { ...graceOnly, tombstoneReap: 'grace-only' });
   await inPage(page, async (lab) => {
@@ -173,7 +175,9 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
   await expect(page.locator('[data-version][data-status=current]')).toContainText('D1');
 });
 
-test('a three-way merge marks the common ancestor and lists conflicting fields', async ({ page }) => {
+test('a three-way merge marks the common ancestor and lists conflicting fields', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page, { conflicts: 'merge' });
   const write = (notes: readonly string[]) =>
     inPage(
@@ -297,7 +301,9 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   expect(midway).toBeGreaterThan(0);
 });
 
-test('the page’s advice lets a ring of N nodes recover after a majority of them die (rule 33)', async ({ page }) => {
+test('the page’s advice lets a ring of N nodes recover after a majority of them die (rule 33)', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
   const advance = () => inPage(page, (lab) => lab.runFor(20_000));
   const dialog = page.getByRole('dialog');
@@ -340,7 +346,9 @@ test('the page’s advice lets a ring of N nodes recover after a majority of the
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);
 });
 
-test('the ring warns only about an isolated node, not about its peers or a ring’s only member', async ({ page }) => {
+test('the ring warns only about an isolated node, not about its peers or a ring’s only member', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 3, n: 1, r: 1, w: 1 });
   await inPage(page, async (lab) => {
     await lab.partition([['n1']]);

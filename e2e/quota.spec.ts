@@ -75,9 +75,9 @@ for (const { what, quotaBytes, memtableBytes, isFlush } of [
   // The log fits in the quota, but the flushed SSTable does not.
   { what: 'a flush', quotaBytes: 800_000, memtableBytes: 500_000, isFlush: true },
 ]) {
-  test(`the engine turns read-only if the quota runs out during ${what}, and loses no data (rules 34, 36)`, async ({
-    page,
-  }) => {
+  test(`the engine turns read-only if the quota runs out during ${what}, and loses no data (rules 34, 36)`, {
+    tag: '@nightly',
+  }, async ({ page }) => {
     const engine = await openEnginePage(page, quotaBytes, memtableBytes);
     const full = await engine.fill({ writes: 500, valueBytes: 20_000 });
     expect(full.ended).toEqual({ code: 'disk-quota' });

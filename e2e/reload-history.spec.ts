@@ -74,7 +74,7 @@ test('history from before a reload can be viewed and reached by stepping back', 
   expect(await seenAt(page, before.at)).toEqual(before);
 });
 
-test('a shared run includes history from before a reload', async ({ page, browser }) => {
+test('a shared run includes history from before a reload', { tag: '@nightly' }, async ({ page, browser }) => {
   await openPage(page);
   const before = await createHistory(page);
   await page.reload();
@@ -102,7 +102,7 @@ test('a shared run includes history from before a reload', async ({ page, browse
   await other.close();
 });
 
-test('history can be viewed after the browser is killed', async ({ baseURL }) => {
+test('history can be viewed after the browser is killed', { tag: '@nightly' }, async ({ baseURL }) => {
   const path = findBrowser() ?? '';
   const profile = mkdtempSync(join(tmpdir(), 'ringside-past-'));
   const visit = async () => {

@@ -16,6 +16,7 @@ import {
   runCommand,
   toast,
 } from './support/lab-page';
+import { nightlyUnless, seeds } from './support/samples';
 import { expect, test } from './support/test';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -115,10 +116,10 @@ async function storyText(page: Page) {
   return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
 }
 
-for (const seed of [1, 2])
-  test(`after random actions, a reload leaves the text of every view as a restart does (seed ${seed})`, async ({
-    page,
-  }) => {
+for (const [i, seed] of seeds({ fixed: 2, nightly: 4 }).entries())
+  test(`after random actions, a reload leaves the text of every view as a restart does (seed ${seed})`, {
+    tag: nightlyUnless(i === 0),
+  }, async ({ page }) => {
     const random = randomStream(seed, 'user');
     await openPaused(page, seed);
     await openLanes(page); // they list the runs
@@ -166,7 +167,9 @@ test('a reload keeps the user’s pause, but not a program’s', async ({ page }
   }
 });
 
-test('a put that is pressed while the history is still loading waits for its context', async ({ page }) => {
+test('a put that is pressed while the history is still loading waits for its context', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openPaused(page, 1);
   await inPage(page, (lab) => lab.speed(5).then(lab.play));
   await putByHand(page, 'cart', 'pen');
@@ -184,9 +187,9 @@ test('a put that is pressed while the history is still loading waits for its con
   expect(await inPage(page, async (lab) => (await lab.get('cart', { all: true })).siblings)).toEqual(['ink']);
 });
 
-test('a reload returns to the displayed branch, with its name, its own commands and its undo history', async ({
-  page,
-}) => {
+test('a reload returns to the displayed branch, with its name, its own commands and its undo history', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPaused(page, 1);
   await inPage(page, (lab) => lab.runFor(1000));
   await runCommand(page, 'Branch from here');
@@ -211,7 +214,7 @@ test('a reload returns to the displayed branch, with its name, its own commands 
   await expect(strip(page)).toBeHidden();
 });
 
-test('a tab that is discarded while hidden keeps its branch and its form', async ({ page }) => {
+test('a tab that is discarded while hidden keeps its branch and its form', { tag: '@nightly' }, async ({ page }) => {
   // A discarded tab gets no events, so suppress those of the reload.
   await page.addInitScript(() => {
     for (const type of ['pagehide', 'visibilitychange'])

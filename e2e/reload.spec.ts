@@ -86,7 +86,10 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
   expect(new Map(await incarnations(page)).get('n5' as never)).toBeGreaterThan(startsBefore.get('n5' as never) ?? 0);
 });
 
-test('commands issued while paused are persisted immediately and survive a tab crash', async ({ page, context }) => {
+test('commands issued while paused are persisted immediately and survive a tab crash', { tag: '@nightly' }, async ({
+  page,
+  context,
+}) => {
   await openPage(page);
   await inPage(page, (lab) => lab.pause());
   await inPage(page, (lab) => lab.kill('n3'));
@@ -114,7 +117,9 @@ test('acknowledged writes survive an immediate reload and a closed tab', async (
   expect(await valuesOf(next, 'now')).toEqual([1]);
 });
 
-test('a reload keeps the chosen settings, and each replica’s database still holds the value', async ({ page }) => {
+test('a reload keeps the chosen settings, and each replica’s database still holds the value', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, { nodes: 4, r: 1, w: 3 }, { seed: 9 });
@@ -145,7 +150,9 @@ test('a reload keeps the chosen settings, and each replica’s database still ho
   expect(read).toEqual([['disk'], ['disk'], ['disk']]);
 });
 
-test('an unreadable saved cluster state is reported, and the cluster starts from its disks', async ({ page }) => {
+test('an unreadable saved cluster state is reported, and the cluster starts from its disks', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed('max'));
   await inPage(page, (lab) => lab.put('rescued', 'yes'));
@@ -172,7 +179,7 @@ for (const [what, stored] of [
   ['panel sizes that are not JSON', { [SIZES]: '[1,2' }],
   ['sizes of panels that do not exist', { [SIZES]: '{"x":1,"client":0.5,"inspector":90000,"timeline":90000}' }],
 ] as const) {
-  test(`the page opens even if localStorage holds ${what}`, async ({ page }) => {
+  test(`the page opens even if localStorage holds ${what}`, { tag: '@nightly' }, async ({ page }) => {
     await writeStored(page, stored);
     await openPage(page);
     await expect(client(page).getByRole('button', { name: 'Put' })).toBeInViewport();
@@ -180,7 +187,9 @@ for (const [what, stored] of [
   });
 }
 
-test('a resized panel keeps its width after a reload, even if the window size has changed', async ({ page }) => {
+test('a resized panel keeps its width after a reload, even if the window size has changed', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   const widthOf = async () => (await client(page).boundingBox())?.width ?? 0;
   const defaultWidth = await widthOf();
@@ -199,7 +208,7 @@ test('a resized panel keeps its width after a reload, even if the window size ha
   expect(Math.abs((await widthOf()) - dragged)).toBeLessThan(3);
 });
 
-test('the page works without localStorage, and data survives a reload', async ({ page }) => {
+test('the page works without localStorage, and data survives a reload', { tag: '@nightly' }, async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get() {
@@ -217,7 +226,7 @@ test('the page works without localStorage, and data survives a reload', async ({
   expect(await valuesOf(page, 'k')).toEqual(['v']);
 });
 
-test('a reloaded Simulation keeps its settings but not its data', async ({ page }) => {
+test('a reloaded Simulation keeps its settings but not its data', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.ringside !== undefined);
   await createLab(page, { nodes: 3 }, { executor: 'in-process', seed: 5 });

@@ -26,7 +26,9 @@ const drawnTexts = (page: Page) =>
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 800 } });
 
-  test('a node’s card can kill, start, isolate and reconnect it, by touch, mouse and keyboard', async ({ page }) => {
+  test('a node’s card can kill, start, isolate and reconnect it, by touch, mouse and keyboard', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await openQuiet(page);
     const button = (verb: string) => nodeRow(page, 'n3').getByRole('button', { name: `${verb} n3` });
     await button('Kill').tap();
@@ -124,7 +126,9 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect.poll(() => ringDiameter(page)).toBe(small);
 });
 
-test('the two clients start with different values and replicas, and each card has a heartbeat', async ({ page }) => {
+test('the two clients start with different values and replicas, and each card has a heartbeat', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openQuiet(page);
   for (const name of ['phone', 'laptop']) {
@@ -143,7 +147,9 @@ test('the two clients start with different values and replicas, and each card ha
   await expect.poll(() => cardFontPx(page)).toBeGreaterThanOrEqual(20);
 });
 
-test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', async ({ page }) => {
+test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { nodes: 16 });
   await putByHand(page, 'cart', 'pen');
   const cards = page.locator('[data-card]');
@@ -156,7 +162,9 @@ test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any o
   await expect(ringNode(page, other)).toHaveAttribute('data-state', 'dead');
 });
 
-test('the small ring beside another view has no cards, and cuts, heals, kills and starts', async ({ page }) => {
+test('the small ring beside another view has no cards, and cuts, heals, kills and starts', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await showTab(page, 'Versions');
   await clickOnRing(page, ringLink(page, 'n1-n3'));
@@ -171,7 +179,7 @@ test('the small ring beside another view has no cards, and cuts, heals, kills an
   }
 });
 
-test('a link’s tooltip follows a cut and a heal while the pointer is still', async ({ page }) => {
+test('a link’s tooltip follows a cut and a heal while the pointer is still', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   const { x, y } = await middleOf(ringLink(page, 'n1-n2'));
   const tooltip = page.getByText(/^(Cut|Heal) n1 ↔ n2$/);
@@ -185,7 +193,9 @@ test('a link’s tooltip follows a cut and a heal while the pointer is still', a
   await expect(tooltip).toHaveText(/^Cut/);
 });
 
-test('with a service rate from the form, nodes and cards show how busy they are', async ({ page }) => {
+test('with a service rate from the form, nodes and cards show how busy they are', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await runCommand(page, 'New cluster');
   await page.getByText('More settings').click();

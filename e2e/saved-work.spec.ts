@@ -51,40 +51,44 @@ test('an exercise solution is kept after moving to the next exercise, restarting
   expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(3);
 });
 
-test('exercise attempts, solutions and progress survive a SIGKILL of the browser', async ({ baseURL }, info) => {
-  const launch = () =>
-    chromium.launchPersistentContext(info.outputPath('profile'), { ...pageLaunchOptions(), baseURL: baseURL ?? '' });
-  let context = await launch();
-  try {
-    const session = await context.browser()?.newBrowserCDPSession();
-    let page = await context.newPage();
-    await page.goto('/#exercise=find-the-liar');
-    await click(page, 'Hint 1');
-    await inPage(page, async (lab) => {
-      await lab.pause();
-      await lab.kill('n4');
-    });
-    await expect(card(page)).toContainText('1 command ·');
-    await solve(page);
-    const closed = context.waitForEvent('close');
-    const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
-    // Kill the storage service first; otherwise it would flush its data on noticing that the browser process has died.
-    for (const type of [/storage/i, /^browser$/])
-      for (const { id } of processes.filter((each) => type.test(each.type))) process.kill(id, 'SIGKILL');
-    await closed;
+test(
+  'exercise attempts, solutions and progress survive a SIGKILL of the browser',
+  { tag: '@nightly' },
+  async ({ baseURL }, info) => {
+    const launch = () =>
+      chromium.launchPersistentContext(info.outputPath('profile'), { ...pageLaunchOptions(), baseURL: baseURL ?? '' });
+    let context = await launch();
+    try {
+      const session = await context.browser()?.newBrowserCDPSession();
+      let page = await context.newPage();
+      await page.goto('/#exercise=find-the-liar');
+      await click(page, 'Hint 1');
+      await inPage(page, async (lab) => {
+        await lab.pause();
+        await lab.kill('n4');
+      });
+      await expect(card(page)).toContainText('1 command ·');
+      await solve(page);
+      const closed = context.waitForEvent('close');
+      const processes = (await session?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
+      // Kill the storage service first; otherwise it would flush its data on noticing that the browser process has died.
+      for (const type of [/storage/i, /^browser$/])
+        for (const { id } of processes.filter((each) => type.test(each.type))) process.kill(id, 'SIGKILL');
+      await closed;
 
-    context = await launch();
-    page = await context.newPage();
-    await page.goto('/#lessons');
-    await page.locator('[data-chapter="8"] summary').click();
-    const row = page.getByRole('listitem').locator('a[href="#exercise=two-truths"]');
-    await expect(row.getByRole('img', { name: 'done' })).toBeVisible();
-    await row.click();
-    await expect(card(page)).toContainText('3 commands · target 3');
-    await expectResultCanBeSaved(page);
-    await page.goto('/#exercise=find-the-liar');
-    await expect(card(page)).toContainText(/1 command ·.*Hint 2/);
-  } finally {
-    await context.close();
-  }
-});
+      context = await launch();
+      page = await context.newPage();
+      await page.goto('/#lessons');
+      await page.locator('[data-chapter="8"] summary').click();
+      const row = page.getByRole('listitem').locator('a[href="#exercise=two-truths"]');
+      await expect(row.getByRole('img', { name: 'done' })).toBeVisible();
+      await row.click();
+      await expect(card(page)).toContainText('3 commands · target 3');
+      await expectResultCanBeSaved(page);
+      await page.goto('/#exercise=find-the-liar');
+      await expect(card(page)).toContainText(/1 command ·.*Hint 2/);
+    } finally {
+      await context.close();
+    }
+  },
+);

@@ -52,7 +52,9 @@ async function share(page: Page, name: string): Promise<string> {
   return dialog(page, 'Share this run').getByRole('textbox', { name: 'Link' }).inputValue();
 }
 
-test('the current view can be saved as an SVG, and a shared or embedded link opens on that view', async ({ page }) => {
+test('the current view can be saved as an SVG, and a shared or embedded link opens on that view', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openLecture(page);
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Gossip' }).click();
   const headline = (await page.locator('[data-stage=gossip] [data-headline]').textContent()) ?? '';
@@ -103,7 +105,7 @@ test('a shared link restores the same view in another browser', async ({ page, b
   await other.close();
 });
 
-test('the page warns when a linked run replays differently in this version', async ({ page }) => {
+test('the page warns when a linked run replays differently in this version', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   const run = decodeRunLink(await share(page, 'From another version'));
   if (run === undefined) throw new Error('the page has made a link without a run');
@@ -198,7 +200,7 @@ test.describe('when the browser cannot save', () => {
     await page.getByRole('button', { name: 'Save in this browser' }).click();
   };
 
-  test('the page reports full storage and keeps existing runs', async ({ page, baseURL }) => {
+  test('the page reports full storage and keeps existing runs', { tag: '@nightly' }, async ({ page, baseURL }) => {
     const session = await page.context().newCDPSession(page);
     const { origin } = new URL(baseURL ?? '');
     await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 6_000_000 });
@@ -220,7 +222,7 @@ test.describe('when the browser cannot save', () => {
     await expect(page.getByRole('list', { name: 'Saved runs' }).getByRole('listitem')).toHaveText([/before/]);
   });
 
-  test('the page reports blocked storage and still opens files', async ({ page }) => {
+  test('the page reports blocked storage and still opens files', { tag: '@nightly' }, async ({ page }) => {
     await page.addInitScript(() => {
       IDBFactory.prototype.open = () => {
         throw new DOMException('The operation is insecure.', 'SecurityError');
@@ -237,7 +239,7 @@ test.describe('when the browser cannot save', () => {
   });
 });
 
-test('a view that is chosen while a link opens is kept', async ({ page }) => {
+test('a view that is chosen while a link opens is kept', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   const link = await share(page, 'Empty');
   await page.keyboard.press('Escape');

@@ -97,7 +97,9 @@ for (const [policy, target, what] of [
   ['allow-scripts', 'whole', 'This page is in a sandboxed frame'],
   ['allow-scripts', 'open', 'This page is in a sandboxed frame, so it cannot use Web Locks'],
 ] as const) {
-  test(`the page shows an error in a frame with sandbox="${policy}", served from /${target}`, async ({ page }) => {
+  test(`the page shows an error in a frame with sandbox="${policy}", served from /${target}`, {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await page.goto(`http://127.0.0.1:${port}/frame/${policy}/${target}`);
     const frame = page.frameLocator('iframe');
     await expect(frame.getByText(what)).toBeVisible();
@@ -106,7 +108,9 @@ for (const [policy, target, what] of [
   });
 }
 
-test('the page explains that it needs JavaScript when JavaScript is disabled', async ({ browser }) => {
+test('the page explains that it needs JavaScript when JavaScript is disabled', { tag: '@nightly' }, async ({
+  browser,
+}) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(`http://127.0.0.1:${port}/whole/`);
   await expect(page.locator('#shell noscript h1')).toBeVisible(); // Playwright cannot read text inside <noscript>
@@ -114,14 +118,14 @@ test('the page explains that it needs JavaScript when JavaScript is disabled', a
   await page.close();
 });
 
-test('the page runs in a sandboxed frame with allow-same-origin', async ({ page }) => {
+test('the page runs in a sandboxed frame with allow-same-origin', { tag: '@nightly' }, async ({ page }) => {
   await page.goto(`http://127.0.0.1:${port}/frame/allow-scripts allow-same-origin/whole`);
   await expect(page.frameLocator('iframe').locator('[data-ring] [data-node][data-state=live]')).toHaveCount(5);
 });
 
-test('in an insecure context the page lists the unavailable browser features and runs as a Simulation', async ({
-  page,
-}) => {
+test('in an insecure context the page lists the unavailable browser features and runs as a Simulation', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto(`http://phone.test:${port}/whole/`);
   await expect(page.getByText(/plain http.*Simulation.*over https or from localhost/)).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);

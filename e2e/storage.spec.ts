@@ -52,9 +52,9 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   await expect(engine.locator('[data-table] [data-step=found]')).toContainText(/Bloom bits (\d+, ){5}\d+ are 1/);
 });
 
-test('the Storage view shows a read’s path without scrolling, and can show the engine at an earlier flush', async ({
-  page,
-}) => {
+test('the Storage view shows a read’s path without scrolling, and can show the engine at an earlier flush', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openQuiet(page, { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
@@ -77,7 +77,9 @@ test('the Storage view shows a read’s path without scrolling, and can show the
   await expect(view.locator('[data-place=immutable] [data-entry]').first()).toBeVisible();
 });
 
-test('the Storage view stays on one node through a crash, the log’s replay and a compaction', async ({ page }) => {
+test('the Storage view stays on one node through a crash, the log’s replay and a compaction', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, { memtableBytes: 512 });
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
   const view = page.locator('[data-view=storage]');
@@ -109,7 +111,9 @@ test('the Storage view stays on one node through a crash, the log’s replay and
   );
 });
 
-test('the first undo restores a wiped disk, and the second reverts the kill before it', async ({ page }) => {
+test('the first undo restores a wiped disk, and the second reverts the kill before it', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   const more = page.getByRole('button', { name: 'More actions for n3' });
   await page.keyboard.press('1');
@@ -125,7 +129,7 @@ test('the first undo restores a wiped disk, and the second reverts the kill befo
   await expect.poll(() => inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.state)).toBe('live');
 });
 
-test('arrow keys step through time even after a view tab was clicked', async ({ page }) => {
+test('arrow keys step through time even after a view tab was clicked', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.put('a', 1));
   await showTab(page, 'Storage');
@@ -134,7 +138,9 @@ test('arrow keys step through time even after a view tab was clicked', async ({ 
   await expect(viewTab(page, 'Storage')).toBeChecked();
 });
 
-test('a delete concurrent with a write is shown as a sibling and can be resolved', async ({ page }) => {
+test('a delete concurrent with a write is shown as a sibling and can be resolved', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   const press = (name: string) => client(page).getByRole('button', { name, exact: true }).click();
   await press('Put');

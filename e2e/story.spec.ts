@@ -87,7 +87,7 @@ test('at the default speed, each beat is shown before the next one happens', asy
   ]);
 });
 
-test('the lab can wait between actions, and each action resumes it', async ({ page }) => {
+test('the lab can wait between actions, and each action resumes it', { tag: '@nightly' }, async ({ page }) => {
   await openPlaying(page);
   await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
   await expect.poll(() => transport(page)).toBe('paused');
@@ -138,7 +138,9 @@ test('the story has one line for each request, fault and repair, and the scrubbe
   await expect(page.getByText('You are viewing the past')).toBeHidden();
 });
 
-test('the timeline’s lanes stay closed until they are opened, and then stay open', async ({ page }) => {
+test('the timeline’s lanes stay closed until they are opened, and then stay open', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   const lanes = page.getByRole('region', { name: 'Timeline' });
   await expect(lanes).toBeHidden();

@@ -58,7 +58,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(operations(first).last()).toContainText(/put turned .*?ok · 2 acks \(W=2\)/);
 });
 
-test('taking over the cluster immediately stops the other tab, which can take it back', async ({
+test('taking over the cluster immediately stops the other tab, which can take it back', { tag: '@nightly' }, async ({
   page: first,
   context,
 }) => {
@@ -78,10 +78,9 @@ test('taking over the cluster immediately stops the other tab, which can take it
   expect(await inPage(first, async (lab) => (await lab.get('k')).siblings)).toEqual(['one']);
 });
 
-test('a read-only tab reports that the owning tab has closed, and takes over the cluster when reloaded', async ({
-  page: first,
-  context,
-}) => {
+test('a read-only tab reports that the owning tab has closed, and takes over the cluster when reloaded', {
+  tag: '@nightly',
+}, async ({ page: first, context }) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'left behind'));
@@ -97,7 +96,7 @@ test('a read-only tab reports that the owning tab has closed, and takes over the
   expect(await inPage(second, async (lab) => (await lab.get('k')).siblings)).toEqual(['left behind']);
 });
 
-test('a read-only tab stops showing the old cluster when the owning tab replaces it', async ({
+test('a read-only tab stops showing the old cluster when the owning tab replaces it', { tag: '@nightly' }, async ({
   page: first,
   context,
 }) => {
@@ -113,10 +112,9 @@ test('a read-only tab stops showing the old cluster when the owning tab replaces
   await expect(second.getByRole('alert')).toContainText(/reload/i);
 });
 
-test('a waiting tab takes over when the owning tab closes, but not when the owning tab reloads', async ({
-  page: first,
-  context,
-}) => {
+test('a waiting tab takes over when the owning tab closes, but not when the owning tab reloads', {
+  tag: '@nightly',
+}, async ({ page: first, context }) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'left behind'));
@@ -133,7 +131,10 @@ test('a waiting tab takes over when the owning tab closes, but not when the owni
 
 // Simulates Safari, which revokes locks when a page enters the back/forward cache. Chromium never caches a page that
 // holds a lock, so the test steals the lock instead.
-test('a tab whose Web Lock is revoked reacquires it and keeps its data', async ({ page: first, context }) => {
+test('a tab whose Web Lock is revoked reacquires it and keeps its data', { tag: '@nightly' }, async ({
+  page: first,
+  context,
+}) => {
   await openPage(first);
   await inPage(first, (lab) => lab.speed('max'));
   await inPage(first, (lab) => lab.put('k', 'still here'));

@@ -142,7 +142,9 @@ test('dragging the playhead back shows history and disables actions until return
   );
 });
 
-test('history plays from the playhead to the present at the chosen speed, and can be paused', async ({ page }) => {
+test('history plays from the playhead to the present at the chosen speed, and can be paused', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('k', 'early');
@@ -168,7 +170,9 @@ test('history plays from the playhead to the present at the chosen speed, and ca
   expect(await inPage(page, (lab) => ({ now: lab.now(), events: lab.events().length }))).toEqual(before);
 });
 
-test('a playing lab pauses while history is viewed and resumes on returning to the present', async ({ page }) => {
+test('a playing lab pauses while history is viewed and resumes on returning to the present', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, (lab) => lab.speed(1));
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(500_000);
@@ -178,7 +182,7 @@ test('a playing lab pauses while history is viewed and resumes on returning to t
   await expect.poll(() => inPage(page, (lab) => lab.status().transport)).toBe('playing');
 });
 
-test('stepping through time can be limited to faults or to decisions', async ({ page }) => {
+test('stepping through time can be limited to faults or to decisions', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('mine', 1);
@@ -210,7 +214,7 @@ test('stepping through time can be limited to faults or to decisions', async ({ 
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', true));
 });
 
-test('the playhead moves by keyboard and announces its position', async ({ page }) => {
+test('the playhead moves by keyboard and announces its position', { tag: '@nightly' }, async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(3000));
   const playhead = await openLanes(page);
@@ -223,7 +227,9 @@ test('the playhead moves by keyboard and announces its position', async ({ page 
   await expect(playhead).toHaveAttribute('aria-valuetext', '3.000 s, now');
 });
 
-test('clicking an operation’s time jumps to it, and Escape returns to the present', async ({ page }) => {
+test('clicking an operation’s time jumps to it, and Escape returns to the present', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openQuiet(page);
   await inPage(page, async (lab) => {
     await lab.put('k', 1);
@@ -243,7 +249,7 @@ async function startSlowPut(lab: Lab): Promise<void> {
   void lab.put('slow', 'motion');
 }
 
-test('the page requests no animation frames while paused or viewing history', async ({ page }) => {
+test('the page requests no animation frames while paused or viewing history', { tag: '@nightly' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.addInitScript(() => {
     const counted = window as typeof window & { framesAsked: number; nextFrame: (then: () => void) => void };
@@ -275,9 +281,9 @@ test('the page requests no animation frames while paused or viewing history', as
 });
 
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-  test(`with motion ${reducedMotion === 'reduce' ? 'reduced, the diagram moves in steps' : 'enabled, the diagram moves smoothly'}`, async ({
-    page,
-  }) => {
+  test(`with motion ${reducedMotion === 'reduce' ? 'reduced, the diagram moves in steps' : 'enabled, the diagram moves smoothly'}`, {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await page.emulateMedia({ reducedMotion });
     await openPage(page);
     await expect(await openLanes(page)).toBeVisible();
@@ -301,7 +307,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   });
 }
 
-test('choosing a speed preset changes the rate of the lab clock', async ({ page }) => {
+test('choosing a speed preset changes the rate of the lab clock', { tag: '@nightly' }, async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: /^Speed/ }).click();
   await page.getByRole('dialog', { name: 'Speed' }).getByRole('button', { name: 'max' }).click();

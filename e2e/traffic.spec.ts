@@ -75,7 +75,9 @@ test('the keyboard selects an anomaly, which is explained and can be watched twi
   }
 });
 
-test('the rate and the workload change running traffic, and untraced requests are aggregated', async ({ page }) => {
+test('the rate and the workload change running traffic, and untraced requests are aggregated', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const sending = () =>
     inPage(page, (lab) =>
       [...lab.view('loads').all.values()].flatMap(({ plan, stoppedAt }) => (stoppedAt === undefined ? plan : [])),
@@ -102,9 +104,9 @@ test('the rate and the workload change running traffic, and untraced requests ar
   expect(await seriousViolations(stageView(page, 'Traffic'), 'all')).toEqual([]);
 });
 
-test('a load that Web Workers cannot keep up with can continue in Simulation mode with the same trace', async ({
-  page,
-}) => {
+test('a load that Web Workers cannot keep up with can continue in Simulation mode with the same trace', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.speed(100); // too fast for any machine, so the lab falls behind

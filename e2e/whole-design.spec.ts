@@ -5,6 +5,8 @@ import type { Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function openTheShop(page: Page, result: string): Promise<void> {
@@ -37,9 +39,9 @@ test('the day of a version 5 lesson file is scored, and a counted order opens in
   await expect(page.getByRole('region', { name: 'Story' }).locator('[data-selected]')).toContainText('Bob put');
 });
 
-test('the course ends on the two designs that met their goals, even after a later miss and a reload', async ({
-  page,
-}) => {
+test('the course ends on the two designs that met their goals, even after a later miss and a reload', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const choose = async (choices: Readonly<Record<string, string>>) => {
     for (const [name, label] of Object.entries(choices))
       await page.getByRole('combobox', { name, exact: true }).selectOption({ label });

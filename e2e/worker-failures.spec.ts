@@ -5,7 +5,9 @@ import { expect, test } from './support/test';
 
 test.use({ allowedErrors: /Failed to load resource|history worker failed/ });
 
-test('the page reports a failed guarantee check worker, and the cluster keeps working', async ({ page }) => {
+test('the page reports a failed guarantee check worker, and the cluster keeps working', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.route('**/guarantees.worker-*', (route) => route.abort());
   await openQuiet(page);
   await expect(guaranteeIndicator(page)).toHaveText('Guarantees not checked');
@@ -15,7 +17,9 @@ test('the page reports a failed guarantee check worker, and the cluster keeps wo
   expect(await inPage(page, (lab) => lab.put('key', 'value'))).toMatchObject({ outcome: 'ok' });
 });
 
-test('if the worker that restores history fails to load after a reload, the page reports it', async ({ page }) => {
+test('if the worker that restores history fails to load after a reload, the page reports it', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await page.route('**/history.worker-*', (route) => route.abort());
   const warning = page.waitForEvent('console', (message) => message.text().includes('history worker failed'));

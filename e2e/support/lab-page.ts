@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { whenLabOpens } from '../../scripts/browsers/when-lab-opens';
 import type { CreateOptions, Lab } from '../../src/lab/api/lab-api';
 import type { SettingsInput } from '../../src/protocol/settings';
-import { expect } from './test';
+import { expect, simulationRecord } from './test';
 
 /** Opens the page and waits until the ring shows `nodes` live nodes. */
 export async function openPage(page: Page, nodes = 5): Promise<void> {
@@ -20,17 +20,10 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
   await createLab(page, config, { executor: 'in-process', ...options });
 }
 
-/**
- * Plants a saved cluster record (format 1) in localStorage, so that the page opens an in-process cluster. Otherwise the
- * page would start five unneeded workers, which doubles the cost of a test. Also suppresses autoplay.
- */
+/** Otherwise the page would start five unneeded workers, which doubles the cost of a test. Also suppresses autoplay. */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
-  const note = { format: 1, settings: config, seed, executor: 'in-process', session: 1, at: 0 };
   const preparing = [
-    await page.addInitScript(
-      (record) => localStorage.setItem('ringside/demo', record),
-      JSON.stringify({ ...note, down: [], links: [], starts: [] }),
-    ),
+    await page.addInitScript((record) => localStorage.setItem('ringside/demo', record), simulationRecord(config, seed)),
     await whenLabOpens(page, (lab) => {
       for (const name of ['speed', 'play'] as const) {
         // Ignore the page's autoplay call, then restore the method.

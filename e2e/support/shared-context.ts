@@ -1,6 +1,6 @@
 // Reuses one browser context across tests and resets it in between, because creating one dominates the cost of a short
 // test. The context is discarded when a test changes it in a way that cannot be reset.
-import type { BrowserContext } from '@playwright/test';
+import type { BrowserContext, ViewportSize } from '@playwright/test';
 
 /** Context methods whose effects cannot be reset. */
 const IRREVERSIBLE_METHODS = [
@@ -15,6 +15,8 @@ const IRREVERSIBLE_METHODS = [
 interface SharedContext {
   readonly context: BrowserContext;
   readonly madeFor: string;
+  /** The current test's viewport. */
+  viewport: ViewportSize | null;
   /** Resets the context. Undefined after an irreversible change. */
   renew: (() => Promise<void>) | undefined;
 }
@@ -26,24 +28,32 @@ export async function contextFor(
   make: () => Promise<BrowserContext>,
   madeFor: string,
   origin: string,
+  viewport: ViewportSize | null,
 ): Promise<BrowserContext> {
-  if (shared?.madeFor === madeFor) return shared.context;
-  await closeContext();
-  const context = await make();
+  if (shared?.madeFor !== madeFor) {
+    await closeContext();
+    shared = await share(await make(), madeFor, origin);
+  }
+
+  shared.viewport = viewport;
+  if (viewport !== null) await shared.context.pages()[0]?.setViewportSize(viewport);
+  return shared.context;
+}
+
+async function share(context: BrowserContext, madeFor: string, origin: string): Promise<SharedContext> {
   const page = await context.newPage();
   const cleaner = await context.newCDPSession(page);
-  const viewport = page.viewportSize();
-  const scripts = new Set<object>(); // init scripts that have not been disposed
+  const scripts = new Set<{ dispose(): Promise<void> }>(); // init scripts that have not been disposed
 
   const created: SharedContext = {
     context,
     madeFor,
+    viewport: null,
     renew: async () => {
-      if (scripts.size > 0) return closeContext();
+      for (const script of scripts) await script.dispose();
       await page.goto('about:blank');
       await cleaner.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
       await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce', forcedColors: 'none' });
-      if (viewport !== null) await page.setViewportSize(viewport);
       await page.mouse.move(0, 0);
     },
   };
@@ -54,6 +64,14 @@ export async function contextFor(
   for (const name of IRREVERSIBLE_METHODS) onCall(context, name, markDirty);
   onCall(page, 'route', markDirty);
   page.once('close', markDirty);
+
+  // The context's own viewport is that of its first test.
+  const newPage = context.newPage.bind(context);
+  context.newPage = async () => {
+    const opened = await newPage();
+    if (created.viewport !== null) await opened.setViewportSize(created.viewport);
+    return opened;
+  };
 
   const add = page.addInitScript.bind(page);
   page.addInitScript = async (...args) => {
@@ -67,8 +85,7 @@ export async function contextFor(
     return script;
   };
 
-  shared = created;
-  return context;
+  return created;
 }
 
 /** Resets the context after a test, or closes it if the test failed or changed it irreversibly. */

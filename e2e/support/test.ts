@@ -1,5 +1,6 @@
 // Extends Playwright's `test` to fail on console errors and cross-origin requests.
 import { test as base, type ConsoleMessage, expect, type Request, type WebError } from '@playwright/test';
+import type { SettingsInput } from '../../src/protocol/settings';
 import { contextFor, releaseContext } from './shared-context';
 
 interface Fixtures {
@@ -9,6 +10,11 @@ interface Fixtures {
   readonly ownPage: boolean;
   /** Shows the welcome card, as on a first visit. By default it is closed, as for a returning user. */
   readonly firstVisit: boolean;
+  /**
+   * Starts the page as a Simulation, so that its lessons and exercises start no node workers either. Use it unless the
+   * test depends on workers or on data that survives a reload.
+   */
+  readonly simulated: boolean;
   readonly watched: undefined;
 }
 
@@ -16,6 +22,28 @@ const NONE = /(?!)/;
 
 /** The origins that the page may request. Tests add the servers they start. */
 export const ownOrigins = new Set<string>();
+
+/** Returns a saved cluster record (format 1) for localStorage, which makes the page open an in-process cluster. */
+export const simulationRecord = (settings: SettingsInput = {}, seed = 1): string =>
+  JSON.stringify({
+    format: 1,
+    settings,
+    seed,
+    executor: 'in-process',
+    session: 1,
+    at: 0,
+    down: [],
+    links: [],
+    starts: [],
+  });
+
+function plantRecord(record: string): void {
+  try {
+    if (localStorage.getItem('ringside/demo') === null) localStorage.setItem('ringside/demo', record);
+  } catch {
+    // about:blank and sandboxed frames have no storage
+  }
+}
 
 function closeWelcome(): void {
   try {
@@ -32,20 +60,23 @@ export const test = base.extend<Fixtures>({
     use,
     info,
   ) => {
-    const madeFor = JSON.stringify([viewport, hasTouch, isMobile, serviceWorkers, firstVisit, ownPage && info.testId]);
+    const madeFor = JSON.stringify([hasTouch, isMobile, serviceWorkers, firstVisit, ownPage && info.testId]);
     const createContext = async () => {
       const context = await browser.newContext();
       if (!firstVisit) await context.addInitScript(closeWelcome);
       return context;
     };
-    await use(await contextFor(createContext, madeFor, new URL(baseURL ?? '').origin));
+    await use(await contextFor(createContext, madeFor, new URL(baseURL ?? '').origin, viewport));
     await releaseContext(info.status === info.expectedStatus);
   },
-  page: async ({ context }, use) => {
-    await use(context.pages()[0] ?? (await context.newPage()));
+  page: async ({ context, simulated }, use) => {
+    const page = context.pages()[0] ?? (await context.newPage());
+    if (simulated) await page.addInitScript(plantRecord, simulationRecord());
+    await use(page);
   },
   allowedErrors: [NONE, { option: true }],
   ownPage: [false, { option: true }],
+  simulated: [false, { option: true }],
   firstVisit: [false, { option: true }],
   watched: [
     async ({ context, baseURL, allowedErrors }, use) => {

@@ -19,10 +19,10 @@ interface WindowSize {
   readonly height: number;
 }
 
-/** Expects no overlapping or clipped text at any size, and then restores the window's size. */
-export async function expectReadableAtAllSizes(page: Page): Promise<void> {
+/** Expects no overlapping or clipped text at the window's size and at each of `sizes`, and then restores its size. */
+export async function expectReadable(page: Page, sizes: readonly WindowSize[] = []): Promise<void> {
   const original = page.viewportSize() ?? WINDOW_SIZES[0];
-  const others = WINDOW_SIZES.filter(({ width, height }) => width !== original.width || height !== original.height);
+  const others = sizes.filter(({ width, height }) => width !== original.width || height !== original.height);
   const findProblems = async () => (await Promise.all([overlappingTexts(page), clippedTexts(page)])).flat();
 
   await expect
