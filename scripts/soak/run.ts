@@ -17,6 +17,7 @@ import {
   stopLoadAndSettle,
 } from './in-page';
 import { MemoryMonitor } from './memory';
+import { guaranteeFailures } from './verdict';
 
 /** The key prefix of the fully traced clients. Only their keys are checked, because the run has millions of events. */
 const WATCHED_PREFIX = 'watched:';
@@ -95,12 +96,12 @@ export class Soak {
     return [...this.#findMemoryGrowth(), ...(await this.#findViolatedGuarantees())];
   }
 
-  /** Injects faults until the wall-clock time `until`. */
+  /** Injects faults until the wall-clock time `until`. Those that are due are injected even if that time has passed. */
   async #injectFaultsUntil(until: number): Promise<SoakStatus> {
     for (;;) {
       const now = await this.#pollStatus();
-      if (performance.now() >= until) return now;
       await this.#applyLabCallsInPage(this.#faults.faultCallsDueAt(now.labMs));
+      if (performance.now() >= until) return now;
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
   }
@@ -128,7 +129,7 @@ export class Soak {
     return this.#memory.describeGrowingHeaps(['conductor', 'a node']);
   }
 
-  /** Waits for repair to finish, then returns the guarantees that do not hold. */
+  /** Waits for repair to finish, then returns a message for each guarantee that fails the run. */
   async #findViolatedGuarantees(): Promise<readonly string[]> {
     await this.#runInPage(stopLoadAndSettle, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
@@ -137,10 +138,10 @@ export class Soak {
       const guarantees = evaluateGuarantees(this.#events);
       const open = guarantees.filter(({ state }) => state === 'not-yet');
       if (open.length > 0 && passedMs < MAX_REPAIR_MS) continue;
-      for (const { name, state } of guarantees) console.log(`${name}: ${state}`);
-      return guarantees
-        .filter(({ state }) => state !== 'holds')
-        .map(({ name, because, moments }) => `${name}: ${because ?? moments[0]?.sentence}`);
+
+      for (const { name, state, because } of guarantees)
+        console.log(`${name}: ${state}${because === undefined ? '' : ` (${because})`}`);
+      return guaranteeFailures(this.#events, guarantees);
     }
   }
 

@@ -98,6 +98,9 @@ const GUARANTEES: readonly GuaranteeDefinition[] = [
   },
 ];
 
+/** The checks behind the guarantees. They need only the events that `affectsGuarantees` selects. */
+export const GUARANTEE_CHECKS: readonly string[] = GUARANTEES.flatMap(({ always, settled }) => [...always, ...settled]);
+
 const MAX_SHOWN_VIOLATIONS = 20;
 const MAX_SUPPORTING_EVENTS = 5;
 
