@@ -38,6 +38,18 @@ it('clients whose region is down go to the nearest one, pay the round trip, and 
   expect(await (await replay(parseRun(text))).traceHash()).toBe(await lab.traceHash());
 });
 
+// A traced request gets its latency from its events, and an untraced one from its client's own count.
+it.each(['all', 'counts'] as const)('a failed-over client waits for the return trip too (trace: %s)', async (trace) => {
+  const lab = await create(PAGE_THREE_REGIONS);
+  await lab.killDatacenter('asia');
+  const { p50Ms } = await lab.load({ ...LOAD, durationMs: 200, dc: 'asia', failover: true, trace });
+  await lab.close();
+
+  // The nearest region is 90 ms away, so a request takes 180 ms and its time in that region.
+  expect(p50Ms).toBeGreaterThanOrEqual(180);
+  expect(p50Ms).toBeLessThan(200);
+});
+
 it.each([
   ['local_quorum', []],
   ['quorum', ['asia']],
