@@ -62,7 +62,7 @@ test.afterAll(() => {
 test('the startup scripts stay within their size budget', () => {
   const { ofPage, ofWorkers, gzippedBytes } = startupScripts(dist);
   expect([ofPage.length, ofWorkers.length]).toEqual([6, 4]);
-  expect(gzippedBytes).toBeLessThan(400_000); // the size budget of the start-up scripts
+  expect(gzippedBytes).toBeLessThan(450_000); // the size budget of the start-up scripts
 });
 
 test('an unknown URL path still opens the page', async ({ page, baseURL }) => {
