@@ -183,6 +183,14 @@ test('a cluster from release 3992a629 keeps its data and its elected claimant, a
   });
 });
 
+async function expectTwentyKeys(page: Page): Promise<void> {
+  const values = await inPage(page, async (lab) => {
+    await lab.speed(2);
+    return Promise.all(Array.from({ length: 20 }, async (_, i) => (await lab.get(`key:${i}`)).siblings));
+  });
+  expect(values).toEqual(Array.from({ length: 20 }, (_, n) => [{ n }]));
+}
+
 const debuggerHas = (call: string) => async (page: Page) => {
   await page.goto(new URL('#debug-conflict', page.url()).href);
   await expect(page.getByText('// kept by the developer')).toBeVisible();
@@ -206,16 +214,22 @@ for (const [release, expectSavedWork] of Object.entries(SAVED_WORK))
       const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
       await expect(liveNodes(page)).toHaveCount(5);
 
-      const values = await inPage(page, async (lab) => {
-        await lab.speed(2);
-        return Promise.all(Array.from({ length: 20 }, async (_, i) => (await lab.get(`key:${i}`)).siblings));
-      });
-      expect(values).toEqual(Array.from({ length: 20 }, (_, n) => [{ n }]));
-
+      await expectTwentyKeys(page);
       await expectSavedWork(page);
       await close();
     });
   });
+
+test('a cluster from release ece28458 opens with its three regions and its keys', async ({ baseURL }) => {
+  await withProfile('released/ece28458/profile.tgz', async (profile) => {
+    const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+    await expect(liveNodes(page)).toHaveCount(9);
+
+    expect(await inPage(page, (lab) => lab.config.replicasPerDc)).toEqual({ us: 3, eu: 3, asia: 3 });
+    await expectTwentyKeys(page);
+    await close();
+  });
+});
 
 test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,

@@ -67,6 +67,15 @@ it('a version 3 assignment with version 2 problems gets the same points as befor
   expect(rows.map(({ points, flags }) => [points, flags])).toEqual(submissions.map(() => ['9', '']));
 });
 
+it('a version 4 assignment with a design task gets the same points as before', async () => {
+  const file = (name: string) => fixturePath('released/ece28458/homework', `${name}.json`);
+
+  expect(await grade(file('student-a'), file('student-b'), '--assignment', file('assignment'))).toMatchObject([
+    { student: 'Student A', points: '3', 'out of': '3', flags: '' },
+    { student: 'Student B', points: '0', flags: '' },
+  ]);
+});
+
 it('a coding result from an earlier release gets the same verdict as before', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });
