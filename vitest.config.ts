@@ -135,6 +135,7 @@ export default defineConfig({
       nodeProject('node', 'sample', ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.ts', 'examples/*.test.ts']),
       nodeProject('sweep', 'whole', ['src/**/*.sweep.test.ts']),
       { test: { name: 'package', environment: 'node', include: [PACKAGE_TEST], ...COMMON } },
+      { test: { name: 'commands', environment: 'node', include: ['scripts/commands/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
         include: ['src/**/*.browser.test.{ts,tsx}'],
         exclude: ['src/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile

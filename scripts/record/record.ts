@@ -1,8 +1,9 @@
-// `npm run record [-- PART…]`: takes the screenshots for the README and the guides, and records a narrated hinted
-// handoff as a GIF. Without arguments, it records all of `PARTS`.
+// `npm run record [-- PART… --into FOLDER]`: takes the screenshots for the README and the guides, and records a narrated
+// hinted handoff as a GIF. Without a part, it records all of `PARTS`. `--into` writes below FOLDER instead of the checkout.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { decode } from 'fast-png';
 import gifenc from 'gifenc';
 import type { Browser, Page } from 'playwright';
@@ -129,7 +130,9 @@ const PARTS = new Map([
   ['handoff', recordHandoff],
 ]);
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : [...PARTS.keys()];
+const { values, positionals } = parseArgs({ options: { into: { type: 'string' } }, allowPositionals: true });
+const target = values.into ?? root;
+const names = positionals.length > 0 ? positionals : [...PARTS.keys()];
 const parts = names.map((name) => {
   const part = PARTS.get(name);
   if (part === undefined) throw new Error(`There is no part '${name}'. Choose among ${[...PARTS.keys()].join(', ')}.`);
@@ -137,9 +140,11 @@ const parts = names.map((name) => {
 });
 
 if (!ensureBuild()) process.exit(1);
+const pictures = join(target, 'docs/pictures');
+mkdirSync(pictures, { recursive: true });
 await withSite(dist, (address) =>
   withBrowser(async (browser) => {
-    for (const record of parts) await record(browser, address, join(root, 'docs/pictures'));
+    for (const record of parts) await record(browser, address, pictures);
   }),
 );
 
@@ -159,7 +164,7 @@ async function playHandoff(page: Page): Promise<void> {
   await captionShown('node-crashed', 1200);
   await press('Put');
   await captionShown('timed-out', 2000);
-  await page.screenshot({ path: join(root, 'public/screenshot.png') });
+  await page.screenshot({ path: join(target, 'public/screenshot.png') });
   await captionShown('hint-stored', 3000);
   await press('Start n5');
   await captionShown('hint-deleted', 500);
@@ -192,6 +197,6 @@ async function recordHandoff(browser: Browser, address: string): Promise<void> {
   };
   await Promise.all([played, capture()]);
   const gif = encodeGif([...frames, { png: await page.screenshot(), ms: LAST_FRAME_MS }]);
-  writeFileSync(join(root, 'docs/demo.gif'), gif);
+  writeFileSync(join(target, 'docs/demo.gif'), gif);
   console.log(`docs/demo.gif: ${frames.length} frames, ${Math.round(gif.length / 1000)} kB`);
 }
