@@ -101,6 +101,10 @@ test('the rate and the workload change running traffic, and untraced requests ar
 
   await press(page, 'Stop traffic');
   await expect.poll(sending).toEqual([]);
+  await expect(stageView(page, 'Traffic')).not.toContainText('coordinated omission');
+
+  await inPage(page, (lab) => lab.load({ clients: 1, durationMs: 200 }));
+  await expect(stageView(page, 'Traffic')).toContainText('coordinated omission');
   expect(await seriousViolations(stageView(page, 'Traffic'), 'all')).toEqual([]);
 });
 

@@ -56,6 +56,7 @@ export async function printComparison(input: Input, seed: number | undefined, op
     seeds.length === 1 ? `Seed ${seeds[0]}.` : `Medians and ranges of seeds ${seeds[0]} to ${seeds.at(-1)}.`,
     summary.tradeOff,
     summary.noise,
+    summary.note,
   ];
   console.log(paragraphs.filter(Boolean).join('\n\n'));
 }

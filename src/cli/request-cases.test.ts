@@ -27,6 +27,15 @@ test('a pause shows in the latency of the load, of Compare and of the story', { 
   expect(story).toContain('p99 2916.4 ms');
 });
 
+test.each([[[]], [['--json']], [['--seeds', '1']], [['--seeds', '1', '--json']]])(
+  'only a closed loop is reported with a note on coordinated omission (options %j)',
+  { tags: 'long' },
+  async (options) => {
+    expect(await outputOf('pause-closed-loop', ...options)).toContain('coordinated omission');
+    expect(await outputOf('pause-latency', ...options)).not.toContain('coordinated omission');
+  },
+);
+
 test('requests that hang for ever are counted, and the verdict is not clean', { tags: 'long' }, async () => {
   const output = await outputOf('hung-requests', '--story', '--check');
   expect(output).toMatch(/load1: 81 requests.*11 ok.*70 unanswered/);

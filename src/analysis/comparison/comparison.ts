@@ -92,6 +92,17 @@ export function hasLoad(scenario: Scenario): boolean {
   return scenario.commands.some(({ command }) => command.kind === 'Load');
 }
 
+/** Whether any load is a closed loop, whose clients wait for each response. */
+export function hasClosedLoop(scenario: Scenario): boolean {
+  if (!('steps' in scenario))
+    return scenario.commands.some(({ command }) => command.kind === 'Load' && command.plan.perSecond === undefined);
+
+  return scenario.steps.some((step) => {
+    if ('load' in step) return step.load.perSecond === undefined;
+    return 'startLoad' in step && step.startLoad.perSecond === undefined;
+  });
+}
+
 /** Whether any request or load has an R or W of its own, which a design's settings do not change. */
 export function hasOwnQuorums(scenario: Scenario): boolean {
   const isOwn = ({ r, w }: { readonly r?: unknown; readonly w?: unknown } = {}) => (r ?? w) !== undefined;

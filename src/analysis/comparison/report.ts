@@ -1,10 +1,11 @@
 // Combines the designs' results into what the page, the command line and the package report.
 import { groupBy, omitUndefined } from '../../base/collections';
+import { CLOSED_LOOP_NOTE } from '../../trace/projections/load-metrics';
 import { type SideCounts, sidesWithClients } from '../../trace/story/traffic-text';
 import type { Figures } from '../../trace/traffic/figures';
 import { addCounts, addTotals, NO_COUNTS, NO_TOTALS } from '../../trace/traffic/outcomes';
 import type { TrafficPeriod, TrafficTotals } from '../../trace/views/views';
-import { type Comparison, seedsOf } from './comparison';
+import { type Comparison, hasClosedLoop, seedsOf } from './comparison';
 import { type DesignLabel, isSame, labelDesigns } from './designs';
 import { columnsFor } from './differences';
 import { type Metric, metricsFor } from './metrics';
@@ -89,6 +90,7 @@ export interface Summary {
   readonly columns: readonly Metric[];
   readonly tradeOff: string | undefined;
   readonly noise: string | undefined;
+  readonly note: string | undefined;
 }
 
 export function summarise(comparison: Comparison, results: readonly DesignResult[]): Summary {
@@ -112,6 +114,7 @@ export function summarise(comparison: Comparison, results: readonly DesignResult
     columns: columnsFor(contenders, metrics, named),
     tradeOff: text,
     noise: noiseSentence(contenders, metrics),
+    note: hasClosedLoop(comparison.scenario) ? CLOSED_LOOP_NOTE : undefined,
   };
 }
 
@@ -135,10 +138,12 @@ export interface ComparisonReport {
   readonly tradeOff: string | undefined;
   /** Names the differences that are within the noise, or says that there were too few seeds to tell. */
   readonly noise: string | undefined;
+  /** Only if the scenario has a closed loop: says that its latencies suffer from coordinated omission. */
+  readonly note?: string;
 }
 
 export function reportOf(comparison: Comparison, results: readonly DesignResult[]): ComparisonReport {
-  const { designs, tradeOff, noise } = summarise(comparison, results);
+  const { designs, tradeOff, noise, note } = summarise(comparison, results);
 
   const reports = designs.map((design, i): DesignReport => {
     const { name, figures, samples, skipped, violations, partitions, datacenters, error } = design;
@@ -154,5 +159,5 @@ export function reportOf(comparison: Comparison, results: readonly DesignResult[
       ...(error !== undefined && { error }),
     };
   });
-  return { seeds: seedsOf(comparison), designs: reports, tradeOff, noise };
+  return { seeds: seedsOf(comparison), designs: reports, tradeOff, noise, ...omitUndefined({ note }) };
 }

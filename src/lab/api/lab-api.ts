@@ -157,7 +157,10 @@ export interface Lab {
    */
   client(name: string): LabClient;
 
-  /** Runs a seeded workload of simulated clients and resolves when it ends. Rejects with LabError `bad-load`. */
+  /**
+   * Runs a seeded workload of simulated clients and resolves when it ends. Without `perSecond` it is a closed loop, whose
+   * latencies understate a stall (coordinated omission). Rejects with LabError `bad-load`.
+   */
   load(options?: LoadOptions): Promise<LoadResult>;
   /** Starts a load and returns its name at once. It runs as lab time advances; `view('loads')` shows its progress. */
   startLoad(options?: LoadOptions): Promise<string>;

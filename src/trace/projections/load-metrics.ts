@@ -5,6 +5,10 @@ import { addTotals, NO_TOTALS, offeredIn } from '../traffic/outcomes';
 import type { ClusterView, TrafficTotals } from '../views/views';
 import { sendingEndTime } from './loads';
 
+/** Accompanies the latencies of a load with `clients`, wherever they are reported. */
+export const CLOSED_LOOP_NOTE =
+  'Closed-loop clients send nothing while they wait, so these latencies understate a stall (coordinated omission). A load with perSecond avoids this.';
+
 export interface LoadFigures {
   /** `requests` and `unanswered` together. A read-modify-write counts as two, or as one if its read does not succeed. */
   readonly offered: number;
@@ -43,6 +47,8 @@ export interface LoadResult extends LoadFigures {
   readonly lostWrites: number | undefined;
   /** Metrics for each entry node. */
   readonly nodes: Readonly<Record<string, LoadFigures>>;
+  /** Only for a closed loop: says that its latencies suffer from coordinated omission. */
+  readonly note?: string;
 }
 
 /** Returns a load's metrics from its start until `now`. */
@@ -65,6 +71,7 @@ export function computeLoadResult(
     ...figuresFrom(all, us, isTraced),
     lostWrites: isTraced ? all.counts.lost : undefined,
     nodes: Object.fromEntries(byNode.map(([node, totals]) => [node, figuresFrom(totals, us, isTraced)])),
+    ...(load.plan.perSecond === undefined && { note: CLOSED_LOOP_NOTE }),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import type { LabTime } from '../../../base/ids';
+import { CLOSED_LOOP_NOTE } from '../../../trace/projections/load-metrics';
 import {
   bottleneckText,
   breakdownText,
@@ -25,7 +26,7 @@ import { BusyNodes } from './busy-nodes';
 import { MarkCard } from './mark-card';
 import { absentKinds, MarkLegend } from './mark-legend';
 import { PeriodTable } from './period-table';
-import { plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
+import { type Band, plotDataOf, RECENT_US, timeRangeOf } from './plot-scene';
 import { TrafficPlot } from './traffic-plot';
 
 const SPANS = [
@@ -35,6 +36,9 @@ const SPANS = [
 const INVITATION = 'Start traffic, then select a node on the small ring to kill it, or partition the network.';
 
 const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ selectedRequest: mark?.request });
+
+const hasClosedLoop = ({ period: { conditions } }: Band): boolean =>
+  conditions.load !== undefined && conditions.perSecond === undefined;
 
 export function TrafficView() {
   const { trace, config } = useLab();
@@ -124,6 +128,7 @@ export function TrafficView() {
           percentile; colours show each anomaly’s share.
         </p>
       )}
+      {data.bands.some(hasClosedLoop) && <p className="text-xs text-ink-2">{CLOSED_LOOP_NOTE}</p>}
       <PeriodTable data={data} />
     </ViewFrame>
   );

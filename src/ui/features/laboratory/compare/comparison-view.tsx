@@ -76,6 +76,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
           <div role="status" className="mt-0.5 mb-2 min-h-6 wrap-anywhere">
             {isFinished && <p className="sm:text-[0.9375rem]">{summary.tradeOff?.replaceAll(' %', '\u00a0%')}</p>}
             {isFinished && <SeedsNote seeds={seedsOf(comparison)} noise={summary.noise} />}
+            {isFinished && summary.note && <p className="text-xs text-ink-2">{summary.note}</p>}
           </div>
           {isTable ? (
             <OutcomeTable {...picture} />
