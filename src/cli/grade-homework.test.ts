@@ -12,7 +12,8 @@ import { runGrade } from './grade';
 
 // Every LMS download contains the same submissions, so outcomes are cached and each is replayed only once.
 const outcomes = new Map<string, Promise<Outcome>>();
-const replayOnce = ({ text }: GradingJob) => getOrInsert(outcomes, text, () => gradeJob({ text }));
+const replayOnce = (job: GradingJob) =>
+  getOrInsert(outcomes, job.text, () => gradeJob({ ...job, sampleKey: undefined }));
 // Passed in, not mocked: test files share their modules, so a mock has no effect after another file has loaded `grade`.
 const cachingPool = () => (jobs: readonly GradingJob[]) => Promise.all(jobs.map(replayOnce));
 
