@@ -35,6 +35,7 @@ for (const name of Object.keys(rounds[0] ?? {})) {
 
 async function measureStartup(browser: Browser, address: string): Promise<Marks> {
   const page = await browser.newPage();
+  page.setDefaultTimeout(90_000);
   const cpuMs = await createCpuMeter(browser);
   await waitForIdle(cpuMs);
   const before = await cpuMs();

@@ -112,6 +112,7 @@ export async function screenshotFailedTest(browser: Browser, address: string, fo
   await lab.close();
 
   const page = await browser.newPage({ viewport: VIEWPORT, reducedMotion: 'reduce' });
+  page.setDefaultTimeout(90_000);
   await page.goto(`${address}#${link}`);
   await page.getByRole('region', { name: 'Run', exact: true }).waitFor();
   await page.getByRole('radio', { name: 'Versions', exact: true }).click();
