@@ -1,4 +1,4 @@
-// Every script of package.json, and how the nightly tier starts it.
+// The scripts of package.json that are not test stages, and how the nightly tier starts each.
 
 export interface Command {
   /** The smallest arguments that still do real work. `{folder}` stands for an empty temporary folder. */
@@ -11,31 +11,6 @@ export interface Command {
   /** A server: it must print its address, and serve a page with this text there. */
   readonly serves?: RegExp;
 }
-
-/** These run as stages of their own, or run the stages. */
-export const STAGE_SCRIPTS: readonly string[] = [
-  'test',
-  'test:full',
-  'test:nightly',
-  'build',
-  'types',
-  'lint',
-  'imports',
-  'dead',
-  'unit',
-  'sweep',
-  'package',
-  'browser',
-  'sqlite',
-  'firefox',
-  'smoke',
-  'e2e',
-  'torture',
-  'differential',
-  'swarm',
-  'soak',
-  'commands',
-];
 
 const RELEASED = 'src/integration/fixtures/released';
 const ASSIGNMENT = `${RELEASED}/ece28458/homework/assignment.json`;

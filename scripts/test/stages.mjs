@@ -166,6 +166,13 @@ const NIGHTLY = [
     ...ON_BUILT_PAGE,
     alone: true, // it fails if the cluster makes no progress
   },
+  {
+    name: 'commands',
+    title: 'Every other npm script',
+    ...ON_BUILT_PAGE,
+    runner: vitestRunner(),
+    alone: true, // it rebuilds lib/
+  },
 ];
 
 /** A tier runs these stages, and those of the tiers before it. */

@@ -45,7 +45,7 @@ it('the grade command lists every result file in a folder, and fails if none is 
 });
 
 it('the grade command stops a replay at the time limit and continues with the next file', {
-  tags: 'long',
+  tags: 'nightly',
 }, async () => {
   const result = JSON.parse(readFileSync(fixturePath('released/b12e556/results/two-truths.json'), 'utf8'));
   write('a.json', JSON.stringify({ ...result, until: 80_000_000_000 }));
@@ -81,7 +81,9 @@ it('an oversized submission is rejected without being read into memory', async (
   expect(process.resourceUsage().maxRSS - before).toBeLessThan(100_000); // maxRSS is in KiB
 });
 
-it('the grade command writes partial results for Gradescope when it runs out of time', { tags: 'long' }, async () => {
+it('the grade command writes partial results for Gradescope when it runs out of time', {
+  tags: 'nightly',
+}, async () => {
   const assignment = assignmentOf(
     { kind: 'lesson', name: 'consistent-hashing', points: 1 },
     exerciseItem('two-truths'),

@@ -49,7 +49,7 @@ test('designs are compared by their shares of failures', { tags: 'long' }, async
   expect(output).toContain('This is one run of each design');
 });
 
-test('writes that are lost on a few seeds come first in the verdict', { tags: 'long' }, async () => {
+test('writes that are lost on a few seeds come first in the verdict', { tags: 'nightly' }, async () => {
   const { tradeOff } = JSON.parse(
     await outputOf('some-seeds', '--vary', 'conflicts=siblings,last-write-wins', '--seeds', '40', '--json'),
   );

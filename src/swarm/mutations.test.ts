@@ -1,5 +1,5 @@
 // Mutation tests: the randomised tests (the swarm) must detect each deliberately injected bug within MAX_SEEDS seeds.
-// @module-tag long
+// @module-tag nightly
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

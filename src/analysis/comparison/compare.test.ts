@@ -32,7 +32,7 @@ const SPLIT = [
 
 test.each([{}, { consistency: 'cp' }, { r: 1, w: 1, conflicts: 'last-write-wins' }])(
   'the figures of %j equal those of running it alone, from a script and from its replay',
-  { tags: 'long' },
+  { tags: 'nightly' },
   async (config) => {
     const script = JSON.parse(readFileSync('examples/crash-and-partition.json', 'utf8'));
     const { figures, run } = await runDesign(script, { config }, 1);

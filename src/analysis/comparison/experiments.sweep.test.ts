@@ -73,7 +73,7 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
   },
 };
 
-test.each([...EXPERIMENTS])('%s', { tags: 'long' }, async (name, file) => {
+test.each([...EXPERIMENTS])('%s', { tags: 'nightly' }, async (name, file) => {
   const { sentence, check } = CONCLUSIONS[name] ?? expect.unreachable('the experiment needs a conclusion');
   const comparison = { ...validateComparison(file), seeds: SEEDS };
   const results = await runComparison(comparison);

@@ -51,6 +51,7 @@ function simulate(write: Fit, other: Fit): ReadsAfterWrites {
 const missing = !existsSync(VECTORS);
 it.skipIf(missing)(
   missing ? `staleness as published: ${VECTORS} is missing` : 'latencies and staleness are as published',
+  { tags: 'nightly' },
   () => {
     const { fits, table } = JSON.parse(readFileSync(VECTORS, 'utf8')) as Vectors;
     const ssd = fits['LNKD-SSD']['W=A=R=S'];

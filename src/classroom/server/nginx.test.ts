@@ -52,7 +52,7 @@ async function startProxiedClass({ passesUrl = true, edit = (config: string) => 
 
 it('nginx is installed', ({ skip }) => requireProgram(NGINX, skip));
 
-it.runIf(isInstalled(NGINX))('a full class can join and vote through nginx', async () => {
+it.runIf(isInstalled(NGINX))('a full class can join and vote through nginx', { tags: 'nightly' }, async () => {
   const { url, teacher } = await startProxiedClass({});
   await eventually(() => teacher.status).toBe('connected');
   const poll = pollWithId(1);

@@ -90,7 +90,9 @@ it.each([
   await expect(verifyAssignment(assignmentOf(item))).rejects.toThrow(message);
 });
 
-it('verifyAssignment accepts solvable exercises and rejects one that starts out solved', { tags: 'long' }, async () => {
+it('verifyAssignment accepts solvable exercises and rejects one that starts out solved', {
+  tags: 'nightly',
+}, async () => {
   const formula = customItem({ formula: `HintStored(owner = 'n4' and key = '${CART}')` });
   await verifyAssignment(
     assignmentOf(formula, customItem({ builtIn: 'two-truths' }), exerciseItem('two-truths', { settings: { w: 3 } })),

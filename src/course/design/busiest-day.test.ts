@@ -97,7 +97,7 @@ describe('the busiest day', () => {
 
   it.each(DESIGNS)(
     '$quorum R$r W$w with $policy meets at most one goal, and hears why',
-    { tags: 'long' },
+    { tags: 'nightly' },
     async (design) => {
       const verdicts: unknown[] = [];
       for (const [index, flawOf] of TASKS) {
@@ -126,7 +126,7 @@ describe('the plot of all designs', () => {
 
   it.each(DESIGNS.filter((_, i) => i % 9 === 4))(
     'ticks $quorum R$r W$w with $policy',
-    { tags: 'long' },
+    { tags: 'nightly' },
     async (design) => {
       const { met, figures } = (await playDesign(lesson, BOTH, design)) ?? {};
       expect(met).toEqual(TASKS.map(([, flawOf]) => flawOf(design) === undefined));
@@ -147,7 +147,7 @@ describe('the day of a version 5 lesson file', () => {
     expect((await play(DAY, [{ n: 3, r: 3, w: 1 }], released)).task?.verdict?.isMet).toBe(true);
   });
 
-  it('counts each incident at a moment that the story describes', { tags: 'long' }, async () => {
+  it('counts each incident at a moment that the story describes', { tags: 'nightly' }, async () => {
     const step = await play(DAY, [{ n: 3, r: 1, w: 1, hinted: 'off', policy: 'lww', repair: 'none' }], released);
     const { entries, beats, faults } = await fromTrace(step, (trace) => ({
       ...scoreDay(trace.latest(), 'price', step.from),

@@ -124,7 +124,9 @@ describe('anti-entropy (rule 30)', () => {
 });
 
 describe('to bound message size, anti-entropy (rule 30)', () => {
-  it('lists at most 256 keys per node in each exchange, and transfers them in batches of 32', async () => {
+  it('lists at most 256 keys per node in each exchange, and transfers them in batches of 32', {
+    tags: 'nightly',
+  }, async () => {
     const lab = await create({ ...ANTI_ENTROPY_ONLY, nodes: 3, merkleBuckets: 4 }, { seed: 4 });
     await fill(lab, 1300, (i) => `value ${i}`);
     await lab.wipe('n1');

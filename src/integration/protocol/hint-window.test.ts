@@ -44,7 +44,7 @@ describe('a write that is stored only on fallbacks (rule 26)', () => {
     await lab.close();
   });
 
-  it('also outlives the default hint window of three hours', async () => {
+  it('also outlives the default hint window of three hours', { tags: 'nightly' }, async () => {
     const slow = { gossipIntervalMs: 60_000, suspectAfterMs: 200_000 };
     const { lab, primaries } = await writeToFallbacks({ ...slow, antiEntropy: false });
     await lab.runFor(4 * 3_600_000);

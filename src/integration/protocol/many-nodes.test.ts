@@ -1,6 +1,6 @@
 // Tests rules 22 to 24 in a cluster too large for full-table gossip. Expected round counts come from a
 // simulation of push gossip (gossip-rounds.json).
-// @module-tag long
+// @module-tag nightly
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';

@@ -1,7 +1,7 @@
 // Changes the ring under load and random faults. After healing, every change must complete and no acknowledged write
 // may be missing (rules 5, 32, 33). To rerun a seed:
 // `npx vitest run --project sweep protocol/random-changes.sweep -t 'seed 17$'`.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
 import { checkRun, failedVerdicts } from '../../checks/check-registry';

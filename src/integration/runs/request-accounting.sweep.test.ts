@@ -1,5 +1,5 @@
 // Every account of a run's requests equals a naive count: a load's result, Traffic, Compare, the story and the checks.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import { runDesign } from '../../analysis/comparison/run-design';
 import { pick, type RandomStream, randomStream } from '../../base/random';

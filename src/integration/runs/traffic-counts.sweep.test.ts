@@ -1,5 +1,5 @@
 // The traffic view's counts, against a count from raw events that shares no code with it.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
 import type { SettingsInput } from '../../protocol/settings';

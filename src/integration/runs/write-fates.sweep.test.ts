@@ -1,6 +1,6 @@
 // Compares the fate of every write in the swarm's runs with the nodes' real disks and with the story, and
 // what the ring, Messages, Versions and the caption say about each replica.
-// @module-tag long
+// @module-tag nightly
 
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/ids';

@@ -1,5 +1,5 @@
 // The exhaustive comparison of the replica code with the reference model of rule 28.
-// @module-tag long
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { sweepSize } from '../../base/testing/sweep';
 import { type SearchLimits, searchPurges } from './testing/purge-search';
@@ -23,5 +23,4 @@ it.each(SEARCHES.slice(0, sweepSize({ whole: SEARCHES.length, sample: 1 })))(
     expect(mismatches).toEqual([]);
     expect(states).toBeGreaterThan(50_000);
   },
-  600_000,
 );

@@ -84,7 +84,9 @@ describe('compaction (rule 36)', () => {
     }
   });
 
-  it('starts when level 0 has four tables, and allows each level ten times the size of the previous one', () => {
+  it('starts when level 0 has four tables, and allows each level ten times the size of the previous one', {
+    tags: 'nightly',
+  }, () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 12_000; n++) expectSync(engine.append([put(key((n * 7_919) % 6_000), 'v'.repeat(40))]));
     const merges = only('CompactionStarted');
@@ -102,7 +104,9 @@ describe('compaction (rule 36)', () => {
     }
   });
 
-  it('has lower write amplification when size-tiered, and bounded space amplification in both styles', () => {
+  it('has lower write amplification when size-tiered, and bounded space amplification in both styles', {
+    tags: 'nightly',
+  }, () => {
     const run = (style: CompactionStyle) => {
       const { engine } = observed(style);
       for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
@@ -116,7 +120,7 @@ describe('compaction (rule 36)', () => {
     expect(levelled?.written.compactionBytes).toBeGreaterThan(levelled?.written.flushBytes ?? 0);
   });
 
-  it('checks fewer tables per read when levelled than when size-tiered', () => {
+  it('checks fewer tables per read when levelled than when size-tiered', { tags: 'nightly' }, () => {
     const [levelled = 0, tiered = 0] = STYLES.map((style) => {
       const { engine, only } = observed(style);
       for (let n = 0; n < 8_000; n++) {
@@ -267,6 +271,7 @@ describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
     ['size-tiered', 600_000, 20],
   ] as const)(
     'keeps compacting despite a corrupt table and repeated restarts (%s, values of %i bytes)',
+    { tags: 'nightly' },
     (compaction, valueBytes, keys) => {
       const disk = faultyDisk(memoryDisk());
       const options = { memtableBytes: Math.max(16_000, valueBytes / 3), compaction };
@@ -302,7 +307,7 @@ describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
     expect(only('CompactionEnded').length).toBeGreaterThan(5);
   });
 
-  it('slows appends when level 0 keeps growing, and stalls them at twelve tables', () => {
+  it('slows appends when level 0 keeps growing, and stalls them at twelve tables', { tags: 'nightly' }, () => {
     const { engine, only } = observed('size-tiered');
     const random = randomStream(4, 'held');
     for (let n = 0; n < 1_500; n++) {

@@ -46,7 +46,7 @@ describe('an engine’s events, results and files (rule 34)', () => {
     { seed: 4, memtableBytes: 280_000 },
   ])(
     'do not depend on commit timing or disk speed (seed $seed, memtable of $memtableBytes bytes)',
-    { tags: 'long' },
+    { tags: 'nightly' },
     async (each) => {
       const { seed, memtableBytes } = each;
       const referenceDisk = memoryDisk();

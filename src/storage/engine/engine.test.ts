@@ -224,7 +224,7 @@ describe('an engine (rules 34, 37)', () => {
     expect(getText(restarted, 'late')).toBeUndefined();
   });
 
-  it('changes nothing when it rejects an append because too much data is uncommitted', { tags: 'long' }, () => {
+  it('changes nothing when it rejects an append because too much data is uncommitted', { tags: 'nightly' }, () => {
     const disk = memoryDisk();
     const engine = openEngineSync(disk, { memtableBytes: 2 ** 30 });
     const value = new Uint8Array(32 * 1024 * 1024);

@@ -62,7 +62,7 @@ describe('TraceLog', () => {
     );
   });
 
-  it('returns the correct state after dropping old events, for any batch sizes', { tags: 'long' }, () => {
+  it('returns the correct state after dropping old events, for any batch sizes', { tags: 'nightly' }, () => {
     const questions = fc.array(fc.nat(240), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(

@@ -12,12 +12,12 @@ import { SUBMISSIONS } from './testing/submissions';
 describe.each(CODING_EXERCISES)('$name', (exercise) => {
   const { correct, mistakes } = SUBMISSIONS[exercise.functionName];
 
-  test.for([0, 1] as const)('accepts correct solution %i', { tags: 'long' }, async (i) => {
+  test.for([0, 1] as const)('accepts correct solution %i', { tags: 'nightly' }, async (i) => {
     expect(await gradeCode(exercise, correct[i])).toMatchObject({ isPassed: true, feedback: '' });
   });
 
   const tried = mistakes.slice(0, sweepSize({ whole: mistakes.length, sample: 1 }));
-  test.for(tried)('rejects code that %s', { tags: 'long' }, async ([, from, to, consequence]) => {
+  test.for(tried)('rejects code that %s', { tags: 'nightly' }, async ([, from, to, consequence]) => {
     const source = correct[0].replace(from, to);
     const { isPassed, failure } = await checkCode(exercise, source);
     expect([isPassed, (await gradeCode(exercise, source)).isPassed]).toEqual([false, false]);
@@ -37,7 +37,7 @@ describe.each(CODING_EXERCISES)('$name', (exercise) => {
 // `mergeCarts` is skipped, because the protocol has no built-in version to compare it with.
 test.for(CODING_EXERCISES.filter(({ functionName }) => functionName !== 'mergeCarts'))(
   'the reference solution of $name behaves like the built-in protocol',
-  { tags: 'long' },
+  { tags: 'nightly' },
   async (exercise) => {
     const behaviourOf = (run: FaultRun) =>
       replaySync(run)

@@ -153,7 +153,7 @@ async function runWithFaults(
 
 describe('the Storage view', () => {
   it('shows the entries and Bloom bits that are on disk, even under faults, without changing the trace', {
-    tags: ['long'],
+    tags: 'nightly',
   }, async () => {
     const seen = new Set<string>();
     for (const seed of [1, 2, 3]) {
