@@ -12,6 +12,7 @@ const TYPES: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/
 // Text that identifies each chunk. File names cannot be used, because the bundler chooses them.
 const PALETTE = 'cmdk-input';
 const LESSONS = 'Weighted nodes';
+const COURSE_PAGE = 'ringside-progress.json';
 
 interface Host {
   readonly address: string;
@@ -203,4 +204,33 @@ test('events that occur while the screen reader announcer is loading are still a
   await expect(page.getByTestId('announcer')).toHaveCount(0);
   release();
   await expect(page.getByTestId('announcer')).toContainText('n3');
+});
+
+test('a page says that it is loading, and that its download failed', async ({ page, host }) => {
+  const release = host.delay(COURSE_PAGE);
+  const restore = host.fail(COURSE_PAGE);
+  await open(page, host);
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect(page.getByText('Loading the page…')).toBeVisible();
+
+  release();
+  await errorDialog(page).getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByText('This page is not loaded, because a download failed.')).toBeVisible();
+  restore();
+  await page.getByRole('button', { name: 'Retry loading' }).click();
+  await expect(page.getByRole('link', { name: 'Start with chapter 1' })).toBeVisible();
+});
+
+test.describe(() => {
+  test.use({ allowedErrors: /broken chunk/ });
+
+  test('a page whose code throws while it loads is reported by its error boundary', async ({ page }) => {
+    await page.route('**/course-page-*.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("broken chunk")' }),
+    );
+    await page.goto('/#lessons');
+    await expect(page.getByRole('alert')).toContainText('broken chunk');
+    await page.getByRole('link', { name: 'Go to the cluster' }).click();
+    await expect(liveNodes(page)).toHaveCount(5);
+  });
 });

@@ -6,9 +6,11 @@ import { useEffect } from 'react';
 import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
-import { useRemovePlaceholder } from '../browser/use-remove-shell';
+import { hasPlaceholder, useRemovePlaceholder } from '../browser/use-remove-shell';
 import { Button } from '../components/button';
 import { ChunkError } from '../components/chunk-error';
+import { ErrorBoundary } from '../components/error-boundary';
+import { LoadingPage } from '../components/loading-page';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
@@ -26,24 +28,20 @@ import { useAppearance } from './use-appearance';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
 
+const lazyPage: typeof lazyComponent = (load) => lazyComponent(load, <LoadingPage />);
+
 const Toaster = prefetchedComponent(async () => (await import('../components/toaster')).Toaster);
-const CoursePage = lazyComponent(async () => (await import('../features/course/overview/course-page')).CoursePage);
-const CodingPage = lazyComponent(async () => (await import('../features/course/coding/coding-page')).CodingPage);
-const AssignmentPage = lazyComponent(
+const CoursePage = lazyPage(async () => (await import('../features/course/overview/course-page')).CoursePage);
+const CodingPage = lazyPage(async () => (await import('../features/course/coding/coding-page')).CodingPage);
+const AssignmentPage = lazyPage(
   async () => (await import('../features/teaching/assignments/assignment-page')).AssignmentPage,
 );
-const BuilderPage = lazyComponent(
-  async () => (await import('../features/teaching/assignments/builder-page')).BuilderPage,
-);
-const GradingPage = lazyComponent(
-  async () => (await import('../features/teaching/gradebook/grading-page')).GradingPage,
-);
-const ProblemPage = lazyComponent(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
-const ConflictPage = lazyComponent(async () => (await import('../features/debugger/conflict-page')).ConflictPage);
-const ComparePage = lazyComponent(
-  async () => (await import('../features/laboratory/compare/compare-page')).ComparePage,
-);
-const HandoutPage = lazyComponent(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
+const BuilderPage = lazyPage(async () => (await import('../features/teaching/assignments/builder-page')).BuilderPage);
+const GradingPage = lazyPage(async () => (await import('../features/teaching/gradebook/grading-page')).GradingPage);
+const ProblemPage = lazyPage(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
+const ConflictPage = lazyPage(async () => (await import('../features/debugger/conflict-page')).ConflictPage);
+const ComparePage = lazyPage(async () => (await import('../features/laboratory/compare/compare-page')).ComparePage);
+const HandoutPage = lazyPage(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
 
 export function App() {
   const theme = useAppearance();
@@ -54,40 +52,46 @@ export function App() {
   useEffect(trackFocus, []);
 
   const route = useRoute();
+  const hash = currentHash(); // `useRoute` renders again when it changes
   const starting = useScreen((screen) => screen.starting);
   const isLesson = useSession(shownLessonOf) !== undefined;
   const isCluster = route.is === 'cluster' && starting === undefined;
 
   return (
     <PageContext value={page}>
-      {starting === 'lesson' && <StartingPage what="lesson" />}
-      {starting === 'exercise' && route.is === 'cluster' && <StartingPage what="exercise" />}
-      {route.is === 'course' && starting !== 'lesson' && <CoursePage />}
-      {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
-      {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
-      {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}
-      {route.is === 'builder' && <BuilderPage />}
-      {route.is === 'grading' && <GradingPage />}
-      {route.is === 'debug-conflict' && <ConflictPage />}
-      {route.is === 'compare' && <ComparePage replayProgress={<ReplayProgress />} />}
-      {route.is === 'handout' && <HandoutPage name={route.lesson} />}
-      {isCluster && state.is === 'open' && (
-        // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.
-        <LabProvider key={isLesson ? 'lesson' : state.generation} lab={state.lab}>
-          <LabPage />
-        </LabProvider>
-      )}
-      {isCluster && state.is === 'opening' && <RunLoadingPage />}
-      {isCluster && state.is === 'taken' && <OtherTabPage busy={state.busy} onWatch={watch} onTakeOver={takeOver} />}
-      {isCluster && state.is === 'refused' && (
-        <StartupErrorPage code={state.code} message={state.message} onRunInMemory={runInMemory} onRetry={retry} />
-      )}
-      <Toaster
-        theme={theme}
-        position={screen === 'phone' ? 'top-center' : 'bottom-right'} // phones have their controls at the bottom
-        offset={{ bottom: '5.5rem' }} // above the player
-        mobileOffset={{ top: 64 }}
-      />
+      <ErrorBoundary name="This page" look="page" resetKey={hash}>
+        {starting === 'lesson' && <StartingPage what="lesson" />}
+        {starting === 'exercise' && route.is === 'cluster' && <StartingPage what="exercise" />}
+        {route.is === 'course' && starting !== 'lesson' && <CoursePage />}
+        {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
+        {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
+        {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}
+        {route.is === 'builder' && <BuilderPage />}
+        {route.is === 'grading' && <GradingPage />}
+        {route.is === 'debug-conflict' && <ConflictPage />}
+        {route.is === 'compare' && <ComparePage replayProgress={<ReplayProgress />} />}
+        {route.is === 'handout' && <HandoutPage name={route.lesson} />}
+        {isCluster && state.is === 'open' && (
+          // A lesson replaces its run at every move. The page stays mounted, so that the control keeps the focus.
+          <LabProvider key={isLesson ? 'lesson' : state.generation} lab={state.lab}>
+            <LabPage />
+          </LabProvider>
+        )}
+        {isCluster && state.is === 'starting' && !hasPlaceholder() && <LoadingPage />}
+        {isCluster && state.is === 'opening' && <RunLoadingPage />}
+        {isCluster && state.is === 'taken' && <OtherTabPage busy={state.busy} onWatch={watch} onTakeOver={takeOver} />}
+        {isCluster && state.is === 'refused' && (
+          <StartupErrorPage code={state.code} message={state.message} onRunInMemory={runInMemory} onRetry={retry} />
+        )}
+      </ErrorBoundary>
+      <ErrorBoundary name="The notifications" look="dialog">
+        <Toaster
+          theme={theme}
+          position={screen === 'phone' ? 'top-center' : 'bottom-right'} // phones have their controls at the bottom
+          offset={{ bottom: '5.5rem' }} // above the player
+          mobileOffset={{ top: 64 }}
+        />
+      </ErrorBoundary>
       <ChunkError />
       <DropHandler />
     </PageContext>

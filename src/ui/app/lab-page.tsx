@@ -6,6 +6,7 @@ import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
+import { ErrorBoundary } from '../components/error-boundary';
 import { useLab } from '../context/lab-context';
 import { useEndFirstScreenOnAction } from '../context/use-first-screen';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
@@ -51,12 +52,18 @@ export function LabPage() {
 
   return (
     <div className="flex h-full flex-col">
-      <AccessibleNodeList />
-      {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
-      {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
-      {shows['run-strip'] && <RunStrip />}
-      <StatusBanner canShare />
-      {isTeaching && <ClassBar />}
+      <ErrorBoundary name="The list of nodes" look="bar">
+        <AccessibleNodeList />
+      </ErrorBoundary>
+      <ErrorBoundary name="The top bar" look="bar">
+        {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
+        {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
+        {shows['run-strip'] && <RunStrip />}
+        <StatusBanner canShare />
+      </ErrorBoundary>
+      <ErrorBoundary name="The class bar" look="bar">
+        {isTeaching && <ClassBar />}
+      </ErrorBoundary>
       <main className="min-h-0 flex-1" tabIndex={-1}>
         {layout === 'ring-only' && <StagePanel only="ring" />}
         {guide !== undefined && <LessonLayout lesson={guide} />}
@@ -64,10 +71,14 @@ export function LabPage() {
         {layout === 'phone' && <PhoneLayout />}
         {layout === 'laboratory' && <LabLayout />}
       </main>
-      {shows['plain-player'] && <PlainPlayer />}
+      <ErrorBoundary name="The player" look="bar">
+        {shows['plain-player'] && <PlainPlayer />}
+      </ErrorBoundary>
       <LazyDialogs />
-      {shows.narration && <Narration />}
-      {shows.announcer && <Announcer since={shownSince} />}
+      <ErrorBoundary name="The narration" look="bar">
+        {shows.narration && <Narration />}
+        {shows.announcer && <Announcer since={shownSince} />}
+      </ErrorBoundary>
     </div>
   );
 }

@@ -28,6 +28,9 @@ import { readMainPlayback } from '../state/workspace-record';
 
 const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
 
+/** The workspace is restored only once, even if the app mounts again after an exception. */
+let resumed: Promise<void> | undefined;
+
 export function useRunRoute(): void {
   useEffect(() => {
     const { choose } = useUiStore.getState();
@@ -51,7 +54,7 @@ export function useRunRoute(): void {
     if (linked !== undefined) choose({ stage: linked });
     // A shared run is restored with the commands given since it was opened, so its link must not open it a second time.
     const { signal } = navigation;
-    const resumed = resumeWorkspace();
+    resumed ??= resumeWorkspace();
     if (!currentHash().startsWith('#run=') || readMainPlayback() === undefined) openCurrentUrl();
     else void resumed.then(() => signal.aborted || openCurrentUrl());
     const stopListening = onHashChange(onNavigation);

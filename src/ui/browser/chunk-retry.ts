@@ -76,6 +76,8 @@ export function cancelFailedLoads(): void {
   for (const load of useFailedLoads.getState().loads) load.cancel();
 }
 
+export const isCancellation = (thrown: unknown): boolean => thrown instanceof LabError && thrown.code === 'cancelled';
+
 export function reportUnlessCancelled(thrown: unknown): void {
-  if (!(thrown instanceof LabError && thrown.code === 'cancelled')) reportError(thrown);
+  if (!isCancellation(thrown)) reportError(thrown);
 }

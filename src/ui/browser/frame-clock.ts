@@ -4,6 +4,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { type LabTime, labTime } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
+import { useRethrow } from './use-rethrow';
 
 /** Draws lab time `at`. Returns the lab time of the next frame it needs: `at` while animating, Infinity for none. */
 type FrameListener = (at: LabTime) => number;
@@ -111,8 +112,19 @@ const isInterpolating = ({ motion, pace }: FrameSource): boolean => motion !== '
 
 export const frameClock = new FrameClock();
 
-/** Calls `draw` with the display time for each frame while mounted; drawing bypasses React. */
+/**
+ * Calls `draw` with the display time for each frame while mounted; drawing bypasses React. An exception goes to the
+ * component's error boundary, and does not stop the other listeners.
+ */
 export function useFrame(draw: FrameListener): void {
-  const latest = useEffectEvent(draw);
+  const rethrow = useRethrow();
+  const latest = useEffectEvent((at: LabTime): number => {
+    try {
+      return draw(at);
+    } catch (thrown) {
+      rethrow(thrown);
+      return Number.POSITIVE_INFINITY;
+    }
+  });
   useEffect(() => frameClock.subscribe((at) => latest(at)), []);
 }

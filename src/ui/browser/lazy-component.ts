@@ -1,7 +1,8 @@
 // Code splitting for components that the first paint does not need.
 import { type ComponentType, createElement, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
-import { reportUnlessCancelled, withChunkRetry } from './chunk-retry';
+import { isCancellation, withChunkRetry } from './chunk-retry';
 import { useTypeAhead } from './type-ahead';
+import { useRethrow } from './use-rethrow';
 
 type Load<Props> = () => Promise<ComponentType<Props>>;
 
@@ -12,7 +13,10 @@ interface OverlayProps {
 
 const preloads: (() => Promise<unknown>)[] = [];
 
-/** Loads the component on first render and shows `fallback` until then. */
+/**
+ * Loads the component on first render and shows `fallback` until then. A failed download can be retried in place; any
+ * other exception goes to the error boundary.
+ */
 export const lazyComponent = <Props extends object>(load: Load<Props>, fallback?: ReactNode): ComponentType<Props> =>
   createLazyLoader(load, fallback).Part;
 
@@ -57,6 +61,7 @@ function createLazyLoader<Props extends object>(load: Load<Props>, fallback?: Re
     const { onClose }: OverlayProps = props;
     const isOpen = onClose !== undefined;
     const close = useEffectEvent(() => onClose?.());
+    const rethrow = useRethrow();
     const hasStarted = useRef(false);
     useTypeAhead(Shown === undefined && isOpen, () => onClose?.());
     useEffect(() => {
@@ -68,10 +73,10 @@ function createLazyLoader<Props extends object>(load: Load<Props>, fallback?: Re
       const isBackground = preloads.includes(fetched) && !isOpen;
       withChunkRetry(loadWithOtherPrefetches, { signal: needed.signal, onCancel: () => close(), isBackground }).then(
         (Fetched) => setShown(() => Fetched),
-        reportUnlessCancelled,
+        (thrown: unknown) => isCancellation(thrown) || rethrow(thrown),
       );
       return () => needed.abort();
-    }, [Shown, isOpen]);
+    }, [Shown, isOpen, rethrow]);
     return Shown === undefined ? fallback : createElement(Shown, props);
   }
   return { Part, fetched };

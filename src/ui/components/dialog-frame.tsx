@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { type ReactNode, useRef } from 'react';
 import { useCloseWatcher } from '../browser/use-close-watcher';
+import { ErrorBoundary } from './error-boundary';
 import { IconButton } from './icon-button';
 
 interface DialogFrameProps {
@@ -74,7 +75,7 @@ export function DialogFrame({
             {...(readOnly ? { tabIndex: 0 } : {})}
             className="min-h-0 flex-1 overflow-auto px-5 pt-1 pb-5 -outline-offset-2"
           >
-            {children}
+            <ErrorBoundary name="This dialog">{children}</ErrorBoundary>
           </div>
           {footer !== undefined && (
             <footer className="flex flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3">

@@ -11,6 +11,7 @@ import { prefetchedComponent } from '../browser/lazy-component';
 import { reloadedStep, setEmbedPlace } from '../browser/redeploy';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ChunkError } from '../components/chunk-error';
+import { ErrorBoundary } from '../components/error-boundary';
 import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { type Page, PageContext } from '../context/page-context';
@@ -49,21 +50,25 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   const link = <FullPageLink hash={hash} />;
   return (
     <PageContext value={PAGE}>
-      {run === undefined || isLoading ? (
-        (comparison ?? (
-          <NoticePage
-            title={error === undefined ? 'Starting the cluster' : 'This embed could not start'}
-            actions={link}
-          >
-            {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
-          </NoticePage>
-        ))
-      ) : (
-        <LabProvider key={isLesson ? 'lesson' : run.id} lab={run.lab}>
-          <EmbedPage link={link} />
-        </LabProvider>
-      )}
-      <Toaster theme={theme} position="bottom-left" offset={{ bottom: 48, left: 8 }} mobileOffset={{ bottom: 84 }} />
+      <ErrorBoundary name="This embed" look="page">
+        {run === undefined || isLoading ? (
+          (comparison ?? (
+            <NoticePage
+              title={error === undefined ? 'Starting the cluster' : 'This embed could not start'}
+              actions={link}
+            >
+              {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
+            </NoticePage>
+          ))
+        ) : (
+          <LabProvider key={isLesson ? 'lesson' : run.id} lab={run.lab}>
+            <EmbedPage link={link} />
+          </LabProvider>
+        )}
+      </ErrorBoundary>
+      <ErrorBoundary name="The notifications" look="dialog">
+        <Toaster theme={theme} position="bottom-left" offset={{ bottom: 48, left: 8 }} mobileOffset={{ bottom: 84 }} />
+      </ErrorBoundary>
       <ChunkError />
     </PageContext>
   );
@@ -72,7 +77,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
 /** Opens the content as a run, or returns it if it is a comparison. `error` says why that failed. */
 function useOpenEmbedContent(hash: string) {
   const isVisible = useIsVisible();
-  const hasStarted = useRef(false);
+  const hasStarted = useRef(useRuns.getState().runs.length > 0); // the app mounts again after an exception
   const [error, setError] = useState<string>();
   const [comparison, setComparison] = useState<ReactNode>();
 

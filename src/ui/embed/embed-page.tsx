@@ -12,6 +12,7 @@ import { StagePanel, StageSection } from '../app/layout/stage-panel';
 import { StatusBanner } from '../app/top-bar/status-banner';
 import { useSize } from '../browser/use-size';
 import { Button } from '../components/button';
+import { ErrorBoundary } from '../components/error-boundary';
 import { IconButton } from '../components/icon-button';
 import { Menu } from '../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
@@ -72,9 +73,11 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
               {(isSplit || panel === 'ring') && (inCourse ? <StagePanel /> : <StageSection stage={stage} />)}
               {panel !== 'ring' && (
                 <div className="embed-panel">
-                  {panel === 'client' && <SideColumn />}
-                  {panel === 'inspect' && <SideTabs />}
-                  {panel === 'timeline' && <TimelineDiagram />}
+                  <ErrorBoundary name="The side panel" resetKey={panel}>
+                    {panel === 'client' && <SideColumn />}
+                    {panel === 'inspect' && <SideTabs />}
+                    {panel === 'timeline' && <TimelineDiagram />}
+                  </ErrorBoundary>
                 </div>
               )}
             </div>

@@ -3,6 +3,7 @@
 import { createRoot } from 'react-dom/client';
 import { currentHash, onHashChange, queryParameter, reloadPage } from '../browser/address';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
+import { ErrorBoundary } from '../components/error-boundary';
 import { useUiStore } from '../state/ui-store';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
@@ -19,7 +20,9 @@ export function mountEmbed(root: HTMLElement): void {
   createRoot(root).render(
     <>
       <style>{styles}</style>
-      <EmbedApp hash={currentHash()} />
+      <ErrorBoundary name="Ringside" look="page">
+        <EmbedApp hash={currentHash()} />
+      </ErrorBoundary>
     </>,
   );
 }

@@ -5,6 +5,7 @@ import { create } from 'zustand';
 import { omitUndefined } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
+import type { RunSelection } from '../../lab/runs/run-file';
 import { EVENT_CLASS_NAMES, type EventClass } from '../../trace/events/event-class';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form';
@@ -212,6 +213,21 @@ export function showTab(tab: Stage | SideTab): void {
       ? { stage: parseStage(tab) ?? 'ring', phoneTab: 'ring' }
       : { sideTab, phoneTab: 'inspect', promptDismissed: true },
   );
+}
+
+/** Returns what a saved run records of the page, so that it opens at the same place. */
+export function captureViewState(): RunSelection {
+  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
+  const { at, index } = viewPosition === 'live' ? {} : viewPosition;
+  return {
+    at,
+    index,
+    key: selectedKey,
+    node: selectedNode,
+    request: selectedRequest,
+    tab: sideTab,
+    stage: stage === 'ring' ? undefined : stage,
+  };
 }
 
 useUiStore.subscribe((now, before) => {

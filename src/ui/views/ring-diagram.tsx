@@ -4,6 +4,7 @@ import { useContext, useEffect, useState } from 'react';
 import { isLargeCluster } from '../../base/cluster-size';
 import { lazyComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
+import { ErrorBoundary } from '../components/error-boundary';
 import { useView } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useScreen } from '../session/use-screen';
@@ -16,6 +17,14 @@ const GridDiagram = lazyComponent(async () => (await import('./grid/grid-diagram
 
 /** `compact` draws the small picture beside another view, with tiles for nodes and no labels. */
 export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
+  return (
+    <ErrorBoundary name="The Ring view">
+      <SizedRing compact={compact} />
+    </ErrorBoundary>
+  );
+}
+
+function SizedRing({ compact }: { readonly compact: boolean }) {
   const [container, size] = useSize<HTMLDivElement>();
   // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
   const [settledSize, setSettledSize] = useState(size);

@@ -1,7 +1,8 @@
 // Draws the selected main view. Each fills a flex column.
 import type { ComponentType } from 'react';
 import { prefetchedComponent } from '../browser/lazy-component';
-import type { Stage } from '../state/ui-store';
+import { ErrorBoundary } from '../components/error-boundary';
+import { STAGE_NAMES, type Stage } from '../state/ui-store';
 import { RingDiagram } from './ring-diagram';
 
 const VIEWS: Readonly<Record<Stage, ComponentType>> = {
@@ -16,5 +17,9 @@ const VIEWS: Readonly<Record<Stage, ComponentType>> = {
 
 export function StageView({ stage }: { readonly stage: Stage }) {
   const View = VIEWS[stage];
-  return <View />;
+  return (
+    <ErrorBoundary name={`The ${STAGE_NAMES[stage]} view`} resetKey={stage}>
+      <View />
+    </ErrorBoundary>
+  );
 }

@@ -1,6 +1,7 @@
 // The card of the displayed lesson or exercise. Each layout decides where it goes and how tall it may grow.
 
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
+import { ErrorBoundary } from '../../components/error-boundary';
 import { shownExerciseOf, shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 
@@ -17,7 +18,9 @@ export function CourseCard({ className }: { readonly className: string }) {
   if (lesson === undefined && exercise === undefined) return null;
   return (
     <div className={`@container flex shrink-0 flex-col bg-panel ${className}`}>
-      {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} />}
+      <ErrorBoundary name={lesson === undefined ? 'The exercise' : 'The lesson'} resetKey={lesson?.step}>
+        {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} />}
+      </ErrorBoundary>
     </div>
   );
 }

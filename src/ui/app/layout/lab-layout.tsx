@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
+import { ErrorBoundary } from '../../components/error-boundary';
 import { useViewSelector } from '../../context/lab-context';
 import { QuickForm } from '../../features/laboratory/client-panel/request-form';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
@@ -80,7 +81,9 @@ export function PhoneLayout() {
           <RingDiagram compact />
         </section>
       )}
-      {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
+      <ErrorBoundary name="The client form" look="bar">
+        {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
+      </ErrorBoundary>
       <PlayerWithLanes />
     </div>
   );
@@ -111,7 +114,9 @@ export function PlayerWithLanes() {
     panels === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
   return (
     <>
-      <Player areLanesOpen={isOpen} onToggleLanes={toggle} />
+      <ErrorBoundary name="The player" look="bar">
+        <Player areLanesOpen={isOpen} onToggleLanes={toggle} />
+      </ErrorBoundary>
       {isOpen && (
         <ResizablePanel
           storageKey={storageKey}
@@ -121,7 +126,9 @@ export function PlayerWithLanes() {
           defaultSize="max(22%, 9rem)"
           className="max-h-[60%] min-h-[5rem]"
         >
-          <TimelineDiagram />
+          <ErrorBoundary name="The timeline">
+            <TimelineDiagram />
+          </ErrorBoundary>
         </ResizablePanel>
       )}
     </>

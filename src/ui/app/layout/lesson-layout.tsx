@@ -4,6 +4,7 @@
 
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../browser/use-size';
+import { ErrorBoundary } from '../../components/error-boundary';
 import { SegmentedControl } from '../../components/segmented-control';
 import { LessonCaption } from '../../features/course/lessons/lesson-caption';
 import { LessonStage } from '../../features/course/lessons/lesson-stage';
@@ -83,9 +84,17 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
   const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';
-  const controls = task !== undefined && <TaskControls key={lesson.step} lesson={lesson} task={task} />;
+  const controls = task !== undefined && (
+    <ErrorBoundary key={lesson.step} name="The task’s controls" look="bar">
+      <TaskControls lesson={lesson} task={task} />
+    </ErrorBoundary>
+  );
   const hasControlsInColumn = isLow && hasColumn;
-  const panels = hasPanels && <LessonPanels scene={scene} hasRing={!isNarrow} />;
+  const panels = hasPanels && (
+    <ErrorBoundary name="The side panel" resetKey={lesson.step}>
+      <LessonPanels scene={scene} hasRing={!isNarrow} />
+    </ErrorBoundary>
+  );
 
   return (
     <div
@@ -109,14 +118,18 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
       >
         {!showsDetails && problem === undefined && (
           <div className="flex min-w-0 flex-1 flex-col bg-stage">
-            <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
-            {hasCaptions && <LessonCaption captions={captions} collapses={needsCaptionRoom} />}
+            <ErrorBoundary name="The diagram" resetKey={lesson.step}>
+              <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
+              {hasCaptions && <LessonCaption captions={captions} collapses={needsCaptionRoom} />}
+            </ErrorBoundary>
             {!hasControlsInColumn && alike.some((step) => step.task) && (
               <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>{controls}</div>
             )}
             {scene.panels.includes('timeline') && (
               <div className="h-44 max-h-[35%] shrink-0 border-t border-line">
-                <TimelineDiagram />
+                <ErrorBoundary name="The timeline">
+                  <TimelineDiagram />
+                </ErrorBoundary>
               </div>
             )}
           </div>

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
+import { ErrorBoundary } from '../../components/error-boundary';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { useScreen } from '../../session/use-screen';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
@@ -50,8 +51,10 @@ export function StageSection({ stage, children }: { readonly stage: Stage; reado
       data-stage={stage}
       className="flex h-full min-w-0 flex-1 flex-col bg-stage [container-type:size]"
     >
-      <WatchBar />
-      {children ?? <StageView stage={stage} />}
+      <ErrorBoundary name="The stage" resetKey={stage}>
+        <WatchBar />
+        {children ?? <StageView stage={stage} />}
+      </ErrorBoundary>
     </section>
   );
 }

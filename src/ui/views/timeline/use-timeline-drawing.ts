@@ -2,6 +2,7 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import { frameClock, useFrame } from '../../browser/frame-clock';
+import { useRethrow } from '../../browser/use-rethrow';
 import { useLab, useStatus, useView } from '../../context/lab-context';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
@@ -128,9 +129,14 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
     clearTimeout(cacheTimer.current);
     if (isNew && isStatic) cacheTimer.current = setTimeout(redraw, CACHE_DELAY_MS);
   };
+  const rethrow = useRethrow();
   const redraw = () => {
-    advanceWindowAndPlayhead(frameClock.now());
-    draw(frameClock.now());
+    try {
+      advanceWindowAndPlayhead(frameClock.now());
+      draw(frameClock.now());
+    } catch (thrown) {
+      rethrow(thrown); // timers and gestures call this too
+    }
   };
   // Redraw as rarely as possible. The window stands still while the playhead crosses it, so gossip and bursts are
   // redrawn only when the view refreshes. The growing arrows of a pending request are redrawn on every second frame.

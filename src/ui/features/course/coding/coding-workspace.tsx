@@ -6,6 +6,7 @@ import { type CodingExercise, starterCode } from '../../../../course/coding/codi
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
+import { ErrorBoundary } from '../../../components/error-boundary';
 import { Heading } from '../../../components/heading';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { LabProvider } from '../../../context/lab-context';
@@ -273,7 +274,13 @@ function CodingRun({ exercise: { functionName }, failure, onOpenInLab }: CodingR
         data-stage={view}
         className="flex min-h-0 flex-1 flex-col [container-type:size]"
       >
-        {view === 'events' ? <EventsTab /> : <StageView stage={view} />}
+        {view === 'events' ? (
+          <ErrorBoundary name="The event log">
+            <EventsTab />
+          </ErrorBoundary>
+        ) : (
+          <StageView stage={view} />
+        )}
       </section>
     </section>
   );

@@ -1,23 +1,9 @@
-// Captures and restores the view state stored with a shared run: playhead, selection, view and side tab.
-import type { Run, RunSelection } from '../../../../lab/runs/run-file';
+// Restores the view state stored with a shared run: playhead, selection, view and side tab.
+import type { Run } from '../../../../lab/runs/run-file';
 import type { Page } from '../../../context/page-context';
 import { changeForm } from '../../../state/clients';
 import { labOf, useRuns } from '../../../state/runs';
 import { parseSideTab, parseStage, type UiState, useUiStore } from '../../../state/ui-store';
-
-export function captureViewState(): RunSelection {
-  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
-  const { at, index } = viewPosition === 'live' ? {} : viewPosition;
-  return {
-    at,
-    index,
-    key: selectedKey,
-    node: selectedNode,
-    request: selectedRequest,
-    tab: sideTab,
-    stage: stage === 'ring' ? undefined : stage,
-  };
-}
 
 /** Replays a run and restores its view state. Resolves and rejects like `Page.openRun`. */
 export async function openSharedRun(openRun: Page['openRun'], run: Run, name = run.name): Promise<boolean> {

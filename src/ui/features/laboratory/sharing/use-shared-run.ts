@@ -4,7 +4,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { captureRun, type Run } from '../../../../lab/runs/run-file';
 import { buildThumbnail, type ThumbnailData } from '../../../../lab/runs/run-thumbnail';
 import { useLab } from '../../../context/lab-context';
-import { captureViewState } from './shared-view-state';
+import { captureViewState } from '../../../state/ui-store';
 
 export type SharedRun =
   | { readonly is: 'loading' }

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { navigate } from '../../../browser/address';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
+import { ErrorBoundary } from '../../../components/error-boundary';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { COURSE_ROUTE, DEMO_ROUTE } from '../../../state/routes';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
@@ -25,27 +26,31 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
   const isFormFolded = !useShows('open-form');
   const isFormWanted = useUiStore((ui) => ui.phoneTab === 'client');
   const form = (
-    <ClientTabs>
-      <RequestForm />
-    </ClientTabs>
+    <ErrorBoundary name="The client form" look="bar">
+      <ClientTabs>
+        <RequestForm />
+      </ClientTabs>
+    </ErrorBoundary>
   );
 
   return (
     <div className="flex h-full flex-col bg-panel">
-      <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
-        {isFormFolded ? (
-          <details open={isFormWanted} className="shrink-0 overflow-hidden">
-            <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 -outline-offset-2 hover:text-ink">
-              Send your own request
-            </summary>
-            {form}
-          </details>
-        ) : (
-          form
-        )}
-        <div className="flex flex-1 flex-col border-t border-line">{hasWelcome ? <WelcomeCard /> : <SideTabs />}</div>
-      </div>
-      {children}
+      <ErrorBoundary name="The side column">
+        <div className="flex min-h-0 flex-1 flex-col overflow-y-auto">
+          {isFormFolded ? (
+            <details open={isFormWanted} className="shrink-0 overflow-hidden">
+              <summary className="cursor-pointer content-center px-3.5 py-1.5 text-ink-2 -outline-offset-2 hover:text-ink">
+                Send your own request
+              </summary>
+              {form}
+            </details>
+          ) : (
+            form
+          )}
+          <div className="flex flex-1 flex-col border-t border-line">{hasWelcome ? <WelcomeCard /> : <SideTabs />}</div>
+        </div>
+        {children}
+      </ErrorBoundary>
     </div>
   );
 }
@@ -86,10 +91,14 @@ export function SideTabs() {
         )}
       </div>
       <Tabs.Content value="story" tabIndex={-1} className="flex min-h-24 flex-1 flex-col data-[state=inactive]:hidden">
-        <StoryList />
+        <ErrorBoundary name="The story">
+          <StoryList />
+        </ErrorBoundary>
       </Tabs.Content>
       <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
-        <EventsTab />
+        <ErrorBoundary name="The event log">
+          <EventsTab />
+        </ErrorBoundary>
       </Tabs.Content>
     </Tabs.Root>
   );
@@ -98,10 +107,11 @@ export function SideTabs() {
 /** Details of the selected message and node. */
 export function SelectionCards() {
   const hasNodeCard = useShows('node-details');
+  const selection = useUiStore((ui) => `${ui.selectedMessage} ${ui.selectedNode}`);
   return (
-    <>
+    <ErrorBoundary name="The details panel" look="bar" resetKey={selection}>
       <MessageCard />
       {hasNodeCard && <NodeCard />}
-    </>
+    </ErrorBoundary>
   );
 }

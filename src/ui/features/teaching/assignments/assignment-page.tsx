@@ -28,6 +28,7 @@ import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
+import { LoadingPage } from '../../../components/loading-page';
 import { syncProgressAcrossTabs } from '../../../state/course-progress';
 import { findEnrolment } from '../../../state/enrolments';
 import {
@@ -43,7 +44,7 @@ import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
 
-const DesignTaskPage = lazyComponent(async () => (await import('./design-task-page')).DesignTaskPage);
+const DesignTaskPage = lazyComponent(async () => (await import('./design-task-page')).DesignTaskPage, <LoadingPage />);
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
