@@ -2,9 +2,12 @@
 import type { Page } from '@playwright/test';
 import type { DrawnTexts } from './readable';
 
-/** Returns each pair of overlapping texts as `one | other`. Ignores hidden, clipped and screen-reader-only text. */
-export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly string[]> =>
-  page.locator(within).evaluate((root) => {
+/**
+ * Returns each pair of overlapping texts as `one | other`. Ignores hidden, clipped and screen-reader-only text. Elements
+ * that match the selector `overlays`, such as dialogs, may cover other text, but their own texts must not overlap.
+ */
+export const overlappingTexts = (page: Page, within = 'body', overlays = ':not(*)'): Promise<readonly string[]> =>
+  page.locator(within).evaluate((root, overlay) => {
     interface TextBox {
       readonly text: string;
       readonly element: Element;
@@ -66,11 +69,12 @@ export const overlappingTexts = (page: Page, within = 'body'): Promise<readonly 
     const overlap = (a: TextBox, b: TextBox): boolean =>
       a.element !== b.element &&
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX;
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX &&
+      a.element.closest(overlay) === b.element.closest(overlay);
     return texts.flatMap((one, i) =>
       texts.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
     );
-  });
+  }, overlays);
 
 /** Returns overlapping pairs among the main page regions, which must be disjoint in every layout. */
 export const overlappingParts = (page: Page): Promise<readonly string[]> =>
