@@ -116,7 +116,7 @@ async function storyText(page: Page) {
   return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
 }
 
-for (const [i, seed] of seeds({ fixed: 2, nightly: 4 }).entries())
+for (const [i, seed] of seeds([1, 2], 4).entries())
   test(`after random actions, a reload leaves the text of every view as a restart does (seed ${seed})`, {
     tag: nightlyUnless(i === 0),
   }, async ({ page }) => {

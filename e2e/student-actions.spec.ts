@@ -5,7 +5,7 @@ import { type RandomStream, randomStream } from '../src/base/random';
 import { SUBMISSIONS } from '../src/course/content/coding/testing/submissions';
 import { COMPARE_CLOCKS, RECONCILE } from '../src/course/content/coding/versions';
 import { openQuiet } from './support/lab-page';
-import { seeds } from './support/samples';
+import { consecutiveSeeds, seeds } from './support/samples';
 import { expect, test } from './support/test';
 
 const ACTIONS_PER_SEED = 45;
@@ -233,7 +233,7 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
   expect(new URL(page.url()).hash).toBe(address);
 }
 
-for (const seed of seeds({ fixed: Number(process.env.STUDENT_SEEDS ?? 1), nightly: 5 })) {
+for (const seed of seeds(consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 1)), 5)) {
   test(`the URL, the screen and the saved work agree after random student actions, seed ${seed}`, async ({ page }) => {
     const student = new Student(page, randomStream(seed, 'student'));
     await openQuiet(page);

@@ -6,10 +6,12 @@ import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { PROBLEM_KINDS } from '../src/course/problems/kinds/index';
 import { STAGES } from '../src/ui/state/ui-store';
 import { PLANTED, plantException } from './support/planted-exception';
+import { consecutiveSeeds, seeds } from './support/samples';
 import { expect, test } from './support/test';
 import { Visitor } from './support/visitor';
 
 const FIXED_SEEDS = [11, 17, 22];
+const NIGHTLY_VISITS = 30;
 /** This seed never reloads the page, which would remove what the test has planted. */
 const PLANTED_SEED = 21;
 const ACTIONS_PER_VISIT = 20;
@@ -37,13 +39,13 @@ function parseSeeds(range: string): readonly number[] {
   const length = Number(to) - Number(from) + 1;
   if (!(length >= 1 && length <= MAX_SEEDS))
     throw new Error(`VISITOR_SEEDS must be a range of 1 to ${MAX_SEEDS} seeds, such as 7..9; got “${range}”.`);
-  return Array.from({ length }, (_, i) => Number(from) + i);
+  return consecutiveSeeds(Number(from), length);
 }
 
 test.use({ ownPage: true });
 
 const { VISITOR_SEEDS } = process.env;
-for (const seed of VISITOR_SEEDS ? parseSeeds(VISITOR_SEEDS) : FIXED_SEEDS) {
+for (const seed of VISITOR_SEEDS ? parseSeeds(VISITOR_SEEDS) : seeds(FIXED_SEEDS, NIGHTLY_VISITS)) {
   const random = randomStream(seed, 'visit');
   const viewport = pick(random, WINDOWS);
   const address = `/${pick(random, pick(random, STARTS))}`;

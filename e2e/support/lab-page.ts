@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { whenLabOpens } from '../../scripts/browsers/when-lab-opens';
 import type { CreateOptions, Lab } from '../../src/lab/api/lab-api';
 import type { SettingsInput } from '../../src/protocol/settings';
-import { expect, simulationRecord } from './test';
+import { clusterRecord, expect } from './test';
 
 /** Opens the page and waits until the ring shows `nodes` live nodes. */
 export async function openPage(page: Page, nodes = 5): Promise<void> {
@@ -23,7 +23,7 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
 /** Otherwise the page would start five unneeded workers, which doubles the cost of a test. Also suppresses autoplay. */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
   const preparing = [
-    await page.addInitScript((record) => localStorage.setItem('ringside/demo', record), simulationRecord(config, seed)),
+    await page.addInitScript((record) => localStorage.setItem('ringside/demo', record), clusterRecord('in-process', config, seed)),
     await whenLabOpens(page, (lab) => {
       for (const name of ['speed', 'play'] as const) {
         // Ignore the page's autoplay call, then restore the method.

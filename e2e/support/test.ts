@@ -1,5 +1,6 @@
 // Extends Playwright's `test` to fail on console errors and cross-origin requests.
 import { test as base, type ConsoleMessage, expect, type Request, type WebError } from '@playwright/test';
+import type { ExecutorName } from '../../src/lab/api/lab-api';
 import type { SettingsInput } from '../../src/protocol/settings';
 import { contextFor, releaseContext } from './shared-context';
 
@@ -23,19 +24,9 @@ const NONE = /(?!)/;
 /** The origins that the page may request. Tests add the servers they start. */
 export const ownOrigins = new Set<string>();
 
-/** Returns a saved cluster record (format 1) for localStorage, which makes the page open an in-process cluster. */
-export const simulationRecord = (settings: SettingsInput = {}, seed = 1): string =>
-  JSON.stringify({
-    format: 1,
-    settings,
-    seed,
-    executor: 'in-process',
-    session: 1,
-    at: 0,
-    down: [],
-    links: [],
-    starts: [],
-  });
+/** Returns a saved cluster record (format 1) for localStorage. The page opens the cluster that it describes. */
+export const clusterRecord = (executor: ExecutorName, settings: SettingsInput = {}, seed = 1): string =>
+  JSON.stringify({ format: 1, settings, seed, executor, session: 1, at: 0, down: [], links: [], starts: [] });
 
 function plantRecord(record: string): void {
   try {
@@ -71,7 +62,7 @@ export const test = base.extend<Fixtures>({
   },
   page: async ({ context, simulated }, use) => {
     const page = context.pages()[0] ?? (await context.newPage());
-    if (simulated) await page.addInitScript(plantRecord, simulationRecord());
+    if (simulated) await page.addInitScript(plantRecord, clusterRecord('in-process'));
     await use(page);
   },
   allowedErrors: [NONE, { option: true }],

@@ -4,6 +4,7 @@ import { pick, type RandomStream, randomStream } from '../../src/base/random';
 import type { ExecutorName } from '../../src/lab/api/lab-api';
 import { overlappingTexts } from './layout';
 import { advanceTime, stopTime } from './stepped-time';
+import { clusterRecord } from './test';
 
 /** None is an address, and none contains the words that `findProblems` looks for. */
 const ODD_VALUES = [
@@ -65,11 +66,9 @@ export class Visitor {
     page.on('dialog', (dialog) => void dialog.accept());
     page.on('filechooser', () => undefined); // a listener keeps the chooser from opening
 
-    // The page opens the cluster that this saved record describes.
-    const record = { format: 1, settings: {}, seed: 1, executor, session: 1, at: 0, down: [], links: [], starts: [] };
     const saving = await page.addInitScript(
       (text) => localStorage.setItem('ringside/demo', text),
-      JSON.stringify(record),
+      clusterRecord(executor),
     );
     this.log.push(`open ${address} (${executor})`);
     await page.goto(address);
