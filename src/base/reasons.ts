@@ -298,6 +298,8 @@ const TEXTS = {
   'merge-stack': () => 'stack overflow: check for infinite recursion',
   'merge-memory': (mib: number) =>
     `stopped: it exceeded the memory limit of ${mib} MiB, or made one very large allocation`,
+  'engine-failure': (message: string) =>
+    `the sandbox’s JavaScript engine failed (${message}). This is a limit of the sandbox, not a mistake in the code`,
   exception: (name: string, message: string) => `${name}: ${message}`,
 
   // Why the function of a coding exercise failed.

@@ -9,11 +9,20 @@ const MIB = 1024 * 1024;
 /** The kind of user code: a merge function or a coding exercise. Saved traces rely on their separate error codes. */
 type Caller = 'merge' | 'code';
 
+/** The name of an error that the engine or Ringside's own scripts caused, and not the user's code. */
+export const ENGINE_FAILURE = 'EngineFailure';
+/** The messages of the internal errors that mean an exceeded limit. QuickJS reports its own defects in the same way. */
+const EXCEEDED_LIMIT = /^(interrupted|stack overflow|out of memory.*|string too long)$/;
+
+export const isEngineFailure = ({ name, message }: SandboxError): boolean =>
+  name === ENGINE_FAILURE || (name === 'InternalError' && !EXCEEDED_LIMIT.test(message));
+
 export function sandboxErrorReason(thrown: SandboxError, caller: Caller): Reason {
   const name = thrown.name?.slice(0, MAX_MESSAGE_LENGTH);
   const message = thrown.message.slice(0, MAX_MESSAGE_LENGTH);
   const isMerge = caller === 'merge';
   if (name === undefined) return reasonFor(`${caller}-threw`, message);
+  if (isEngineFailure(thrown)) return reasonFor('engine-failure', message);
   // The prelude throws a 'Refused' error when the code uses Math.random or the current time.
   if (name === 'Refused')
     return isMerge ? reasonFor('merge-nondeterministic', message) : reasonFor('code-nondeterministic');

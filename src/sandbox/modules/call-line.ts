@@ -53,7 +53,12 @@ export function callFromSignature(callee: string, signature: string): string {
 function parseExpression(text: string): AnyNode {
   let problem = 'it must be one expression';
   try {
-    const options = { ...PARSER_OPTIONS, allowAwaitOutsideFunction: true, preserveParens: true };
+    const options = {
+      ...PARSER_OPTIONS,
+      sourceType: 'script',
+      allowAwaitOutsideFunction: true,
+      preserveParens: true,
+    } as const;
     const [statement, ...more] = parse(text, options).body;
     if (statement?.type === 'ExpressionStatement' && more.length === 0) return statement.expression;
   } catch (thrown) {

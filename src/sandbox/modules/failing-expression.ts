@@ -2,15 +2,9 @@
 // but not what was undefined or was called.
 import { type AnyNode, parseExpressionAt } from 'acorn';
 import type { SandboxError } from '../sandbox';
-import { PARSER_OPTIONS } from './parse-source';
+import { nodesIn, PARSER_OPTIONS } from './parse-source';
 
 const MAX_EXPRESSION_LENGTH = 60;
-
-function* nodesIn(value: unknown): Generator<AnyNode> {
-  if (typeof value !== 'object' || value === null) return;
-  if ('type' in value) yield value as AnyNode;
-  for (const part of Object.values(value)) yield* nodesIn(part);
-}
 
 /** Returns the operand of `node` that can cause an error with this message. */
 function suspectIn(node: AnyNode, message: string): AnyNode | undefined {
@@ -53,7 +47,7 @@ export function describeFailingExpression(code: string, thrown: SandboxError): s
 
   // QuickJS reports the position of the operation, which is just after its operand or inside it.
   const distance = ({ end }: AnyNode) => Math.abs(end - position);
-  const around = [...nodesIn(parseExpressionAt(code, 0, PARSER_OPTIONS))].filter(
+  const around = nodesIn(parseExpressionAt(code, 0, PARSER_OPTIONS)).filter(
     ({ start, end }) => start <= position && position <= end,
   );
   const [nearest] = around
@@ -69,7 +63,7 @@ export function describeFailingExpression(code: string, thrown: SandboxError): s
     .replace(/\s*\n\s*/g, '')
     .replace(/\.call\(void 0, /g, '(')
     .replace(/(?<![\w$.])(_[\w$]+|exports)\.(?=[\w$])/g, '')
-    .replace(/\.call$/, '');
+    .replace(/^0, |\.call$/g, '');
   const shown = text.length > MAX_EXPRESSION_LENGTH ? `…${text.slice(-MAX_EXPRESSION_LENGTH)}` : text;
   return `${shown} is ${problemOf(message)}`;
 }

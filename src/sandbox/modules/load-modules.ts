@@ -7,7 +7,7 @@ import { describeReason, reasonFor } from '../../base/reasons';
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import { prelude, scriptsNeededBy, UNSUPPORTED } from '../built-ins/prelude';
-import { MAX_MESSAGE_LENGTH, sandboxErrorReason } from '../call-error';
+import { ENGINE_FAILURE, isEngineFailure, MAX_MESSAGE_LENGTH, sandboxErrorReason } from '../call-error';
 import { type Sandbox, type SandboxError, toSandboxError } from '../sandbox';
 import { encodeValue } from '../value-codec';
 import { describeFailingExpression } from './failing-expression';
@@ -16,6 +16,7 @@ import {
   type Codec,
   evaluateScript,
   IGNORE_SCRIPT,
+  INFLUENCE_SCRIPT,
   INSPECT_SCRIPT,
   LINK_SCRIPT,
   MISSING_IMPORT,
@@ -23,6 +24,7 @@ import {
 } from './module-scripts';
 import { parseFile, specifiersOf } from './parse-source';
 import { isRelative, joinPath, missingPath, resolveImport } from './resolve-import';
+import { avoidEngineGaps, markDiscardedResults } from './rewrite-script';
 
 export interface CodeFailure {
   /** The message, with its file and line. */
@@ -78,6 +80,8 @@ export interface LoadOptions {
   readonly nowMs?: number | undefined;
   /** Keeps ES modules out of strict mode. Saved runs and handed-in exercises may assign undeclared variables. */
   readonly isSloppy?: boolean;
+  /** Reports every result that an ignored import may have affected as `unsupported`. It adds steps, so nodes omit it. */
+  readonly tracksInfluence?: boolean;
 }
 
 export interface LoadedModules {
@@ -110,6 +114,7 @@ const replySchema = z.object({
   nowMs: z.number().optional(),
   ignored: z.array(z.object({ path: z.string(), name: z.string() })).optional(),
   unsupported: z.string().optional(),
+  influence: z.string().optional(),
 });
 
 const MAX_REPLY_LENGTH = 1_000_000;
@@ -123,7 +128,8 @@ function failureAt(thrown: SandboxError, file?: string, line?: number): CodeFail
   const { name } = thrown;
   const missingImport = name === MISSING_IMPORT ? thrown.message.slice(0, MAX_MESSAGE_LENGTH) : undefined;
   const hostGlobal = name === 'ReferenceError' ? HOST_GLOBAL.exec(thrown.message)?.[1] : undefined;
-  const unsupported = name === UNSUPPORTED ? thrown.message : hostGlobal;
+  const feature = name === UNSUPPORTED ? thrown.message : hostGlobal;
+  const unsupported = isEngineFailure(thrown) ? 'this code' : feature;
 
   const message =
     missingImport === undefined
@@ -134,6 +140,15 @@ function failureAt(thrown: SandboxError, file?: string, line?: number): CodeFail
   return { error, name, file, line, missingImport, thrown, ...(unsupported && { unsupported }) };
 }
 
+/**
+ * The source has been parsed, and its top-level statements are guarded. So while it loads, the only error of the user's
+ * making is an exceeded limit in one of those statements, or nesting that overflows the stack.
+ */
+function blameForLoading(thrown: SandboxError): SandboxError {
+  const isUsers = thrown.message === 'stack overflow' || (thrown.name === 'InternalError' && thrown.line !== undefined);
+  return isUsers ? thrown : { ...thrown, name: ENGINE_FAILURE };
+}
+
 interface LinkedFile {
   readonly path: string;
   /** The file's item in the argument of `$link`. */
@@ -142,7 +157,8 @@ interface LinkedFile {
 }
 
 /** Compiles the main source and the files that its imports reach. */
-function compileFiles(source: string, { imports = {}, isSloppy }: LoadOptions): readonly LinkedFile[] | CodeFailure {
+function compileFiles(source: string, options: LoadOptions): readonly LinkedFile[] | CodeFailure {
+  const { imports = {}, isSloppy, tracksInfluence } = options;
   const pasted = Object.entries(imports).filter(([, text]) => text.trim() !== '');
   const byPath = new Map(pasted.map((file) => [isRelative(file[0]) ? joinPath('.', file[0]) : file[0], file]));
   // `utils.js` may stand for `./utils.js`.
@@ -163,14 +179,18 @@ function compileFiles(source: string, { imports = {}, isSloppy }: LoadOptions): 
       if (file !== undefined && !reached.includes(file)) reached.push(file);
       return [specifier, file === undefined ? missingPath(path, specifier) : reached.indexOf(file)];
     });
-    const entry = `[${JSON.stringify(path)}, ${moduleFactory(parsed)}, ${JSON.stringify(Object.fromEntries(targets))}]`;
+    const script = avoidEngineGaps(parsed);
+    const factory = moduleFactory(tracksInfluence ? markDiscardedResults(script) : script);
+    const entry = `[${JSON.stringify(path)}, ${factory}, ${JSON.stringify(Object.fromEntries(targets))}]`;
     files.push({ path, entry, lineCount: entry.split('\n').length });
   }
   return files;
 }
 
 export function loadModules(isolated: Sandbox, source: string, options: LoadOptions = {}): LoadedModules | CodeFailure {
-  const files = compileFiles(source, options);
+  const hasStubs = Object.values(options.imports ?? {}).some((text) => text.includes('$ignoreImport'));
+  const tracksInfluence = hasStubs && options.tracksInfluence === true;
+  const files = compileFiles(source, { ...options, tracksInfluence });
   if ('error' in files) return files;
 
   const locate = (thrown: SandboxError): CodeFailure => {
@@ -187,7 +207,8 @@ export function loadModules(isolated: Sandbox, source: string, options: LoadOpti
 
   const own = `$link([${files.map(({ entry }) => entry).join(',\n')}])`;
   const needed = scriptsNeededBy(own);
-  const runtime = (own.includes('$ignoreImport') ? IGNORE_SCRIPT : '') + LINK_SCRIPT;
+  const stubs = tracksInfluence || own.includes('$ignoreImport') ? IGNORE_SCRIPT : '';
+  const runtime = stubs + LINK_SCRIPT + (tracksInfluence ? INFLUENCE_SCRIPT : '');
 
   const inspected = isolated({
     before: prelude(needed, options.nowMs) + runtime,
@@ -195,7 +216,7 @@ export function loadModules(isolated: Sandbox, source: string, options: LoadOpti
     after: INSPECT_SCRIPT,
     given: '',
   });
-  if (!inspected.ok) return locate(inspected.thrown);
+  if (!inspected.ok) return locate(blameForLoading(inspected.thrown));
   const inspection = inspectionSchema.safeParse(tryParseJson(inspected.text)).data;
   if (inspection === undefined) return UNREADABLE;
 
@@ -206,12 +227,14 @@ export function loadModules(isolated: Sandbox, source: string, options: LoadOpti
     const before = prelude([...needed, ...scriptsNeededBy(mentions)], nowMs) + runtime;
 
     const ran = run({ before, own, after: evaluateScript(codec), given });
-    if (!ran.ok) return locate(ran.thrown);
+    // No reply says what influenced this call. A stub is always truthy, so it may have kept a loop from ending.
+    if (!ran.ok) return { ...locate(ran.thrown), ...(tracksInfluence && { unsupported: 'an ignored import' }) };
     if (codec === TAGGED_CODEC && ran.text.length > MAX_REPLY_LENGTH) return TOO_LONG;
 
     const reply = replySchema.safeParse(tryParseJson(ran.text)).data;
     if (reply === undefined) return UNREADABLE;
-    const { value, thrown, ...output } = reply;
+    const { value, thrown, influence, ...output } = reply;
+    if (influence !== undefined) output.unsupported ??= influence;
     return { ...output, ...(value === undefined ? locate(toSandboxError(thrown)) : { value }) };
   };
 

@@ -116,6 +116,72 @@ export const IGNORE_SCRIPT = `{
   };
 }`;
 
+/**
+ * Makes `$influence` name an ignored import that may have affected the last call. No trap sees that a stub is compared
+ * or tested for truth, so every stub that the code obtains counts, until the code calls it, takes another stub from it
+ * or passes it to `$discard`. A call also counts if it may have run a callback or changed its first argument.
+ */
+export const INFLUENCE_SCRIPT = `{
+  const [link, ignoreImport] = [$link, $ignoreImport];
+  const stubs = new WeakMap();
+  const unspent = new Map();
+  let whileLoading;
+  const isObject = (value) => Object(value) === value && !stubs.has(value);
+  const watch = (stub, path, name) => {
+    const derive = (value, key) => (unspent.delete(proxy), obtain(value, path, key));
+    const noteEffects = (args) => {
+      const mayAct = isObject(args[0]) || args.some((one) => isObject(one) && typeof one === 'function');
+      if (mayAct && !/(^|[^a-z])(log|debug|info|warn|error|trace)/i.test(name)) unspent.set({}, path);
+    };
+    const proxy = new Proxy(stub, {
+      get(_, key) {
+        const value = stub[key];
+        if (key === 'prototype') unspent.delete(proxy); // a class extends it
+        if (typeof value !== 'function' || typeof key === 'symbol') return value;
+        if (key !== 'call' && key !== 'apply') return derive(value, name + '.' + key);
+        return (_this, ...args) => proxy(...(key === 'call' ? args : (args[0] ?? [])));
+      },
+      apply: (_, __, args) => (noteEffects(args), derive(stub(), name)),
+      construct: (_, __, actual) => (actual === proxy ? derive(new stub(), name) : Reflect.construct(stub, [], actual)),
+    });
+    stubs.set(proxy, [stub, path, name]);
+    return proxy;
+  };
+  const obtain = (stub, path, name) => {
+    if (unspent.size > 1000) throw new RangeError('a loop depends on the ignored import ' + path);
+    const proxy = watch(stub, path, name);
+    unspent.set(proxy, path);
+    return proxy;
+  };
+  globalThis.$ignoreImport = (path) => watch(ignoreImport(path), path, path);
+  globalThis.$discard = (value) => (unspent.delete(value), value);
+
+  // A stub in a top-level variable, such as a logger, counts only when a call reads that variable.
+  globalThis.$link = (files) => {
+    const main = link(files);
+    for (const { scope, names } of files.flatMap(({ module }) => module ?? []))
+      for (const name of names) {
+        try {
+          const value = scope[name];
+          if (!stubs.has(value)) continue;
+          unspent.delete(value);
+          const set = (next) => Object.defineProperty(scope, name, { value: next, writable: true });
+          Object.defineProperty(scope, name, { get: () => obtain(...stubs.get(value)), set });
+        } catch {} // the name's declaration was skipped
+      }
+    [whileLoading] = unspent.values();
+    unspent.clear();
+    return main;
+  };
+  Object.defineProperty(globalThis, '$influence', {
+    get() {
+      const [path = whileLoading] = unspent.values();
+      unspent.clear();
+      return path && 'a value from the ignored import ' + path;
+    },
+  });
+}`;
+
 /** Sandbox code that converts the arguments and the result of a call. */
 export interface Codec {
   /** A function of the payload and its JSON text, which returns the arguments. */
@@ -146,6 +212,7 @@ export const evaluateScript = ({
     ignored: $ignored?.splice(0),
     nowMs: globalThis.$readsClock,
     unsupported: globalThis.$approximated,
+    influence: globalThis.$influence,
   });
   const failure = (error) => {
     const thrown = error instanceof InternalError ? error : (main.missing ?? error);
@@ -171,8 +238,8 @@ export const INSPECT_SCRIPT = `(main) => {
     ? [] : [...membersOf(owner), ...methodsOf(Object.getPrototypeOf(owner))];
   const functions = new Map();
   const visit = (path, value, facts, depth) => {
-    const isClass = typeof value === 'function' && (/^class\\b/.test(value) || membersOf(value.prototype).length > 0);
-    if (typeof value === 'function' && !isClass && !functions.has(value) && !/\\[native code\\]\\s*}$/.test(depth > 0 ? value : ''))
+    const isClass = typeof value === 'function' && (/^class\\b/.test(String(value).slice(0, 6)) || membersOf(value.prototype).length > 0);
+    if (typeof value === 'function' && !isClass && !functions.has(value) && !/\\[native code\\]\\s*}$/.test(depth > 0 ? String(value).slice(-30) : ''))
       functions.set(value, { ...facts, callee: path, aliases: [], source: String(value).slice(0, 20000), isDefault: value === main.default });
     functions.get(value)?.aliases.push(path);
     if (Object(value) !== value || value === globalThis || Array.isArray(value) || depth > (isClass ? 1 : 0)) return;

@@ -1,6 +1,6 @@
 // Turns a source file (TypeScript, JSX, an ES module, CommonJS or one expression) into a script with the same line numbers.
 
-import { type Program, parse, parseExpressionAt } from 'acorn';
+import { type AnyNode, type Program, parse, parseExpressionAt } from 'acorn';
 import { type Transform, transform } from 'sucrase';
 
 export interface ParsedSource {
@@ -19,9 +19,19 @@ interface ParserError extends Error {
   readonly loc?: { readonly line: number };
 }
 
-export const PARSER_OPTIONS = { ecmaVersion: 'latest' } as const;
+export const PARSER_OPTIONS = { ecmaVersion: 'latest', sourceType: 'commonjs' } as const;
 const DIALECTS: readonly (readonly Transform[])[] = [['typescript'], ['typescript', 'jsx'], ['flow', 'jsx'], []];
 const MAX_REWRITES = 500;
+
+/** Lists a syntax tree's nodes, each before the nodes inside it. It does not look inside a node that `isLeaf`. */
+export function nodesIn(root: AnyNode, isLeaf?: (node: AnyNode) => boolean): readonly AnyNode[] {
+  const nodes = [root];
+  for (const node of nodes) {
+    const parts = isLeaf?.(node) ? [] : Object.values(node).flat();
+    for (const part of parts) if (typeof part?.type === 'string') nodes.push(part);
+  }
+  return nodes;
+}
 
 /** A parser's message without its position. */
 export const syntaxMessage = ({ message }: Error): string => message.replace(/ \(\d+:\d+\)$/, '');
@@ -33,6 +43,10 @@ function punctuationHint(text: string, line: number): string {
   return character === undefined ? '' : `. Replace the typographic ${character} with a plain quote or minus sign`;
 }
 
+const IMPORT_META = /^import(\s*)\.(\s*)meta/;
+const AWAIT = /\bawait((?:\s|\/\*.*?\*\/|\/\/.*\n)+)$/;
+const STRING = /^(["'])(?:\\.|.)*?\1/;
+
 /** Rewrites syntax at `position` that a script cannot have. Returns undefined for a real syntax error. */
 function rewriteUnsupported(code: string, position: number): string | undefined {
   const before = code.slice(0, position);
@@ -42,8 +56,13 @@ function rewriteUnsupported(code: string, position: number): string | undefined 
     const { end } = parseExpressionAt(code, position + 1, PARSER_OPTIONS);
     return before + code.slice(position, end).replace(/./g, '') + code.slice(end);
   }
-  if (rest.startsWith('import.meta')) return before + rest.replace('import.meta', '$importMeta');
-  if (before.endsWith('await ')) return `${before.slice(0, -'await '.length)}$await() + ${rest}`;
+  if (IMPORT_META.test(rest)) return before + rest.replace(IMPORT_META, '$importMeta$1$2');
+  if (/\bfor\s*$/.test(before) && rest.startsWith('await'))
+    return before.replace(/for(\s*)$/, 'if ($await()); else for$1') + rest.slice('await'.length);
+  if (/^await\s+using\b/.test(rest)) return before + rest.slice('await'.length);
+  if (AWAIT.test(before)) return before.replace(AWAIT, '$await() +$1') + rest;
+  // Sucrase writes an import or export whose name is a string as `exports."name"`.
+  if (before.endsWith('.') && STRING.test(rest)) return before.slice(0, -1) + rest.replace(STRING, '[$&]');
   return undefined;
 }
 

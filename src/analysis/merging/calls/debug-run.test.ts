@@ -166,9 +166,33 @@ describe('an ignored import', () => {
     expect(result?.unsupported).toBeUndefined();
   });
 
-  it.each(['return { ...a, id: create() };', 'return { a: create() + 1 };', 'return { ...a, ...create(b) };'])(
-    'makes the result of `%s` unreliable',
-    async (body) => expect((await ignoring(body))?.unsupported).toBe('a value from the ignored import lib'),
+  it.each([
+    'return { ...a, id: create() };',
+    'return { a: create() + 1 };',
+    'return { ...a, ...create(b) };',
+    'return create(a.a) ? a : b;',
+    'if (await create(1)) return a; return b;',
+    'return create(1) === "list" ? a : b;',
+    'return a.kind === create.DELETED ? a : b;',
+    'return log ? a : b;',
+    'return { n: [1, 2].filter(create).length };',
+    'create(a, b); return a;',
+    'while (create());',
+    'create("rw", () => Object.assign(a, b)); return a;',
+    'if (create(1)) return a.x.y; return b;',
+  ])('makes the result of `%s` unreliable', async (body) =>
+    expect((await ignoring(body))?.unsupported).toBe('a value from the ignored import lib'),
+  );
+
+  it('decides a branch while the file loads', async () => {
+    const source =
+      "const { isOn } = require('lib');\nconst side = isOn() ? 0 : 1;\nmodule.exports = (a, b) => [a, b][side];";
+    expect((await debug(source, { imports: { lib: IGNORED_IMPORT } })).observed?.results[0].unsupported).toBeDefined();
+  });
+
+  it.each(['create("merged", a);', 'void log.info({ a }, "merging");', 'a.a && log.warn?.(a);', 'new Helper();'])(
+    'has no influence through `%s`',
+    async (body) => expect(await ignoring(`${body} return a;`)).not.toHaveProperty('unsupported'),
   );
 });
 

@@ -123,7 +123,8 @@ async function makeCall(check: MergeCheck, modules: LoadedModules, call: string)
 
   const [given] = observed.results;
   const failure = 'error' in given ? given : undefined;
-  if (failure?.missingImport !== undefined || failure?.name === 'InternalError') return { failure };
+  const exceedsLimit = failure?.name === 'InternalError' && failure.unsupported === undefined;
+  if (failure?.missingImport !== undefined || exceedsLimit) return { failure };
 
   const targetCall = failure?.error === NO_VALUE ? yieldChangedTarget(call, trialOf(modules, run, check)) : undefined;
   const merged = 'value' in given ? given.value : undefined;
@@ -139,7 +140,8 @@ export async function runDebugCall(input: MergeCheckInput): Promise<DebugRun> {
   try {
     const check = parseMergeCheck(input);
     const { mergeFunction = '', imports, base, siblings } = check;
-    const modules = loadModules(await sandbox(), mergeFunction, { imports, nowMs: fixedTimeFor([base, siblings]) });
+    const nowMs = fixedTimeFor([base, siblings]);
+    const modules = loadModules(await sandbox(), mergeFunction, { imports, nowMs, tracksInfluence: true });
     if ('error' in modules) return { failure: modules };
 
     const { calls: offers, doubt } = await offerCalls(check, modules);

@@ -140,7 +140,7 @@ function loadInSandbox(check: MergeCheck, isolated: Sandbox): Target {
     );
 
   const nowMs = call === undefined ? undefined : fixedTimeFor([base, siblings]);
-  const modules = loadModules(isolated, mergeFunction, { imports, nowMs });
+  const modules = loadModules(isolated, mergeFunction, { imports, nowMs, tracksInfluence: true });
   if ('error' in modules) throw rejection(modules);
 
   const found = call === undefined ? findDefaultCall(isolated, modules, mergeFunction) : undefined;
