@@ -235,6 +235,33 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
+test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { field, graph, verdict } = await openDebugger(page);
+  const paste = (name: string) => field('Base').fill(readCase(`${name}.json`, 'merging/debugger'));
+
+  const { base, siblings } = JSON.parse(readCase('data-before-code.json', 'merging/debugger'));
+  for (const [name, value] of Object.entries({ Base: base, Local: siblings[0], Remote: siblings[1] }))
+    await field(name).fill(JSON.stringify(value));
+  await expect(verdict).toHaveText('2 edits, none lost.');
+
+  await paste('guess-whole-as-diff');
+  await expect(verdict).toHaveAttribute('data-tone', 'neutral');
+  const choices = page.getByRole('list', { name: 'Possible calls' }).getByRole('listitem');
+  await choices.filter({ hasText: 'gives {"room":"B","seats":6}' }).getByRole('button').click();
+  await expect(verdict).toHaveText('2 edits, none lost.');
+
+  await paste('json-in-string');
+  await expect(graph).toContainText('books["ulysses"] removed ✗ brought back');
+
+  await paste('result-covers-sides');
+  await expect(verdict).toContainText('local removed orders["o1"]');
+  const boxes = await graph.locator('[data-version]').all();
+  for (const box of boxes) await expect(box).toBeInViewport({ ratio: 1 });
+  const [, local, , result] = await Promise.all(boxes.map((box) => box.boundingBox()));
+  expect(result?.y).toBeGreaterThan((local?.y ?? Infinity) + (local?.height ?? 0));
+});
+
 test('an edited call, an import and an expected value go from red to green, into a test and into a link', async ({
   page,
   context,

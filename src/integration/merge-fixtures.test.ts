@@ -1,9 +1,19 @@
-// Pins the checker's report of every conflict in the fixtures, because reports are public.
+// Runs every conflict in the fixtures through the command line's checker, the debugger's logic and the test that the
+// debugger copies, and requires them to agree. It also pins each report, because reports are public.
 // @module-tag long
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { expect, it, onTestFinished } from 'vitest';
+import { runDebugCall } from '../analysis/merging/calls/debug-run';
+import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/checker/check-input';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
-import { thrownMessage } from '../base/lab-error';
+import { checkOwnConflict, withReportedVerdict } from '../analysis/merging/checker/own-check';
+import type { Verdict } from '../analysis/merging/checker/verdict';
+import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
+import { mentionsJsonParse } from '../analysis/merging/model/json-strings';
+import { ownTestCase, testSource } from '../analysis/merging/test-source';
 import { fixturePath } from '../base/testing/fixtures';
 
 /** The conflict files that have a function, in the file itself or in a module beside it. */
@@ -12,17 +22,140 @@ const FIXTURES = readdirSync(fixturePath('merging'), { recursive: true, encoding
   .filter((path) => path.endsWith('.json'))
   .sort()
   .flatMap((name) => {
-    const input = JSON.parse(readFileSync(fixturePath('merging', name), 'utf8'));
+    const input: MergeCheckInput = JSON.parse(readFileSync(fixturePath('merging', name), 'utf8'));
     const modulePath = fixturePath('merging', name, '../merge.mjs');
     if (existsSync(modulePath)) return { name, input, modulePath };
     return 'mergeFunction' in input ? { name, input, modulePath: undefined } : [];
   });
 
-it.for(FIXTURES)('$name', async ({ input, modulePath }) => {
-  const module = modulePath && (await import(modulePath));
-  const text = await runMergeCheck({ ...input, conflicts: 100 }, { module }).then(
-    (report) => report.text.replace(/http:\S+/g, 'LINK'),
-    thrownMessage,
+type Fixture = (typeof FIXTURES)[number];
+
+const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/debugger', `${name}.json`), 'utf8'));
+
+/** The page's input. It has a module's source, as if the user had pasted it. */
+const pasted = ({ input, modulePath }: Fixture): MergeCheckInput =>
+  modulePath === undefined ? input : { ...input, mergeFunction: readFileSync(modulePath, 'utf8') };
+
+/** What the page derives from its form. `own` is undefined if the code cannot run. */
+async function debug(input: MergeCheckInput) {
+  const { mergeFunction: source = '', imports = {}, model, expected } = parseMergeCheck(input);
+  const { observed, call = '', doubt, bindings = [] } = await runDebugCall(input);
+  const readsJson = mentionsJsonParse(source, call, ...Object.values(imports));
+  const own = observed && checkOwnConflict({ ...observed, call, doubt }, { model, expected, readsJson });
+  return { own, doubt, expected, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
+}
+
+/** A module reads the real clock. */
+const withoutTimes = (text: string) => text.replace(/\b\d{13}\b/g, 'TIME');
+
+it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture) => {
+  const module = fixture.modulePath && (await import(fixture.modulePath));
+  const report = await runMergeCheck({ ...fixture.input, conflicts: 100 }, { module });
+  expect(withoutTimes(report.text).replace(/http:\S+/g, 'LINK')).toMatchSnapshot();
+
+  const { own, code } = await debug(pasted(fixture));
+  const verdict = own && withReportedVerdict(own, report.own.verdict).verdict;
+  const isSandboxed = verdict === undefined || verdict.kind === 'not-reproduced';
+  if (module !== undefined && isSandboxed) return;
+
+  // Without a call, the checker calls the function as a node would. If the page knows better, the checker only asks.
+  const isSameCall = module !== undefined || report.callText === code.call;
+  if (isSandboxed || !isSameCall) return expect(report.verdict).toBe('inconclusive');
+
+  const { tone, text } = report.own.verdict;
+  expect([tone, withoutTimes(text)]).toEqual([verdict.tone, withoutTimes(verdict.text)]);
+  if (verdict.outcome !== 'passed') expect(report.verdict).not.toBe('passed');
+  if (verdict.kind === 'uncertain-call') expect(report.verdict).toBe('inconclusive');
+});
+
+/** Saves the code as the module that its copied test imports, and returns the path of that test. */
+async function saveCopiedTest(
+  folder: string,
+  title: string,
+  { own, expected, code }: Awaited<ReturnType<typeof debug>>,
+) {
+  const test = own && ownTestCase(own, expected);
+  if (test === undefined) return undefined;
+
+  // The test asks the user to export what the call needs. Pasted code may be TypeScript, or a bare function.
+  const { transform } = await import('sucrase');
+  const toModule = (source: string) =>
+    transform(source, { transforms: ['typescript'], disableESTransforms: true }).code;
+  const isBare = code.bindings.some(({ name }) => name === 'merge') && !/\bmerge\b/.test(code.source);
+  const unexported = code.bindings.flatMap(({ name, exportedAs }) => (exportedAs || name.startsWith('_') ? [] : name));
+  const source = isBare ? code.source.replace(/^(?=\(|async|function ?\()/m, 'const merge = ') : code.source;
+  const files = {
+    ...Object.fromEntries(Object.entries(code.imports).map(([path, text]) => [path.replace(/(\.[jt]s)?$/, '.js'), toModule(text)])),
+    'merge.mjs': `${toModule(source)}\nexport { ${unexported.join()} };`,
+    'merge.test.mjs': testSource({ ...test, title }, code),
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return `./${basename(folder)}/merge.test.mjs`;
+}
+
+const shouldFail = ({ tone, kind }: Verdict): boolean => tone === 'bad' || kind === 'divergent';
+
+it('the copied test of every fixture fails if the verdict is red or two devices differ, and passes otherwise', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ringside-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const shelf = readCase('json-in-string');
+  const fixedShelf = { ...shelf, mergeFunction: shelf.mergeFunction.replace('.sort()', '.sort().slice(0, 2)') };
+  const inputs = [...FIXTURES.map((one) => [one.name, pasted(one)] as const), ['fixed shelf', fixedShelf] as const];
+
+  const imports: string[] = [];
+  const wanted: string[] = [];
+  for (const [i, [name, input]] of inputs.entries()) {
+    const debugged = await debug(input);
+    const path = await saveCopiedTest(join(folder, String(i)), name, debugged);
+    if (path === undefined || debugged.own === undefined) continue;
+    imports.push(`await import('${path}');`);
+    wanted.push(`${shouldFail(debugged.own.verdict) ? 'not ok' : 'ok'} ${name}`);
+  }
+
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  writeFileSync(join(folder, 'all.mjs'), imports.join('\n'));
+  const { all } = await execa(
+    process.execPath,
+    ['--import', import.meta.resolve('tsx'), '--test-reporter=tap', 'all.mjs'],
+    {
+      cwd: folder,
+      reject: false,
+      all: true,
+    },
   );
-  expect(text).toMatchSnapshot();
+  const outcomes = all.match(/^(not )?ok .*/gm)?.map((line) => line.replace(/\d+ - /, ''));
+  expect(outcomes, all.slice(-2000)).toEqual(wanted);
+  expect(wanted).toEqual(expect.arrayContaining(['not ok debugger/json-in-string.json', 'ok fixed shelf']));
+  expect(wanted.length).toBeGreaterThan(FIXTURES.length * 0.8);
+});
+
+it.each([
+  ['optional-call', 'good', '2 edits, none lost.'],
+  ['json-in-string', 'bad', 'local removed books["ulysses"]'],
+  ['ignored-import-red', 'neutral', 'a value from the ignored import ./checks.js'],
+  ['guess-wrong-function', 'neutral', '2 calls fit this code'],
+  ['guess-whole-as-diff', 'neutral', '2 calls fit this code'],
+  ['undefined-name-blames-call', 'neutral', "line 2: 'changesOf' is not defined"],
+  ['headline-timestamp', 'bad', '2 lost: remote marked the record as deleted with removedAt'],
+])('the debugger finds %s %s', async (name, tone, text) => {
+  const { own } = await debug({ ...readCase(name), imports: { './checks.js': IGNORED_IMPORT } });
+  expect(own?.verdict).toMatchObject({ tone, text: expect.stringContaining(text) });
+});
+
+it('a loss that the data model allows is amber in the debugger, and passes the check', async () => {
+  const input = {
+    base: ['a', 'b'],
+    siblings: [['b'], ['a', 'b', 'c']],
+    mergeFunction: '(local, remote) => [...new Set([...local, ...remote])].sort()',
+    model: { intended: ['removes an item', 'empties it'].map((edit) => `$: only local ${edit} (or vice versa)`) },
+    conflicts: 100,
+  };
+  const { own = expect.unreachable() } = await debug(input);
+  const report = await runMergeCheck(input);
+
+  expect(own.verdict.tone).toBe('bad');
+  expect([report.verdict, withReportedVerdict(own, report.own.verdict).verdict.tone]).toEqual(['passed', 'warning']);
 });

@@ -4,10 +4,8 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runDebugCall } from '../analysis/merging/calls/debug-run';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
-import { compareWithExpected, describeOwnConflict } from '../analysis/merging/checker/own-conflict';
-import { ownVerdict } from '../analysis/merging/checker/own-verdict';
+import { checkOwnConflict } from '../analysis/merging/checker/own-check';
 import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
-import { resolveModel } from '../analysis/merging/model/resolve-model';
 import { fixturePath } from '../base/testing/fixtures';
 import { create, replay } from '../lab/node-lab';
 
@@ -15,10 +13,8 @@ const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/
 
 async function debuggerVerdict(input: ReturnType<typeof readCase>) {
   const { observed, call, doubt } = await runDebugCall(input);
-  const { conflict, results } = observed ?? expect.unreachable();
-  const own = describeOwnConflict(conflict, resolveModel(conflict, {}), results);
-  const expectation = input.expected && compareWithExpected(input.expected, results[0], false);
-  return ownVerdict({ own, results, model: {}, expectation, call, doubt });
+  const run = { ...(observed ?? expect.unreachable()), call, doubt };
+  return checkOwnConflict(run, { model: {}, expected: input.expected, readsJson: false }).verdict;
 }
 
 it.each([

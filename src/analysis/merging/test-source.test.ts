@@ -1,6 +1,7 @@
 // Runs copied tests with Node's test runner, in a folder without Ringside.
 // @module-tag long
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -91,19 +92,11 @@ it('a test that is copied while the bug shows fails, and passes after the fix', 
     const result = observed?.results[0] ?? expect.unreachable();
 
     for (const [version, source] of Object.entries({ bug, fix })) {
-      const request = {
-        title: `${version}: ${name}`,
-        conflict,
-        result,
-        expected: conflict.expected,
-        isSymmetric,
-        call,
-        bindings,
-        fileName: 'sync.mjs',
-      };
+      const test = { title: `${version}: ${name}`, conflict, result, expected: conflict.expected, isSymmetric };
+      const code = { call, bindings, source, fileName: 'sync.mjs' };
       await mkdir(join(folder, version + i));
       await writeFile(join(folder, version + i, 'sync.mjs'), source);
-      await writeFile(join(folder, version + i, 'sync.test.mjs'), testSource(request));
+      await writeFile(join(folder, version + i, 'sync.test.mjs'), testSource(test, code));
       imports.push(`import './${version + i}/sync.test.mjs';`);
     }
   }
@@ -117,4 +110,37 @@ it('a test that is copied while the bug shows fails, and passes after the fix', 
     stdout.match(/^(not )?ok .*/gm)?.map((line) => line.replace(/\d+ - /, '')),
     stderr + stdout,
   ).toEqual(Object.keys(CASES).flatMap((name) => [`not ok bug: ${name}`, `ok fix: ${name}`]));
+});
+
+it.each([
+  ['JavaScript', 'sync.mjs', 'node', { 'sync.mjs': 'export const add = (base, a, b) => a + b - base;' }],
+  ['CommonJS', 'sync.js', 'node', { 'sync.js': 'module.exports = { n: 1, add: (base, a, b) => a + b - base };' }],
+  ['pasted TypeScript', undefined, 'npx tsx', { 'merge.ts': 'export default (base: number, a, b) => a + b - base;' }],
+  [
+    'an import without an extension',
+    'sync.js',
+    'npx tsx',
+    {
+      'sync.js': "import { sum } from './sum';\nexport const add = (base, a, b) => sum(a, b) - base;",
+      './sum.js': 'export const sum = (a, b) => a + b;',
+    },
+  ],
+])('the command that a test names can load %s', async (_, fileName, runner, files) => {
+  const folder = await mkdtemp(join(tmpdir(), 'ringside-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const [[, source] = ['', ''], ...others] = Object.entries(files);
+  const imports = Object.fromEntries(others);
+  const conflict = { base: 10, siblings: [7, 12] };
+  const { call = '', bindings = [] } = await runDebugCall({ ...conflict, mergeFunction: source, imports });
+
+  const test = { title: 'adds', conflict, result: { value: 9 } };
+  const text = testSource(test, { call, bindings, source, imports, fileName });
+  const [, named, testName = ''] = /^\/\/ Run with: (.+) --test (.+)/.exec(text) ?? [];
+  expect(named).toBe(runner);
+
+  for (const [path, content] of Object.entries({ ...files, [testName]: text }))
+    await writeFile(join(folder, path), content);
+  const tsx = runner === 'node' ? [] : [createRequire(import.meta.url).resolve('tsx/cli')];
+  const { exitCode, stdout } = await execa(process.execPath, [...tsx, '--test', testName], { cwd: folder, reject: false });
+  expect(exitCode, stdout).toBe(0);
 });

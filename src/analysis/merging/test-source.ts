@@ -7,15 +7,20 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { FRAMEWORK_FIELDS, prepareCall } from '../../sandbox/calls/calling-conventions';
 import { type CallPlan, isIdentifier, parseCall } from '../../sandbox/modules/call-line';
 import type { Binding } from '../../sandbox/modules/load-modules';
-import { findingsAt, type MergeOutcome } from './checker/own-conflict';
+import { type BehaviourRow, isProblem } from './checker/behaviour-table';
+import type { OwnCheck } from './checker/own-check';
+import { findingsAt, isDefect, type MergeOutcome, readJsonText } from './checker/own-conflict';
+import { outcomeOfRow } from './checker/report';
+import { isDoubtful } from './checker/verdict';
 import { locationText } from './model/diff';
 import { type EditedPlace, editedPlaces, type PlaceStep, sumOfEdits } from './model/edit-outcomes';
-import { type Conflict, distinct, isArray, isPresent } from './model/field';
-import { mapConflict } from './model/json-strings';
+import { type Conflict, distinct, isArray, isPresent, ROOT } from './model/field';
+import { type JsonStrings, mapConflict } from './model/json-strings';
 import type { FieldSpec } from './model/model-spec';
 import { literalText, tagDates, tagOf, untagUndefined } from './model/tagged';
+import { type TestedFile, type TestSetup, testSetupFor } from './test-command';
 
-export interface TestRequest {
+export interface TestCase {
   readonly title: string;
   readonly conflict: Conflict;
   /** What the function returns now. */
@@ -23,17 +28,40 @@ export interface TestRequest {
   readonly expected?: OptionalJson;
   /** Also asserts that the order of the arguments does not matter. */
   readonly isSymmetric?: boolean;
+}
+
+/** The code that every test of one function shares. */
+export interface TestedCode extends TestedFile {
   readonly call: string;
   readonly bindings: readonly Binding[];
-  /** The name of the user's source file, if it is known. */
-  readonly fileName: string | undefined;
+  /** The fields that hold JSON text. The test looks inside them. */
+  readonly json?: JsonStrings | undefined;
+}
+
+/** Returns undefined if the verdict leaves nothing to assert, or if the call may be the wrong one. */
+export function ownTestCase(own: OwnCheck, expected: OptionalJson): TestCase | undefined {
+  const { conflict, results, verdict } = own;
+  const isOpen = isDoubtful(verdict) || verdict.kind === 'no-evidence' || verdict.kind === 'excused';
+  if (verdict.kind === 'uncertain-call' || (isOpen && expected === undefined)) return undefined;
+
+  // A fix may depend on the argument order in another way, so only a test of a result without defects compares both.
+  const isSymmetric = expected === undefined && verdict.kind === 'divergent';
+  return { title: 'merges the conflict', conflict, result: results[0], expected, isSymmetric };
+}
+
+/** Returns undefined if only the data model says that the row is wrong or right, because a test has no model. */
+export function rowTestCase(row: BehaviourRow, json: JsonStrings | undefined): TestCase | undefined {
+  const test = { title: row.situation, conflict: row.conflict, result: outcomeOfRow(row) };
+  const { conflict, result } = readJsonText(test.conflict, test.result, json);
+  const fails = 'error' in result || editedPlaces(conflict, result).flatMap(findingsAt).some(isDefect);
+  return fails === isProblem(row) ? test : undefined;
 }
 
 const quote = (text: string): string => JSON.stringify(text);
 const member = (name: string): string => (isIdentifier(name) ? `?.${name}` : `?.[${quote(name)}]`);
 
-function importLines({ call, bindings, fileName }: TestRequest): readonly string[] {
-  const path = quote(`./${fileName ?? 'merge.js'}`);
+function importLines({ call, bindings, fileName }: TestedCode, { importedName, isCommonJs }: TestSetup) {
+  const path = quote(`./${importedName}`);
   const words: readonly string[] = call.match(/(?<![\w$.])[\w$]+/g) ?? [];
   const used = bindings.filter(({ name }) => words.includes(name) && !['base', 'local', 'remote'].includes(name));
   const unexported = used.flatMap(({ name, exportedAs }) => (exportedAs === undefined ? name : []));
@@ -41,7 +69,11 @@ function importLines({ call, bindings, fileName }: TestRequest): readonly string
   return [
     ...(fileName === undefined ? ['// Change this path to that of your file.'] : []),
     ...(unexported.length > 0 ? [`// The file must export ${unexported.join(', ')}.`] : []),
+    // Node finds only some of the names that a CommonJS file exports.
+    ...(isCommonJs ? [`import exported from ${path};`] : []),
     ...used.map(({ name, exportedAs = name }) => {
+      if (isCommonJs)
+        return `const ${name} = exported${exportedAs === 'default' ? '.default ?? exported' : member(exportedAs)};`;
       if (exportedAs === 'default') return `import ${name} from ${path};`;
       return `import { ${exportedAs === name ? name : `${exportedAs} as ${name}`} } from ${path};`;
     }),
@@ -136,13 +168,21 @@ function typeAssertion({ at, steps }: EditedPlace, sample: Json): string {
   return `assert.equal(${accessor(steps)}?.constructor, ${type}, ${quote(`the type of ${locationText(at)}`)});`;
 }
 
+/** Wraps the expression for a merged value, so that the assertions can read it. */
+type ResultReader = (expression: string) => string;
+
 /** Lines that call a framework's resolver with the arguments that the framework builds, and define `result`. */
-function frameworkLines(plan: CallPlan, framework: keyof typeof FRAMEWORK_FIELDS, { base, siblings }: Conflict) {
+function frameworkLines(
+  plan: CallPlan,
+  framework: keyof typeof FRAMEWORK_FIELDS,
+  { base, siblings }: Conflict,
+  asResult: ResultReader,
+) {
   const prepared = prepareCall(plan.signature, base, siblings);
   if (!('args' in prepared))
     return [
       `// ${framework} resolves this without calling the function.`,
-      `const result = ${literalText(prepared.value)};`,
+      `const result = ${asResult(literalText(prepared.value))};`,
     ];
 
   const added = FRAMEWORK_FIELDS[framework].filter((name) => siblings.every((one) => !(name in Object(one))));
@@ -163,16 +203,18 @@ function frameworkLines(plan: CallPlan, framework: keyof typeof FRAMEWORK_FIELDS
     `const document = ${framework === 'rxdb' ? 'whole.isEqual === true ? args[0].realMasterState : (whole.documentData ?? whole)' : 'whole'};`,
     ...requirements[framework],
     `const { ${[...added, '...fields'].join(', ')} } = document;`,
-    `const result = ${added.includes('_deleted') ? '_deleted ? undefined : ' : ''}fields;`,
+    `const result = ${added.includes('_deleted') ? '_deleted ? undefined : ' : ''}${asResult('fields')};`,
   ];
 }
 
-function callLines(plan: CallPlan, { base, siblings }: Conflict, isSymmetric: boolean): readonly string[] {
+function callLines(plan: CallPlan, { base, siblings }: Conflict, isSymmetric: boolean, asResult: ResultReader) {
   const parameters = /\bsiblings\b/.test(plan.expression)
     ? 'base, local, remote, siblings = [local, remote]'
     : 'base, local, remote';
   const merging = (order: readonly number[]) =>
-    order.map((i) => `versions[${i}]`).reduce((merged, next) => `await mergeCopies(ancestor, ${merged}, ${next})`);
+    asResult(
+      order.map((i) => `versions[${i}]`).reduce((merged, next) => `await mergeCopies(ancestor, ${merged}, ${next})`),
+    );
   const order = siblings.map((_, i) => i);
 
   return [
@@ -197,31 +239,49 @@ function inOrder(a, b) {
 }
 `;
 
+/** If the whole value is JSON text, the function may return it parsed. */
+const PARSE_WHOLE_TEXT = "const parsed = (value) => (typeof value === 'string' ? JSON.parse(value) : value);\n";
+
+const parseJsonText = (names: readonly string[]) => `/** Parses the fields that hold JSON text. */
+function parsed(value, name = '${ROOT}') {
+  if (value != null && ${JSON.stringify(names)}.includes(name)) return JSON.parse(value);
+  if (Array.isArray(value)) return value.map((item) => parsed(item, \`\${name}[]\`));
+  if (value?.constructor !== Object) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, parsed(part, key)]));
+}
+`;
+
 /** Throws LabError `bad-arguments` if the call is invalid. */
-export function testSource(request: TestRequest): string {
-  const { title, call, result, isSymmetric = false } = request;
-  const plan = parseCall(call);
+export function testSource(test: TestCase, code: TestedCode): string {
+  const { title, expected, isSymmetric = false } = test;
+  const plan = parseCall(code.call);
   const asPassed = (value: OptionalJson) => (plan.withDates ? tagDates(value) : value);
-  const conflict = mapConflict(request.conflict, asPassed);
+  const conflict = mapConflict(test.conflict, asPassed);
+  const json = expected === undefined ? code.json : undefined;
+  const read = readJsonText(conflict, test.result, json);
 
   const assertions =
-    request.expected === undefined
-      ? editAssertions(conflict, result)
-      : [`assert.deepEqual(result, ${literalText(asPassed(untagUndefined(request.expected)))});`];
+    expected === undefined
+      ? editAssertions(read.conflict, read.result)
+      : [`assert.deepEqual(result, ${literalText(asPassed(untagUndefined(expected)))});`];
+  const asResult = (value: string) => (json === undefined ? value : `parsed(${value})`);
   const calling =
     plan.framework === undefined
-      ? callLines(plan, conflict, isSymmetric)
-      : frameworkLines(plan, plan.framework, conflict);
+      ? callLines(plan, conflict, isSymmetric, asResult)
+      : frameworkLines(plan, plan.framework, conflict, asResult);
   const body = [...calling, ...assertions].map((line) => line && `  ${line}`).join('\n');
   const needsOrder = body.includes('inOrder(');
 
+  const setup = testSetupFor(code);
   return [
+    `// Run with: ${setup.command}`,
     "import assert from 'node:assert/strict';",
     "import { test } from 'node:test';",
     ...(needsOrder || body.includes('same(') ? ["import { isDeepStrictEqual as same } from 'node:util';"] : []),
-    ...importLines(request),
+    ...importLines(code, setup),
     '',
     ...(needsOrder ? [IN_ORDER] : []),
+    ...(json === undefined ? [] : [json.names.includes(ROOT) ? PARSE_WHOLE_TEXT : parseJsonText(json.names)]),
     `test(${quote(title)}, async () => {\n${body}\n});\n`,
   ].join('\n');
 }

@@ -35,6 +35,8 @@ export interface CodeFailure {
   readonly file?: string | undefined;
   readonly line?: number | undefined;
   readonly missingImport?: string | undefined;
+  /** True if the user's program may supply what the code lacked: a variable, an import, the clock or random numbers. */
+  readonly needsProgram?: boolean | undefined;
   /** As for `CallOutput`. */
   readonly unsupported?: string | undefined;
   /** The sandbox's own error. Its position refers to the linked code, not to the source. */
@@ -137,7 +139,8 @@ function failureAt(thrown: SandboxError, file?: string, line?: number): CodeFail
       : `the import "${missingImport}" is missing`;
   const place = file ? `${file}, line ${line}` : `line ${line}`;
   const error = line === undefined ? message : `${place}: ${message}`;
-  return { error, name, file, line, missingImport, thrown, ...(unsupported && { unsupported }) };
+  const needsProgram = [MISSING_IMPORT, 'ReferenceError', 'Refused'].includes(name ?? '');
+  return { error, name, file, line, missingImport, needsProgram, thrown, ...(unsupported && { unsupported }) };
 }
 
 /**

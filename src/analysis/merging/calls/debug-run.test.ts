@@ -204,6 +204,9 @@ it.each([
   ],
   ['export const mergeUrls = (a, b) => a.split("/");\nexport const apply = (x) => x;', { kind: 'wrong-function' }],
   ['export const f = (a, b, options) => [Object.assign({}, options), a.b.c];', undefined],
+  ['export const f = (a, b) => missing(a);\nexport const apply = (x) => x;', undefined],
+  ['export const f = (a, b, aTime = 0) => (aTime ? b : a);', { kind: 'omitted-parameters', names: ['aTime'] }],
+  ['export const f = (a, b, onLoss) => (onLoss?.(), a);', undefined],
   ['export const f = (a, b) => a.b.c;\nconst other = (x) => x;', undefined],
   ['export function merge(a, b) { return a.a === b.a ? a : a.b.c; }\nexport const other = (x) => x;', undefined],
 ])('the guess for %j has the doubt %j', async (source, doubt) => {
@@ -213,4 +216,49 @@ it.each([
 it('a function that copies the array of siblings is not taken for one that wraps its result', async () => {
   const source = 'function () { return Object.assign({}, ...arguments, { b: 0 }); }';
   expect((await debug(source, { base: { a: 0, b: 0 } })).call).toBe('merge(local, remote)');
+});
+
+describe('a guess with a rival', () => {
+  const RECORDS = {
+    base: { a: 0, b: 0 },
+    siblings: [
+      { a: 1, b: 0 },
+      { a: 0, b: 2 },
+    ],
+  };
+  const MOST = '(a, b) => ({ a: Math.max(a.a, b.a), b: Math.max(a.b, b.b) })';
+  const candidatesFor = async (source: string, input = {}) => {
+    const { doubt } = await debug(source, { ...RECORDS, ...input });
+    if (doubt?.kind !== 'candidates') return doubt;
+    return doubt.candidates.map(({ result }) => ('value' in result ? literalText(result.value) : 'fails')).sort();
+  };
+
+  it.each([
+    ['another function', `export const mergeOld = ${MOST};\nexport const mergeNew = (a, b) => b;`, '{"a":0,"b":2}'],
+    [
+      'a function that fails on this conflict',
+      `export const mergeOld = ${MOST};\nexport const mergeNew = (a, b) => (a.a === b.a ? a : a.x.y);`,
+      'fails',
+    ],
+    ['another position of the base', '(p, q, w) => ({ a: q.a + w.a - p.a, b: q.b + w.b - p.b })', '{"a":-1,"b":2}'],
+    ['a parameter that may be a diff', '(server, localPatch) => ({ ...server, ...localPatch })', '{"a":1,"b":0}'],
+  ])('is in doubt if the rival is %s', async (_, source, other) => {
+    expect(await candidatesFor(source)).toEqual(expect.arrayContaining([MERGED, other]));
+  });
+
+  it.each([
+    ['agrees', `export const mergeOld = ${MOST};\nexport const mergeNew = ${MOST};`],
+    ['is a helper', `export const mergeAll = (a, b) => mergeOne(b, a);\nexport const mergeOne = (a, b) => a;`],
+    ['is not exported', `export const mergeNew = ${MOST};\nconst mergeOld = (a, b) => a;`],
+    ['is for other data', `export const mergeNew = ${MOST};\nexport const mergeTags = (a, b) => ({ tags: a.tags });`],
+    ['would drop every edit', '(p, q) => (q.a > p.a ? q : p)'],
+  ])('stands if the rival %s', async (_, source) => {
+    expect(await candidatesFor(source)).toBeUndefined();
+  });
+
+  it('is settled by a call', async () => {
+    expect(
+      await candidatesFor('(doc, patch) => ({ ...doc, ...patch })', { call: 'merge(local, remote)' }),
+    ).toBeUndefined();
+  });
 });

@@ -1,5 +1,5 @@
 // Runs pasted code on the user's own conflict, for the conflict debugger.
-import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
+import { LabError } from '../../../base/lab-error';
 import { expectSync, runSteps } from '../../../base/maybe-promise';
 import { fixedTimeFor } from '../../../sandbox/fixed-time';
 import { callFromSignature, parseCall } from '../../../sandbox/modules/call-line';
@@ -13,35 +13,24 @@ import {
 } from '../../../sandbox/modules/load-modules';
 import { rankFunctions } from '../../../sandbox/modules/main-function';
 import { type Sandbox, sandbox } from '../../../sandbox/sandbox';
-import { findOmittedParameters, resemblesUserData } from '../checker/calling';
 import { type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
-import type { CallDoubt } from '../checker/own-verdict';
 import { buildReplay, type Replay } from '../checker/replay';
 import {
-  asPassed,
+  type Evaluator,
   type MergeResult,
   NO_VALUE,
   type ObservedConflict,
   observeConflict,
-  runCall,
 } from '../checker/run-call';
-import { type Conflict, isPresent } from '../model/field';
-import { plainConflict, toPlain } from '../model/tagged';
-import {
-  type CallTrial,
-  type GuessedCall,
-  guessCalls,
-  isOptionsParameter,
-  withEmptyArguments,
-  yieldChangedTarget,
-} from './guess-call';
+import { type CallDoubt, findDoubt } from './call-doubt';
+import { guessCalls, trialOf, withEmptyArguments, yieldChangedTarget } from './guess-call';
 
 export interface DebugRun {
   /** The user's call, or else the best guess. */
   readonly call?: string | undefined;
   /** A call for each of the file's functions and methods, best first. */
   readonly offers?: readonly string[];
-  /** Set if the call is a guess that does not fit the function. */
+  /** Set if the call is a guess that cannot be trusted with a verdict. */
   readonly doubt?: CallDoubt | undefined;
   /** The names that a call can use, and how the file exports them. */
   readonly bindings?: readonly Binding[];
@@ -56,68 +45,35 @@ export interface DebugRun {
   readonly replay?: Replay;
 }
 
-function trialOf(modules: LoadedModules, run: Sandbox, { base, siblings }: Conflict): CallTrial {
-  const conflict = { base, siblings: siblings.slice(0, 2) };
-  return {
-    conflict,
-    tryCall(call, data = conflict) {
-      const plan = tryIgnoringLabError(() => parseCall(call));
-      if (plan === undefined) return { error: 'the call is invalid', kind: 'crashed' };
-      return expectSync(runCall((...args) => modules.evaluate(run, ...args), plan, asPassed(plan, data)));
-    },
-  };
-}
-
-/** Returns the reason why a guess may be to blame for the result of the user's conflict. */
-function findDoubt(guess: GuessedCall, modules: LoadedModules, trial: CallTrial): CallDoubt | undefined {
-  const { call, found, signature } = guess;
-  const data = plainConflict(trial.conflict);
-  const isUseless = (result: MergeResult) =>
-    'error' in result
-      ? result.missingImport === undefined && result.unsupported === undefined
-      : result.value !== undefined && !resemblesUserData(toPlain(result.value), data);
-  const result = trial.tryCall(call);
-  const fails = isUseless(result);
-
-  const names = findOmittedParameters({ ...found, functionSource: found.source }, signature, false)
-    .filter(({ name, isOptional }) => !isOptional && (fails || !isOptionsParameter(name)))
-    .map(({ name }) => name);
-  // If the error is the same with an empty object in their place, they did not cause it.
-  const filled = names.length > 0 && 'error' in result ? trial.tryCall(withEmptyArguments(guess, trial)) : undefined;
-  const isSameError = filled !== undefined && 'error' in filled && 'error' in result && filled.error === result.error;
-  if (names.length > 0 && !isSameError) return { kind: 'omitted-parameters', names };
-
-  const isOnlyExport = found.isExported && modules.functions.filter(({ isExported }) => isExported).length === 1;
-  if (!fails || found.isDefault || isOnlyExport || modules.functions.length === 1) return undefined;
-
-  // Any merge function can merge a version with itself. If this one can, it fails because of the conflict.
-  const sibling = trial.conflict.siblings.find(isPresent);
-  const trivial = trial.tryCall(call, { base: trial.conflict.base ?? sibling, siblings: [sibling, sibling] });
-  return isUseless(trivial) ? { kind: 'wrong-function' } : undefined;
-}
+const evaluatorOf =
+  (modules: LoadedModules, run: Sandbox): Evaluator =>
+  (caller, args) =>
+    modules.evaluate(run, caller, args);
 
 /** Returns the calls to offer, best first, and the doubt about the best one. */
 async function offerCalls(check: MergeCheck, modules: LoadedModules) {
   const isolated = await sandbox();
-  const ranked = rankFunctions(modules.functions);
-  const onNodes = findDefaultCall(isolated, modules, check.mergeFunction ?? '');
-  const declared = check.signature && onNodes && callFromSignature(onNodes.main.callee, check.signature);
+  const functions = rankFunctions(modules.functions);
+  const { signature, mergeFunction = '' } = check;
+  const found = signature === undefined ? undefined : findDefaultCall(isolated, modules, mergeFunction)?.main;
+  const stated = found && signature ? [{ call: callFromSignature(found.callee, signature), found, signature }] : [];
 
-  const offers = isolated.batch((run) => {
-    const trial = trialOf(modules, run, check);
-    const guesses = guessCalls(ranked, trial);
-    const [best] = guesses;
-    const doubt = best && !declared ? findDoubt(best, modules, trial) : undefined;
-    const filled = best && doubt?.kind === 'omitted-parameters' ? [withEmptyArguments(best, trial)] : [];
-    return { calls: guesses.map(({ call }) => call).toSpliced(1, 0, ...filled), doubt };
-  }) ?? { calls: guessCalls(ranked).map(({ call }) => call), doubt: undefined };
+  function* offer(run: Sandbox, triesAll: boolean) {
+    const trial = trialOf(evaluatorOf(modules, run), check);
+    const guesses = [...stated, ...(yield* guessCalls(functions, triesAll ? trial : undefined))];
+    const best = check.call === undefined ? guesses[0] : undefined;
+    const doubt = best && (yield* findDoubt({ ...best, functions, isStated: stated.length > 0 }, trial));
+    const filled = best && doubt?.kind === 'omitted-parameters' ? [yield* withEmptyArguments(best, trial)] : [];
+    return { calls: [...new Set(guesses.map(({ call }) => call).toSpliced(1, 0, ...filled))], doubt };
+  }
 
-  return { ...offers, calls: [...new Set(declared ? [declared, ...offers.calls] : offers.calls)] };
+  // A batch ends if a call exceeds a limit. Trying every function in isolation would then take too long.
+  return isolated.batch((run) => expectSync(runSteps(offer(run, true)))) ?? runSteps(offer(isolated, false));
 }
 
 async function makeCall(check: MergeCheck, modules: LoadedModules, call: string): Promise<DebugRun> {
-  const run = await sandbox();
-  const ran = await runSteps(observeConflict((...args) => modules.evaluate(run, ...args), parseCall(call), check));
+  const evaluate = evaluatorOf(modules, await sandbox());
+  const ran = await runSteps(observeConflict(evaluate, parseCall(call), check));
   const explain = (result: MergeResult) => ('error' in result ? modules.explain(result) : result);
   const observed = { ...ran, results: [explain(ran.results[0]), explain(ran.results[1])] } as const;
 
@@ -126,7 +82,8 @@ async function makeCall(check: MergeCheck, modules: LoadedModules, call: string)
   const exceedsLimit = failure?.name === 'InternalError' && failure.unsupported === undefined;
   if (failure?.missingImport !== undefined || exceedsLimit) return { failure };
 
-  const targetCall = failure?.error === NO_VALUE ? yieldChangedTarget(call, trialOf(modules, run, check)) : undefined;
+  const targetCall =
+    failure?.error === NO_VALUE ? await runSteps(yieldChangedTarget(call, trialOf(evaluate, check))) : undefined;
   const merged = 'value' in given ? given.value : undefined;
   const { base, siblings, mergeFunction, imports: mergeImports } = check;
   const conflict = { base, siblings, merged, error: failure?.error };
@@ -149,7 +106,7 @@ export async function runDebugCall(input: MergeCheckInput): Promise<DebugRun> {
     if (call === undefined) return { offers, failure: modules.skipped[0] ?? NO_FUNCTION };
 
     const skipped = modules.skipped.filter(({ isDeferred }) => !isDeferred);
-    loaded = { call, offers, skipped, bindings: modules.bindings, doubt: check.call === undefined ? doubt : undefined };
+    loaded = { call, offers, skipped, bindings: modules.bindings, doubt };
     return { ...loaded, ...(await makeCall(check, modules, call)) };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;

@@ -1,9 +1,11 @@
 // Proposes a call for each function of a file, by trying a few on the user's conflict. A guess only fills the Call line.
+import { tryIgnoringLabError } from '../../../base/lab-error';
+import { type Steps, wait } from '../../../base/maybe-promise';
 import { likelySignature, parseSignature, roleOf, SIGNATURES } from '../../../base/text/merge-signature';
-import { callFromSignature, withProperty } from '../../../sandbox/modules/call-line';
+import { callFromSignature, parseCall, withProperty } from '../../../sandbox/modules/call-line';
 import type { RankedFunction } from '../../../sandbox/modules/main-function';
 import { findWrapperName, resemblesUserData } from '../checker/calling';
-import { type MergeResult, NO_VALUE } from '../checker/run-call';
+import { asPassed, type Evaluator, type MergeResult, NO_VALUE, runCall } from '../checker/run-call';
 import { editedPlaces } from '../model/edit-outcomes';
 import { type Conflict, textOf } from '../model/field';
 import { plainConflict, toPlain } from '../model/tagged';
@@ -12,7 +14,19 @@ export interface CallTrial {
   /** The base and two siblings. */
   readonly conflict: Conflict;
   /** `data` replaces the conflict. */
-  readonly tryCall: (call: string, data?: Conflict) => MergeResult;
+  readonly tryCall: (call: string, data?: Conflict) => Steps<MergeResult>;
+}
+
+export function trialOf(evaluate: Evaluator, { base, siblings }: Conflict): CallTrial {
+  const conflict = { base, siblings: siblings.slice(0, 2) };
+  return {
+    conflict,
+    *tryCall(call, data = conflict) {
+      const plan = tryIgnoringLabError(() => parseCall(call));
+      if (plan === undefined) return { error: 'the call is invalid', kind: 'crashed' };
+      return yield* wait(runCall(evaluate, plan, asPassed(plan, data)));
+    },
+  };
 }
 
 const MAX_TRIED_FUNCTIONS = 12;
@@ -24,13 +38,13 @@ export const isOptionsParameter = (name: string): boolean => OPTIONS_PARAMETER.t
 
 export interface GuessedCall {
   readonly call: string;
-  readonly found: RankedFunction;
+  readonly found: Pick<RankedFunction, 'callee' | 'parameters' | 'source' | 'isHandler'>;
   /** The arguments that `call` passes. */
   readonly signature: string;
 }
 
 /** The plausible calls of a function, most likely first. */
-function candidateCalls(found: RankedFunction): readonly GuessedCall[] {
+export function candidateCalls(found: GuessedCall['found']): readonly GuessedCall[] {
   const { callee, parameters, source, isHandler } = found;
   const inputs = parameters.filter((name, i) => i < 2 || !isOptionsParameter(name));
   const likely = isHandler ? 'rxdb' : likelySignature(inputs, source);
@@ -46,38 +60,39 @@ function candidateCalls(found: RankedFunction): readonly GuessedCall[] {
   }
 
   if (inputs[0]?.startsWith('...')) return callsAs('(a, b)');
-  if (inputs.length < 2 && likely.includes('siblings')) return callsAs(likely, '(a, b)');
+  const hidesParameters = inputs.length === 0 || (inputs.length === 1 && /\barguments\b/.test(source));
+  if (hidesParameters && likely.includes('siblings')) return callsAs(likely, '(a, b)');
   if (likely === '(a, b)' && roleOf(inputs[1] ?? '') === undefined) return callsAs(likely, SIGNATURES[0]);
   return callsAs(likely);
 }
 
 /** Passes an empty object for each parameter that the guess leaves out. */
-export function withEmptyArguments({ found, signature }: GuessedCall, trial: CallTrial): string {
+export function withEmptyArguments({ found, signature }: GuessedCall, trial: CallTrial): Steps<string> {
   const missing = found.parameters.length - (parseSignature(signature)?.args.length ?? 0);
   const filled = signature.replace(/\b_\b/g, '{}').replace(/\)$/, `${', {}'.repeat(Math.max(0, missing))})`);
   return completeCall(callFromSignature(found.callee, filled), trial);
 }
 
 /** For a call that returns nothing, returns one that yields the argument that it changes. */
-export function yieldChangedTarget(call: string, { conflict, tryCall }: CallTrial): string | undefined {
+export function* yieldChangedTarget(call: string, { conflict, tryCall }: CallTrial): Steps<string | undefined> {
   const [local, remote] = conflict.siblings;
   const expression = call.trim().replace(/;$/, '');
 
   for (const [name, before] of Object.entries({ local, remote, base: conflict.base })) {
     const awaiting = `(await ${expression}, ${name})`;
-    const result = tryCall(awaiting);
+    const result = yield* tryCall(awaiting);
     if ('error' in result || textOf(result.value) === textOf(before)) continue;
 
     const immediate = `(${expression}, ${name})`;
-    const early = tryCall(immediate);
+    const early = yield* tryCall(immediate);
     return 'value' in early && textOf(early.value) === textOf(result.value) ? immediate : awaiting;
   }
   return undefined;
 }
 
 /** Completes a call whose merged value is in a property or an argument, or that needs Date objects. */
-function completeCall(call: string, trial: CallTrial): string {
-  const result = trial.tryCall(call);
+export function* completeCall(call: string, trial: CallTrial): Steps<string> {
+  const result = yield* trial.tryCall(call);
   if ('value' in result) {
     const data = plainConflict(trial.conflict);
     const value = toPlain(result.value);
@@ -86,38 +101,48 @@ function completeCall(call: string, trial: CallTrial): string {
     if (resemblesUserData(value, data)) return call;
   } else if (result.error !== NO_VALUE) {
     const withDates = { ...trial, tryCall: (inner: string) => trial.tryCall(`withDates(${inner})`) };
-    return 'value' in withDates.tryCall(call) ? `withDates(${completeCall(call, withDates)})` : call;
+    return 'value' in (yield* withDates.tryCall(call)) ? `withDates(${yield* completeCall(call, withDates)})` : call;
   }
-  return yieldChangedTarget(call, trial) ?? call;
+  return (yield* yieldChangedTarget(call, trial)) ?? call;
 }
 
+/** A function for other data may find none of its fields, and return an empty object. */
+export const isEmptied = (value: Conflict['base'], { siblings }: Conflict): boolean =>
+  textOf(toPlain(value)) === '{}' && siblings.every((one) => textOf(one) !== '{}');
+
 /** Counts the places that a call gets wrong. Infinity if it gives nothing like the user's data. */
-function countMistakes(call: string, { conflict, tryCall }: CallTrial): number {
-  const result = tryCall(call);
+function* countMistakes(call: string, { conflict, tryCall }: CallTrial): Steps<number> {
+  const result = yield* tryCall(call);
   if ('error' in result) return result.missingImport === undefined ? Infinity : 0;
 
   const data = plainConflict(conflict);
   const value = toPlain(result.value);
-  if (value !== undefined && !resemblesUserData(value, data)) return Infinity;
+  if (value !== undefined && (!resemblesUserData(value, data) || isEmptied(value, data))) return Infinity;
 
   const places = editedPlaces(data, { value });
   return places.filter(({ edits }) => edits.every(({ outcome }) => outcome === 'dropped' || outcome === 'unknown'))
     .length;
 }
 
-/** Returns one call for each function, best first. Without a trial, only names and parameters count. */
-export function guessCalls(functions: readonly RankedFunction[], trial?: CallTrial): readonly GuessedCall[] {
-  const guesses = functions.flatMap((found, i) => {
-    const candidates = candidateCalls(found);
-    const untried = candidates.slice(0, 1).map((guess) => ({ ...guess, score: found.score }));
-    if (trial === undefined || i >= MAX_TRIED_FUNCTIONS) return untried;
+/** Returns the call with the fewest mistakes, or undefined if none gives anything like the user's data. */
+function* findWorkingCall(found: RankedFunction, trial: CallTrial): Steps<GuessedCall | undefined> {
+  let best: GuessedCall | undefined;
+  let fewest = Infinity;
+  for (const guess of candidateCalls(found)) {
+    const call = yield* completeCall(guess.call, trial);
+    const mistakes = yield* countMistakes(call, trial);
+    if (mistakes < fewest) [best, fewest] = [{ ...guess, call }, mistakes];
+  }
+  return best;
+}
 
-    const [best] = candidates
-      .map((guess) => ({ ...guess, call: completeCall(guess.call, trial) }))
-      .map((guess) => ({ ...guess, mistakes: countMistakes(guess.call, trial) }))
-      .filter(({ mistakes }) => mistakes < Infinity)
-      .sort((a, b) => a.mistakes - b.mistakes);
-    return best === undefined ? untried : [{ ...best, score: found.score + POINTS_FOR_WORKING }];
-  });
+/** Returns one call for each function, best first. Without a trial, only names and parameters count. */
+export function* guessCalls(functions: readonly RankedFunction[], trial?: CallTrial): Steps<readonly GuessedCall[]> {
+  const guesses: (GuessedCall & { readonly score: number })[] = [];
+  for (const [i, found] of functions.entries()) {
+    const working = trial && i < MAX_TRIED_FUNCTIONS ? yield* findWorkingCall(found, trial) : undefined;
+    const guess = working ?? candidateCalls(found)[0];
+    if (guess !== undefined) guesses.push({ ...guess, score: found.score + (working ? POINTS_FOR_WORKING : 0) });
+  }
   return guesses.sort((a, b) => b.score - a.score);
 }

@@ -59,7 +59,10 @@ export function signatureFromParameterNames(check: MergeCheck, code: LoadedCode)
 }
 
 /** Returns `signature` with `base` in each other position, or nothing if the parameter names confirm its position. */
-export function otherArgumentOrders(signature: string, { parameters }: LoadedCode): readonly string[] {
+export function otherArgumentOrders(
+  signature: string,
+  { parameters }: Pick<LoadedCode, 'parameters'>,
+): readonly string[] {
   const roles = argumentRoles(signature);
   const position = roles.indexOf('base');
   if (parameters.length < 3 || !roles.includes('local') || roleOf(parameters[position] ?? '') === 'base') return [];
@@ -200,7 +203,7 @@ export function findOmittedParameters(
     const [, name = '', alias = name] = /^(\w+)(?:\s*:\s*(\w+))?/.exec(parameter) ?? [];
     const word = `(?<![\\w$.])${alias}\\b`;
     const test = `([(=,:&|?;{]|=>|return)\\s*${word}\\s*(\\?|\\|\\||&&|[!=]==?\\s*(undefined|null|void))`;
-    const isTested = new RegExp(`${test}|${word}\\?\\.|(!|typeof |if ?\\(|\\.\\.\\.)${word}\\s*[^.[(<>\\s]`);
+    const isTested = new RegExp(`${test}|${word}\\)?\\?\\.|(!|typeof |if ?\\(|\\.\\.\\.)${word}\\s*[^.[(<>\\s]`);
     const isUsed = name !== '' && functionSource.split(new RegExp(word)).length > 2;
     return isUsed ? { name, isOptional: parameter.includes('=') || isTested.test(functionSource) } : [];
   });

@@ -1,4 +1,5 @@
-// The merge checker's entry point: runs the search and decides on a verdict.
+// The merge checker's entry point: collects the grounds for a verdict from each source of conflicts, and writes
+// the report.
 
 import { LabError, tryIgnoringLabError } from '../../../base/lab-error';
 import { runSteps, type Steps } from '../../../base/maybe-promise';
@@ -6,6 +7,9 @@ import { isDate, zoneOf } from '../../../base/text/date-text';
 import { serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { rankFunctions } from '../../../sandbox/modules/main-function';
+import { type CallDoubt, findDoubt } from '../calls/call-doubt';
+import { trialOf } from '../calls/guess-call';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
@@ -20,21 +24,17 @@ import {
   findOmittedParameters,
   findSignatureProblem,
   initialSignature,
+  mayDecline,
   otherArgumentOrders,
   signatureFromParameterNames,
 } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { conflictLink } from './conflict-link';
+import { askForType, type Decision, searchUnderModels } from './model-search';
 import { type CallListener, exposeExports, findModuleFunction } from './module-function';
 import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';
-import {
-  compareWithExpected,
-  describeOwnConflict,
-  findingsAsGiven,
-  type MergeOutcome,
-  type OwnConflict,
-} from './own-conflict';
-import { hasDeclaredRoles } from './own-verdict';
+import { checkOwnConflict, excuseOf, type OwnCheck } from './own-check';
+import type { MergeOutcome } from './own-conflict';
 import { buildReplay } from './replay';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
 import { type MergeResult, mergePairwise, type ObservedConflict } from './run-call';
@@ -49,10 +49,10 @@ import {
   waivedLaws,
   withModel,
 } from './search';
-import { askAboutInferredLosses, findIntendedErrors, reconcileWithTable } from './table-verdict';
+import { checkTable, findIntendedErrors } from './table-check';
 import { timeZonesForEdits } from './timestamps';
 import { type LoadedCode, loadUserCode } from './user-code';
-import { askForType, type Decision, decideVerdict } from './verdict';
+import { asQuestion, decideVerdict, type Ground, restsOnExpected } from './verdict';
 
 export interface MergeCheckOptions {
   /** A module, object or function that replaces `mergeFunction`. It runs outside the sandbox, so imports work. */
@@ -103,63 +103,57 @@ export async function runMergeCheck(
     intendedErrors: [],
     onProgress,
   };
-  const { search, decision, isCallSuggested } = await code.runTask(() => decideVerdictAndSignature(stated));
+  const { search, decision, isCallSuggested } = await code.runTask(() => searchUnderSignatures(stated));
   const { signature } = search;
   const { trial } = decision;
   const { root, coverage } = trial;
   const observations = decision.isUncallable ? [] : await code.runTask(() => observeTrial(search, trial));
 
   const observed = await runSteps(code.observeOwnConflict(signature));
-  const [result] = observed.results;
-  const own = describeObserved(observed, code, root);
-  const expectation =
-    given.expected === undefined ? undefined : compareWithExpected(given.expected, result, observed.withDates);
+  const doubt = await code.runTask(() => findCallDoubt(search, given));
+  const selfSet = [...search.selfSet];
+  const own = checkOwnConflict(
+    { ...observed, call: code.callFor(signature), doubt },
+    { model: check.model, expected: given.expected, readsJson: code.readsJson, selfSet },
+  );
 
   const ownPaths = own.findings.flatMap(({ at, fate }) => (fate === 'overruled' ? [] : at.replace(/\[.*?\]/g, '[]')));
   const table = behaviourTable(observations, check.model, ownPaths, decision.model?.winner);
-  const reconciled = await code.runTask(() =>
-    reconcileWithTable(search, askAboutInferredLosses(decision, observations), table),
-  );
-  const { model = isCallSuggested ? check.model : undefined } = reconciled;
+  const inTable = await code.runTask(() => checkTable(search, decision, observations, table));
+  const { model = isCallSuggested ? check.model : undefined } = inTable;
   const violations: Finding[] = [];
-  for (const { law, message, ...conflict } of reconciled.violations)
+  for (const { law, message, ...conflict } of inTable.violations)
     violations.push({ law, message, ...(await runSteps(mergeConflict(search, conflict))) });
   const [first] = violations;
-  const omitted = findOmittedParameters(code, signature, check.signature !== undefined);
-  const isConvicted = first !== undefined && reconciled.questions.length === 0;
-  const names = omitted.map(({ name }) => name);
-  const questions = omitted.some(({ isOptional }) => isConvicted || !isOptional)
-    ? [
-        `The call ${signature} leaves out ${names.join(', ')}. Write the call as your program makes it, in "call" or with --call.`,
-        ...reconciled.questions,
-      ]
-    : [...reconciled.questions];
-  if (first === undefined && questions.length === 0 && expectation === undefined)
-    questions.push(...askAboutUnmergedConflict(own, result, names));
 
-  let verdict: MergeReport['verdict'] = first === undefined ? 'passed' : 'counterexample';
-  if (questions.length > 0) verdict = 'inconclusive';
-  // Without a model, only the expected value says what is correct. It says nothing about code that could not run.
-  const hasRun = result.unsupported === undefined && ('value' in result || code.missingFeature() === undefined);
-  const isDecisive = expectation !== undefined && hasRun && !(expectation.isMet && isModelGiven(check.model));
-  if (isDecisive) verdict = expectation.isMet ? 'passed' : 'counterexample';
+  const found = [
+    ...decision.questions.map((question) => asQuestion(question)),
+    ...inTable.grounds,
+    ...violations.map(({ message }): Ground => ({ kind: 'violation', text: message })),
+  ];
+  const omitted = findOmittedParameters(code, signature, check.signature !== undefined);
+  const searched = [...askAboutOmitted(signature, omitted, found), ...found];
+  const ownGrounds = [own.verdict, ...(searched.length === 0 ? explainOwnLoss(search, own, omitted) : [])];
+  const verdict = decideVerdict([...ownGrounds, ...searched]);
+  const isDecisive = restsOnExpected(verdict);
 
   const waived = waivedLaws(check.model);
+  const { conflict: _, results, diverges, expectation, json, ...described } = own;
   const report = {
-    verdict,
+    verdict: verdict.outcome,
     expected: expectation && { ...expectation, isDecisive },
     call: { name: code.name, signature, isDirect: code.isDirect },
     callText: code.callFor(signature),
     conflictLink: code.isDirect ? linkToObserved(page, observed, code.callFor(signature), given.expected) : undefined,
-    omitted: names,
+    omitted: omitted.map(({ name }) => name),
     skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
-    ignored: result.ignored ?? [],
-    own,
-    diverges: own.divergence !== undefined && !hasDeclaredRoles(check.model, code.callFor(signature)),
+    ignored: results[0].ignored ?? [],
+    own: { ...described, verdict: decideVerdict(ownGrounds) },
+    diverges,
     conflict: await runSteps(mergeConflict(search, check)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
-    selfSet: [...search.selfSet],
-    questions: isDecisive ? [] : questions,
+    selfSet,
+    questions: verdict.questions,
     suggestion: isDecisive ? undefined : model && { model, ...(isCallSuggested && { signature }) },
     violations,
     counterexample: first && (await toCounterexample(search, first, page)),
@@ -182,22 +176,49 @@ export async function runMergeCheck(
   return { ...report, text: reportText(report) };
 }
 
-function describeObserved({ conflict, results }: ObservedConflict, { data }: LoadedCode, root: Field): OwnConflict {
-  const parse = (result: MergeResult) => ('value' in result ? { value: data.parseText(result.value) } : result);
-  return describeOwnConflict(mapConflict(conflict, data.parseText), root, [parse(results[0]), parse(results[1])]);
+function* findCallDoubt({ code, signature }: Search, given: MergeCheck): Steps<CallDoubt | undefined> {
+  if (given.call !== undefined) return undefined;
+
+  const { callee, parameters, functionSource: source, isHandler } = code;
+  const guess = { call: code.callFor(signature), found: { callee, parameters, source, isHandler }, signature };
+  const functions = rankFunctions(code.modules?.functions ?? []);
+  const isStated = given.signature !== undefined;
+  return yield* findDoubt({ ...guess, functions, isStated }, trialOf(code.evaluate, given));
 }
 
-/** No model turns a conflict that the function did not merge into a pass. */
-function askAboutUnmergedConflict(
-  own: OwnConflict,
-  result: MergeResult,
-  omitted: readonly string[],
-): readonly string[] {
-  const hasDeclined = ('error' in result || result.reportsConflict) && findingsAsGiven(own).length > 0;
-  if (!own.isAllLost && !(hasDeclined && omitted.length > 0)) return [];
+type Omitted = ReturnType<typeof findOmittedParameters>;
 
-  const cause = omitted.length > 0 ? `, which leaves out ${omitted.join(', ')}` : '';
-  return [`The function does not merge your own conflict. Check the call${cause}, or give the result as "expected".`];
+/** A parameter that the function can do without matters only if the function is about to be blamed. */
+function askAboutOmitted(signature: string, omitted: Omitted, found: readonly Ground[]): readonly Ground[] {
+  const isBlamed = decideVerdict(found).outcome === 'counterexample';
+  if (!omitted.some(({ isOptional }) => isBlamed || !isOptional)) return [];
+
+  const names = omitted.map(({ name }) => name).join(', ');
+  return [
+    asQuestion(
+      `The call ${signature} leaves out ${names}. Write the call as your program makes it, in "call" or with --call.`,
+    ),
+  ];
+}
+
+/**
+ * If the search found nothing, a loss in the user's conflict is allowed by their model, or else by an inferred one that
+ * they have not seen. No model excuses a conflict that the function did not merge at all.
+ */
+function explainOwnLoss(search: Search, own: OwnCheck, omitted: Omitted): readonly Ground[] {
+  if (own.expectation !== undefined || own.findings.length === 0) return [];
+
+  const [result] = own.results;
+  const hasDeclined = 'error' in result || result.reportsConflict;
+  if (own.isAllLost || (hasDeclined && omitted.length > 0)) {
+    const cause = omitted.length > 0 ? `, which leaves out ${omitted.map(({ name }) => name).join(', ')}` : '';
+    const question = `The function does not merge your own conflict. Check the call${cause}, or give the result as "expected".`;
+    return [asQuestion(question, 'loss')];
+  }
+
+  if (own.verdict.kind !== 'loss') return [];
+  if (isModelGiven(search.check.model) || (hasDeclined && mayDecline(search))) return [excuseOf(own)];
+  return [asQuestion('Fix the loss in your own conflict, or give a model that allows it.', 'loss')];
 }
 
 function linkToObserved(page: string, observed: ObservedConflict, call: string, wanted: OptionalJson) {
@@ -228,10 +249,10 @@ interface CallDecision {
 }
 
 /**
- * Decides the verdict and the signature that it applies to. A violation counts only if the function also fails under
+ * Runs the search, and chooses the signature that it applies to. A violation counts only if the function also fails under
  * every other plausible signature.
  */
-function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
+function* searchUnderSignatures(search: Search): Steps<CallDecision> {
   const { check, code } = search;
   const calledAs = (signature: string): Search => ({ ...search, signature });
   function* trySignature(call: Search): Steps<CallDecision> {
@@ -275,7 +296,7 @@ function* decideVerdictAndSignature(search: Search): Steps<CallDecision> {
 
 /** Turns a counterexample into a question if it needs a guessed counter or clock, or an invented second edit. */
 function* decideWithoutGuesses(search: Search): Steps<Decision> {
-  const decision = yield* decideVerdict(search);
+  const decision = yield* searchUnderModels(search);
   const { trial, violations, questions } = decision;
   const [found] = violations;
   if (found?.law !== 'model' || questions.length > 0) return decision;
@@ -302,7 +323,7 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
   const reasonToIgnore = (path: string) =>
     recomputed.includes(path) ? 'recomputes it from other fields' : 'resets it to 0 even if nothing changed';
   if (open.size > 0) {
-    const rest = yield* decideVerdict(
+    const rest = yield* searchUnderModels(
       withModel(search, { ...model, fields: { ...model.fields, ...Object.fromEntries(open) } }),
     );
     const asked = [...open].map(([path, type]) =>

@@ -3,12 +3,14 @@
 import { countOf } from '../../../base/text/count-of';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import type { CallOutput } from '../../../sandbox/modules/load-modules';
+import type { CallOutput, CodeFailure } from '../../../sandbox/modules/load-modules';
 import { diff, locationText, valueText } from '../model/diff';
 import { type EditedPlace, editedPlaces, type SiblingEdit, typeName } from '../model/edit-outcomes';
 import { type Conflict, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
 import { sideName } from '../model/intended';
-import { tagDates, tagOf, toPlain, untagUndefined } from '../model/tagged';
+import { type JsonStrings, mapConflict } from '../model/json-strings';
+import { NAMES } from '../model/occurrences';
+import { tagDates, tagOf, untagUndefined } from '../model/tagged';
 import { type Difference, differenceText, findDifferences } from '../values/differences';
 import { findChangedType } from '../values/restore-types';
 
@@ -36,8 +38,6 @@ export interface OwnFinding {
 }
 
 export interface OwnConflict {
-  /** `edits`, and whether two devices agree. */
-  readonly summary: string;
   /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
   readonly edits: string;
   readonly editCount: number;
@@ -47,15 +47,42 @@ export interface OwnConflict {
   readonly swapped: string | undefined;
   /** The most serious first. */
   readonly findings: readonly OwnFinding[];
-  /** How the results of the two argument orders differ, if they do. */
-  readonly divergence: string | undefined;
 }
 
 export type MergeOutcome = (
-  | { readonly value: OptionalJson; readonly flaw?: string | undefined }
-  | { readonly error: string }
+  | { readonly value: OptionalJson; readonly flaw?: string | undefined; readonly reportsConflict?: boolean }
+  | Pick<CodeFailure, 'error' | 'needsProgram'>
 ) &
   Pick<CallOutput, 'unsupported' | 'ignored'>;
+
+export const isDefect = ({ fate }: Pick<OwnFinding, 'fate'>): boolean => fate !== 'unexplained' && fate !== 'overruled';
+
+const fieldNameOf = (at: string): string => /[\w$]+$/.exec(at)?.[0] ?? '';
+const isDeletionMarker = (at: string): boolean => NAMES.deletion(fieldNameOf(at));
+
+/**
+ * Orders findings, the most important first. A defect outranks the rest. Among defects, a lost deletion marker outranks
+ * other losses, and a timestamp comes last, because it only goes with the edit that matters.
+ */
+export function rankOf(finding: Pick<OwnFinding, 'fate' | 'at'>): number {
+  const { fate, at } = finding;
+  const isStamp = NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
+  if (isStamp && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'reordered' : fate) + 0.5;
+  return FATES.indexOf(fate) - (isDeletionMarker(at) ? 0.5 : 0);
+}
+
+/** Parses the fields that hold JSON text. A result that does not keep them as text gets a `flaw`. */
+export function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonStrings | undefined) {
+  if (json === undefined) return { conflict, result };
+
+  const parsed = mapConflict(conflict, json.parse);
+  if ('error' in result) return { conflict: parsed, result };
+
+  // If the whole value is JSON text, the function may return it parsed.
+  const isText = json.names.includes(ROOT) || textOf(json.print(result.value)) === textOf(result.value);
+  const flaw = isText ? result.flaw : 'the result has an array or object in place of JSON text';
+  return { conflict: parsed, result: { ...result, value: json.parse(result.value), flaw } };
+}
 
 /** What became of an edit that the result does not have. */
 export function fateOfDropped({ kind, edits }: EditedPlace, { value }: SiblingEdit): OwnFinding['fate'] {
@@ -86,8 +113,11 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
 
     const fate = fateOfDropped(edited, edit);
     const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
-    const change = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
-    const result = merged === undefined ? 'it is missing' : `the result has ${valueText(merged, value)}`;
+    const written = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
+    const isDeletion = isDeletionMarker(at) && !base && Boolean(value) && typeof value !== 'object';
+    const change = isDeletion ? `marked the record as deleted with ${place}` : written;
+    const missing = isDeletion ? 'the deletion is lost' : 'it is missing';
+    const result = merged === undefined ? missing : `the result has ${valueText(merged, value)}`;
     const text = `${sideName(sibling)} ${value === undefined ? `removed ${place}` : change}, but ${result}`;
     return { fate, at, text };
   });
@@ -110,10 +140,9 @@ function findingsOf(conflict: Conflict, result: MergeOutcome): readonly Omit<Own
   return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
 }
 
-/** The values are tagged JSON. `swapped` is the result in reverse order. Only `divergence` depends on the model `root`. */
+/** The values are tagged JSON. `swapped` is the result in reverse order. */
 export function describeOwnConflict(
   conflict: Conflict,
-  root: Field,
   [given, swapped]: readonly [MergeOutcome, MergeOutcome],
 ): OwnConflict {
   const first = findingsOf(conflict, given);
@@ -122,7 +151,7 @@ export function describeOwnConflict(
   const findings = [
     ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
     ...second.flatMap((one) => (isIn(first, one) ? [] : { ...one, order: 'swapped' as const })),
-  ].sort((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
+  ].sort((a, b) => rankOf(a) - rankOf(b));
 
   const counts = FATES.flatMap((fate) => {
     const { length } = first.filter((one) => one.fate === fate);
@@ -132,20 +161,12 @@ export function describeOwnConflict(
   const fates = 'value' in given ? counts.join(', ') || 'none lost' : 'but the function fails or declines';
   const edits = `${countOf(made.length, 'edit')}, ${fates}.`;
 
-  const results = [given, swapped].flatMap((result) => ('value' in result ? [toPlain(result.value)] : []));
-  const divergence = results.length < 2 ? undefined : divergenceText(root, results[0], results[1]);
-  const caveat =
-    textOf(results[0]) === textOf(results[1]) ? '' : ', apart from item order or fields that are not compared';
-  const devices = `Two devices end up ${divergence === undefined ? `the same${caveat}` : 'different'}.`;
-
   return {
-    summary: results.length < 2 ? edits : `${edits} ${devices}`,
     edits,
     editCount: made.length,
     isAllLost: made.length > 0 && made.every(({ outcome }) => outcome === 'dropped'),
     swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
     findings,
-    divergence,
   };
 }
 

@@ -13,7 +13,8 @@ import { differenceText } from '../values/differences';
 import { type BehaviourRow, isProblem } from './behaviour-table';
 import type { Law } from './laws';
 import { isLoss } from './observations';
-import { type Expectation, findingsAsGiven, findingText, type OwnConflict } from './own-conflict';
+import type { OwnCheck } from './own-check';
+import { type Expectation, findingsAsGiven, findingText, type MergeOutcome } from './own-conflict';
 
 export interface MergedConflict extends Conflict {
   readonly merged: OptionalJson;
@@ -22,6 +23,12 @@ export interface MergedConflict extends Conflict {
   /** Each sibling's edits, and whether the result kept, combined or dropped them. */
   readonly places: readonly EditedPlace[];
 }
+
+export const outcomeOf = ({ merged, error }: MergedConflict): MergeOutcome =>
+  error === undefined ? { value: merged } : { error };
+
+export const outcomeOfRow = ({ outcomes, problem = '', conflict }: BehaviourRow): MergeOutcome =>
+  outcomes.length === 0 ? { error: problem } : { value: conflict.merged };
 
 export interface Finding extends MergedConflict {
   readonly law: Law;
@@ -62,8 +69,8 @@ export interface MergeReport {
   readonly skippedStatements: readonly string[];
   /** The calls of ignored imports while merging the user's own conflict. */
   readonly ignored: NonNullable<CallOutput['ignored']>;
-  /** What happened to each edit of the user's own conflict, in both argument orders. */
-  readonly own: OwnConflict;
+  /** What happened to each edit of the user's own conflict, in both argument orders, and the debugger's verdict on it. */
+  readonly own: Omit<OwnCheck, 'conflict' | 'results' | 'diverges' | 'expectation' | 'json'>;
   /** True if that result depends on the argument order, and nothing declares that the arguments have fixed roles. */
   readonly diverges: boolean;
   /** The user's own conflict, as given in the input. */
@@ -129,6 +136,7 @@ function verdictText(findings: Findings): string {
     return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model${intended > 0 ? `, which excuses a loss in ${share(intended)}` : ''}.`;
   const loss =
     lost > 0 &&
+    findings.own.verdict.kind !== 'uncertain-call' &&
     `${/^[\w$.]+$/.test(call.name) && call.name !== 'default' ? call.name : 'The function'} ${rows[0]?.outcomes.includes('duplicated') ? 'duplicates or loses' : 'loses'} data in ${share(lost)}`;
   return verdict === 'inconclusive'
     ? `Inconclusive.${loss ? ` ${loss}.` : ''}`

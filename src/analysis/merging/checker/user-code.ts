@@ -23,6 +23,7 @@ import { type BatchingSandbox, type Sandbox, sandbox } from '../../../sandbox/sa
 import { encodeValue } from '../../../sandbox/value-codec';
 import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';
+import { mentionsJsonParse } from '../model/json-strings';
 import type { MergeCheck } from './check-input';
 import type { ModuleFunction } from './module-function';
 import { type PlainData, plainDataOf } from './plain-data';
@@ -51,6 +52,11 @@ export interface LoadedCode {
   /** Undefined for a function that is called directly. */
   readonly modules: LoadedModules | undefined;
   readonly data: PlainData;
+  /** False if the code cannot look inside strings that hold JSON text. */
+  readonly readsJson: boolean;
+  /** The function's name in a call. */
+  readonly callee: string;
+  readonly evaluate: Evaluator;
   /** The user's call, or else the translation of the signature. */
   callFor(signature: string): string;
   observeOwnConflict(signature: string): Steps<ObservedConflict>;
@@ -199,9 +205,8 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
   const modelCodeIn = loadModelCode(check, isolated);
   const source = direct?.source ?? check.mergeFunction ?? '';
 
-  // A module may parse JSON text in a helper, but a function in the sandbox has all of its source here.
-  const sources = [source, check.call, ...Object.values(check.imports ?? {})];
-  const data = plainDataOf(check, isDirect || sources.some((text) => text?.includes('JSON.parse')));
+  const readsJson = isDirect || mentionsJsonParse(source, check.call, ...Object.values(check.imports ?? {}));
+  const data = plainDataOf(check, readsJson);
 
   const plans = new Map<string, CallPlan>();
   const callFor = (signature: string) => check.call ?? callFromSignature(target.callee, signature);
@@ -253,6 +258,9 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
     sandbox: isolated,
     modules: target.modules,
     data,
+    readsJson,
+    callee: target.callee,
+    evaluate: (caller, args) => target.evaluatorFor(taskBatch ?? isolated)(caller, args),
     callFor,
     runTask,
     observeOwnConflict: (signature) => observeConflict(target.evaluatorFor(isolated), planFor(signature), check),

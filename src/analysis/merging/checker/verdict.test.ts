@@ -1,77 +1,167 @@
-// Tests what a verdict may rest on, and what a suggestion may assume.
-// @module-tag long
+// Tests that the debugger's verdict is green only for a result that shows every edit.
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { MergeCheckInput } from './check-input';
-import { runMergeCheck } from './check-merge';
+import type { Json } from '../../../protocol/value';
+import { type Conflict, isArray, isObject, textOf } from '../model/field';
+import type { ModelSpec } from '../model/model-spec';
+import { checkOwnConflict } from './own-check';
+import { asQuestion, decideVerdict, type Ground } from './verdict';
 
-const check = (input: MergeCheckInput) => runMergeCheck({ conflicts: 100, ...input });
-const STOCK = { base: 10, siblings: [7, 12], model: { fields: { $: 'counter' } } } as const;
+/** Returns a function from the results in both argument orders to their verdict. */
+function checkerOf(conflict: Conflict, model: ModelSpec = {}) {
+  return (value: Json, swapped = value) =>
+    checkOwnConflict({ conflict, results: [{ value }, { value: swapped }] }, { model, readsJson: true }).verdict;
+}
 
-it.each([
-  ['({ base, local, remote, floor }) => Math.max(floor ?? 10, local + remote - base)', '({ base, local, remote })'],
-  ['(base, local, remote, { floor = 10 } = {}) => Math.max(floor, local + remote - base)', '(base, local, remote)'],
-])('a destructured parameter that was not supplied is a question: %s', async (mergeFunction, signature) => {
-  expect(await check({ ...STOCK, mergeFunction, signature })).toMatchObject({
-    verdict: 'inconclusive',
-    omitted: ['floor'],
-  });
-});
+/** The base, local, remote and the correct result. */
+type Merge = readonly [Json, Json, Json, Json];
 
-it('an optional parameter that the user leaves out on purpose does not prevent a counterexample', async () => {
-  const mergeFunction = '(base, local, remote, floor = 10) => Math.max(floor, local + remote - base)';
-  expect((await check({ ...STOCK, mergeFunction, signature: '(base, local, remote, _)' })).verdict).toBe(
-    'counterexample',
-  );
-});
+/** In ascending order, because a merge may sort a list: a swap that happened to sort one would be no corruption. */
+const words = (count: number) =>
+  fc
+    .uniqueArray(fc.stringMatching(/^[a-z]{3,6}$/), { minLength: count, maxLength: count })
+    .map((all) => all.toSorted());
+const row = (id: string, qty: number) => ({ id, qty });
 
-it('growOnly is not assumed for a function that honours the removals of one side', async () => {
-  const { verdict } = await check({
-    base: ['a', 'b'],
-    siblings: [
-      ['a', 'b', 'c'],
-      ['a', 'b', 'd'],
+const fieldMerges: fc.Arbitrary<Merge> = fc.oneof(
+  words(2).map(([a = '', b = '']): Merge => [a, b, a, b]),
+  words(1).map(([a = '']): Merge => [a, a, a, a]),
+  fc.boolean().map((flag): Merge => [flag, flag, !flag, !flag]),
+  fc.nat(99).map((n): Merge => [n, n + 2, n + 5, n + 7]),
+  words(5).map(
+    ([a, b, c, d, e]): Merge => [`${a} ${b} ${c}`, `${d} ${b} ${c}`, `${a} ${b} ${c} ${e}`, `${d} ${b} ${c} ${e}`],
+  ),
+  words(4).map(
+    ([a = '', b = '', c = '', d = '']): Merge => [
+      [a, b, c],
+      [b, c],
+      [a, b, c, d],
+      [b, c, d],
     ],
-    signature: '(base, local, remote)',
-    mergeFunction:
-      '(base, local, remote) => [...new Set([...local, ...remote.filter((x) => !base.includes(x))])].sort()',
+  ),
+  words(2).map(([a = '', b = '']): Merge => [[], [], [a, b], [a, b]]),
+  words(3).map(
+    ([a = '', b = '', c = '']): Merge => [
+      [row(a, 1), row(b, 2)],
+      [row(a, 3), row(b, 2)],
+      [row(a, 1), row(b, 2), row(c, 4)],
+      [row(a, 3), row(b, 2), row(c, 4)],
+    ],
+  ),
+);
+
+const recordOf = (fields: readonly Merge[]): Merge => {
+  const version = (i: number) => Object.fromEntries(fields.map((field, n) => [`f${n}`, field[i] ?? null]));
+  return [version(0), version(1), version(2), version(3)];
+};
+const records = (field: fc.Arbitrary<Merge>) => fc.array(field, { minLength: 1, maxLength: 3 }).map(recordOf);
+const merges = records(fc.oneof(fieldMerges, records(fieldMerges))).filter(
+  ([base, , , merged]) => textOf(base) !== textOf(merged),
+);
+
+function retyped(value: Json): readonly Json[] {
+  if (isArray(value)) return [{ ...value } as unknown as Json, value.join(), [value]];
+  if (isObject(value)) return [Object.values(value), JSON.stringify(value)];
+  return [typeof value === 'string' ? [value] : String(value), { value }, null];
+}
+
+/** Every way to drop, retype or swap one part of the value. */
+function corruptions(value: Json): readonly Json[] {
+  if (typeof value === 'string') {
+    const parts = value.split(' ');
+    return [...retyped(value), parts.slice(1).join(' '), parts.slice(0, -1).join(' '), parts.toReversed().join(' ')];
+  }
+  if (typeof value !== 'object' || value === null)
+    return [...retyped(value), typeof value === 'number' ? value + 1 : !value];
+
+  const entries = Object.entries(value);
+  const rebuild = (changed: typeof entries): Json =>
+    isArray(value) ? changed.map(([, part]) => part) : Object.fromEntries(changed);
+  const changes = entries.flatMap(([name, part], i) => [
+    entries.toSpliced(i, 1),
+    ...corruptions(part).map((corrupt) => entries.with(i, [name, corrupt])),
+    ...entries.slice(0, i).map(([otherName, other], j) => entries.with(i, [name, other]).with(j, [otherName, part])),
+  ]);
+  return [...retyped(value), ...changes.map(rebuild)];
+}
+
+it('a correct result is green, and no result with a dropped, retyped or swapped part is', { tags: 'long' }, () => {
+  const property = fc.property(merges, ([base, local, remote, merged]) => {
+    const verdictOn = checkerOf({ base, siblings: [local, remote] });
+    expect(verdictOn(merged).tone).toBe('good');
+
+    const wrong = corruptions(merged).filter((value) => textOf(value) !== textOf(merged));
+    expect(wrong.length).toBeGreaterThan(3);
+    expect(wrong.filter((value) => verdictOn(value).tone === 'good')).toEqual([]);
   });
-  expect(verdict).toBe('counterexample');
+  fc.assert(property, { seed: 1, numRuns: 30 });
 });
 
-it('a wrong number in which no edit is lost convicts only if the user says that it is a counter', async () => {
-  const input = {
-    base: { count: 10 },
-    siblings: [{ count: 12 }, { count: 13 }],
-    mergeFunction: `({ count: o }, [{ count: a }, { count: b }]) =>
-      ({ count: a === o ? b : b === o ? a : Math.max(a, b, a + b - o) + 1 })`,
-  };
-  expect((await check(input)).text).toMatch(/^Inconclusive.*Specify the type of count: no edit is lost/s);
-  expect((await check({ ...input, model: { fields: { count: 'counter' } } })).verdict).toBe('counterexample');
+it.each<[Json, Json[], Json, string, string]>([
+  [
+    { n: 1, sum: 1 },
+    [
+      { n: 2, sum: 1 },
+      { n: 1, sum: 1 },
+    ],
+    { n: 2, sum: 2 },
+    'neutral',
+    'sum is 2, which no side wrote. Fill in Expected',
+  ],
+  ['a', ['b', 'c'], 'conflict', 'neutral', 'Cannot judge'],
+  [1, [1, 1], 1, 'neutral', 'neither side edited anything'],
+  ['a', ['b', 'c'], 'c', 'warning', '1 overruled'],
+  [{ n: 1 }, [{ n: 2 }, { n: 1 }], { n: '2' }, 'bad', 'n was a number, and has become a string'],
+  [{ n: '[1,2]' }, [{ n: '[1]' }, { n: '[1,2,3]' }], { n: '[1, 3]' }, 'good', 'none lost'],
+  [{ n: '[1,2]' }, [{ n: '[1]' }, { n: '[1,2,3]' }], { n: [1, 3] }, 'bad', 'in place of JSON text'],
+  [
+    { updatedAt: 1, tags: ['a'] },
+    [
+      { updatedAt: 1, tags: ['a'] },
+      { updatedAt: 2, tags: [] },
+    ],
+    { updatedAt: 1, tags: ['b'] },
+    'bad',
+    '1 lost, 1 unexplained: remote set updatedAt',
+  ],
+  [
+    { updatedAt: 1, steps: ['a', 'b'] },
+    [
+      { updatedAt: 1, steps: ['a', 'b'] },
+      { updatedAt: 2, steps: ['b', 'a'] },
+    ],
+    { updatedAt: 1, steps: ['a', 'b'] },
+    'bad',
+    ': remote set the order of steps',
+  ],
+])('base %j, siblings %j and result %j are %s', (base, siblings, merged, tone, text) => {
+  expect(checkerOf({ base, siblings })(merged)).toMatchObject({ tone, text: expect.stringContaining(text) });
 });
 
-it('a row can be marked as intended by the title that the report shows', async () => {
-  const input = {
-    base: ['a', 'b'],
-    siblings: [['b'], ['a', 'b', 'c']],
-    mergeFunction: '(base, [a, b]) => [...new Set([...a, ...b])].sort()',
-  };
-  const intended = (await check(input)).table.flatMap(({ status, title }) => (status === 'lost' ? title : []));
-  expect(intended).toContain('the value: only local removes an item (or vice versa)');
-  expect((await check({ ...input, model: { intended } })).text).toMatch(
-    /^Passed.*excuses, in your own conflict: local removed item "a"/s,
-  );
-});
+it('a result that depends on the argument order is not green, unless the roles are declared', () => {
+  const conflict = { base: [], siblings: [['a'], ['b']] };
+  const results = [
+    ['a', 'b'],
+    ['b', 'a'],
+  ] as const;
 
-it('an async isEqual is found in the sandbox too', async () => {
-  const { text } = await check({
-    base: { n: 1 },
-    siblings: [{ n: 2 }, { n: 3 }],
-    signature: 'rxdb',
-    model: { fields: { n: 'max' } },
-    mergeFunction: `export const handler = {
-      isEqual: async (a, b) => a.n === b.n,
-      resolve: ({ realMasterState: r, newDocumentState: l }) => ({ ...r, n: Math.max(l.n, r.n) }),
-    };`,
+  expect(checkerOf(conflict)(...results)).toMatchObject({
+    tone: 'warning',
+    text: expect.stringMatching(/^Two devices would end up different/),
   });
-  expect(text).toMatch(/^Counterexample.*isEqual must not be async/);
+  expect(checkerOf(conflict, { winner: 'local' })(...results).tone).toBe('good');
+});
+
+it('the strongest ground decides, whichever source gave it first', () => {
+  const ground = (kind: Ground['kind']): Ground => ({ kind, text: kind });
+  const outcomeOf = (...grounds: Ground[]) => {
+    expect(decideVerdict(grounds.toReversed())).toEqual(decideVerdict(grounds));
+    return decideVerdict(grounds).outcome;
+  };
+
+  expect(outcomeOf(ground('kept'), ground('violation'))).toBe('counterexample');
+  expect(outcomeOf(asQuestion('Is it a counter?'), ground('violation'))).toBe('inconclusive');
+  expect(outcomeOf(ground('expected'), ground('violation'))).toBe('passed');
+  expect(outcomeOf(ground('uncertain-call'), ground('unexpected'))).toBe('inconclusive');
+  expect(outcomeOf(ground('loss'), ground('excused'))).toBe('passed');
 });

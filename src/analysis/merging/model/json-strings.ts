@@ -23,8 +23,20 @@ function parseContainer(text: Json): Json {
   }
 }
 
+export interface JsonStrings {
+  /** The fields' names, as `mapByName` gives them. */
+  readonly names: readonly string[];
+  parse(value: OptionalJson): OptionalJson;
+  print(value: OptionalJson): OptionalJson;
+}
+
+/** A module may parse JSON text in a helper, but a function in the sandbox has all of its sources here. */
+export const mentionsJsonParse = (...sources: readonly (string | undefined)[]): boolean =>
+  sources.some((text) => text?.includes('JSON.parse'));
+
 /** Finds the fields that always hold JSON text. The user's own edits, invariant or `text` type keep it as text. */
-export function findJsonStrings({ base, siblings }: Conflict, { fields = {}, edits, invariant }: ModelSpec) {
+export function findJsonStrings({ base, siblings }: Conflict, model: ModelSpec): JsonStrings | undefined {
+  const { fields = {}, edits, invariant } = model;
   const indents = new Map<string, string>();
   const plain = new Set(
     Object.entries(fields).flatMap(([path, spec]) =>
@@ -41,8 +53,9 @@ export function findJsonStrings({ base, siblings }: Conflict, { fields = {}, edi
   for (const name of plain) indents.delete(name);
   if (indents.size === 0) return undefined;
   return {
-    parse: (value: OptionalJson) => mapByName(value, (part, name) => (indents.has(name) ? parseContainer(part) : part)),
-    print: (value: OptionalJson) =>
+    names: [...indents.keys()],
+    parse: (value) => mapByName(value, (part, name) => (indents.has(name) ? parseContainer(part) : part)),
+    print: (value) =>
       mapByName(value, (part, name) =>
         indents.has(name) && part && typeof part === 'object'
           ? JSON.stringify(part, undefined, indents.get(name))

@@ -1,18 +1,14 @@
 // The merge checker's behaviour table: what the function did with each small change to the user's data.
 import { useState } from 'react';
-import { type BehaviourRow, isProblem } from '../../../analysis/merging/checker/behaviour-table';
-import { findingsAt } from '../../../analysis/merging/checker/own-conflict';
-import { isDefect } from '../../../analysis/merging/checker/own-verdict';
+import type { BehaviourRow } from '../../../analysis/merging/checker/behaviour-table';
 import { outcomeText, rowRemark, type ShownRow } from '../../../analysis/merging/checker/report';
 import { isSimilarAction } from '../../../analysis/merging/model/actions';
-import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
 import { namesPath, parseTitle, SIDES } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
-import type { TestRequest } from '../../../analysis/merging/test-source';
+import { rowTestCase, type TestedCode } from '../../../analysis/merging/test-source';
 import { countOf } from '../../../base/text/count-of';
 import { Button } from '../../components/button';
 import { CopyTestButton } from './copy-test-button';
-import type { Checked } from './use-merge-check';
 
 /** Rows without a loss are folded away beyond this number of rows. */
 const MIN_ROWS = 4;
@@ -20,8 +16,8 @@ const COLUMNS = 'grid grid-cols-[minmax(0,1fr)_5.5rem_5.5rem] items-center gap-x
 
 interface BehaviourTableProps {
   readonly rows: readonly ShownRow[];
-  readonly input: Checked['request']['input'];
-  readonly bindings: TestRequest['bindings'];
+  readonly model: ModelSpec;
+  readonly code: TestedCode | undefined;
   /** The `rowKey` of the row that the diagram shows. */
   readonly selected: string;
   readonly onSelect: (key: string) => void;
@@ -67,8 +63,7 @@ interface SituationRowProps extends Omit<BehaviourTableProps, 'rows'> {
   readonly row: ShownRow;
 }
 
-function SituationRow({ row, input, bindings, selected, onSelect, onChange }: SituationRowProps) {
-  const { model } = input;
+function SituationRow({ row, model, code, selected, onSelect, onChange }: SituationRowProps) {
   const { title, status, outcomes } = row;
   const isSelected = selected === rowKey(row);
 
@@ -79,7 +74,7 @@ function SituationRow({ row, input, bindings, selected, onSelect, onChange }: Si
     onChange?.({ ...model, intended: kept.length === 0 ? undefined : kept });
   };
   const remark = rowRemark(row);
-  const test = isSelected && input.call !== undefined ? testOf(row, input.call, bindings) : undefined;
+  const test = isSelected ? rowTestCase(row, code?.json) : undefined;
 
   return (
     <li className={`rounded-md border px-2.5 py-1 ${isSelected ? 'border-accent' : 'border-line'}`}>
@@ -122,19 +117,11 @@ function SituationRow({ row, input, bindings, selected, onSelect, onChange }: Si
               Unmark
             </Button>
           )}
-          {test && <CopyTestButton request={test} />}
+          {test && <CopyTestButton test={test} code={code} />}
         </div>
       )}
     </li>
   );
-}
-
-/** Undefined if only the data model says that the row is wrong or right, because a test has no model. */
-function testOf(row: ShownRow, call: string, bindings: TestRequest['bindings']) {
-  const { situation, conflict, outcomes, problem = '' } = row;
-  const result = outcomes.length === 0 ? { error: problem } : { value: conflict.merged };
-  const fails = 'error' in result || editedPlaces(conflict, result).flatMap(findingsAt).some(isDefect);
-  return fails === isProblem(row) ? { title: situation, conflict, result, call, bindings } : undefined;
 }
 
 const sharesSituation = (a: string, b: string): boolean =>

@@ -1,15 +1,18 @@
 // Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
 import { isProblem } from '../../../analysis/merging/checker/behaviour-table';
-import { findingsAsGiven } from '../../../analysis/merging/checker/own-conflict';
+import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
+import { findingsAsGiven, readJsonText } from '../../../analysis/merging/checker/own-conflict';
 import { tableRows, verdictHeadline } from '../../../analysis/merging/checker/report';
+import { isDoubtful } from '../../../analysis/merging/checker/verdict';
 import { valueText } from '../../../analysis/merging/model/diff';
 import { isModelGiven } from '../../../analysis/merging/model/model-spec';
+import { ownTestCase } from '../../../analysis/merging/test-source';
 import { countOf } from '../../../base/text/count-of';
 import type { ResultProps } from './conflict-diagram';
 import { CopyTestButton } from './copy-test-button';
 import { MergeVerdict } from './merge-verdict';
 import { ReplayButton } from './replay-button';
-import type { DebuggerState, OwnResult } from './use-debugger';
+import type { DebuggerState } from './use-debugger';
 import type { Checked } from './use-merge-check';
 
 const VERDICT_COLOURS = { passed: 'text-ok', counterexample: 'text-bad', inconclusive: 'text-warn' } as const;
@@ -30,27 +33,15 @@ function checkSummary({ report, request }: Checked): { readonly text: string; re
   };
 }
 
-/** Undefined if the verdict is neutral, because a test would then have nothing to assert. */
-function testOf({ work, run, isStale }: DebuggerState, { verdict, results }: OwnResult) {
-  const { call, bindings = [] } = run;
-  if (isStale || work === undefined || call === undefined) return undefined;
-
-  const { expected } = work;
-  if (expected === undefined && verdict.tone === 'neutral') return undefined;
-  // A fix may depend on the argument order in another way, so only a test of a result without defects compares both.
-  const isSymmetric = expected === undefined && verdict.tone !== 'bad' && verdict.diverges;
-  return { title: 'merges the conflict', conflict: work, result: results[0], expected, isSymmetric, call, bindings };
-}
-
-function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; readonly own: OwnResult }) {
+function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; readonly own: OwnCheck }) {
   const { work, run, isStale } = state;
   const [result] = own.results;
   const outcome = 'value' in result ? `The merged value is ${valueText(result.value)}.` : 'The siblings stay.';
   // The headline has the first finding, or else the comparison with the expected value.
   const findings =
-    own.expectation || own.verdict.isDoubtful
+    own.expectation || isDoubtful(own.verdict)
       ? []
-      : findingsAsGiven(own).slice(own.verdict.diverges && own.verdict.tone !== 'bad' ? 0 : 1, MAX_FINDINGS);
+      : findingsAsGiven(own).slice(own.verdict.kind === 'divergent' ? 0 : 1, MAX_FINDINGS);
 
   return (
     <section aria-label="Your conflict" className={`space-y-1 text-xs wrap-anywhere ${isStale ? 'text-ink-2' : ''}`}>
@@ -64,12 +55,11 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
       </p>
       {work?.observed === undefined && (
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <CopyTestButton request={testOf(state, own)} />
+          <CopyTestButton test={isStale || !work ? undefined : ownTestCase(own, work.expected)} code={state.tested} />
           <ReplayButton
             replay={isStale ? undefined : run.replay}
             conclusion={`${outcome} ${own.verdict.text}`}
-            conflict={own.conflict}
-            result={result}
+            {...readJsonText(own.conflict, result, own.json)}
           />
         </div>
       )}
@@ -110,7 +100,7 @@ export function ConflictDetails({ state, selected, onSelect }: ResultProps) {
             {checked && (
               <MergeVerdict
                 checked={checked}
-                bindings={state.run.bindings ?? []}
+                code={state.tested}
                 isStale={isStale}
                 selected={selected}
                 onSelect={onSelect}

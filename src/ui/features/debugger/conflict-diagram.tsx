@@ -1,6 +1,9 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
-import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
-import { ignoredCallsText, tableRows } from '../../../analysis/merging/checker/report';
+import type { Candidate } from '../../../analysis/merging/calls/call-doubt';
+import { type MergeOutcome, readJsonText } from '../../../analysis/merging/checker/own-conflict';
+import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../analysis/merging/checker/report';
+import { isDoubtful } from '../../../analysis/merging/checker/verdict';
+import { valueText } from '../../../analysis/merging/model/diff';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { Button } from '../../components/button';
 import { SegmentedControl } from '../../components/segmented-control';
@@ -31,29 +34,56 @@ interface Situation {
 /** Returns undefined if `selected` is the user's own conflict, or a situation that the report no longer has. */
 function findSituation({ report }: Checked, selected: string): Situation | undefined {
   const { counterexample } = report;
-  if (selected === 'counterexample' && counterexample !== undefined) {
-    const { error, merged } = counterexample;
-    return {
-      title: 'Counterexample',
-      conflict: counterexample,
-      result: error === undefined ? { value: merged } : { error },
-    };
-  }
+  if (selected === 'counterexample' && counterexample !== undefined)
+    return { title: 'Counterexample', conflict: counterexample, result: outcomeOf(counterexample) };
+
   const row = tableRows(report).find((one) => rowKey(one) === selected);
-  if (row === undefined) return undefined;
-  const result = row.outcomes.length === 0 ? { error: row.problem ?? '' } : { value: row.conflict.merged };
-  return { title: row.members[0]?.title ?? row.title, conflict: row.conflict, result };
+  return row && { title: row.members[0]?.title ?? row.title, conflict: row.conflict, result: outcomeOfRow(row) };
 }
 
 const TONE_COLOURS = { good: 'text-ok', warning: 'text-warn', neutral: 'text-ink', bad: 'text-bad' } as const;
-const MAX_OFFERED_CALLS = 3;
+const MAX_OFFERED_CALLS = 4;
+
+type Choice = Pick<Candidate, 'call'> & Partial<Candidate>;
+
+/** The calls between which the user must choose. If the guess is merely doubtful, they may confirm it too. */
+function choicesOf({ doubt, offers = [] }: DebuggerState['run']): readonly Choice[] {
+  if (doubt?.kind === 'candidates') return doubt.candidates;
+  return doubt === undefined ? [] : offers.slice(0, MAX_OFFERED_CALLS).map((call) => ({ call }));
+}
+
+function CallChoices({ run }: Pick<DebuggerState, 'run'>) {
+  const choices = choicesOf(run);
+  if (choices.length === 0) return null;
+
+  return (
+    <ul aria-label="Possible calls" className="space-y-1">
+      {choices.map(({ call, result }) => (
+        <li key={call} className="flex items-center gap-2 rounded-md border border-line bg-panel px-2 py-1">
+          <div className="min-w-0 flex-1">
+            <code className="line-clamp-2" title={call}>
+              {call}
+            </code>
+            {result && (
+              <p className="text-ink-2">
+                {'value' in result ? `gives ${valueText(result.value)}` : `fails: ${result.error}`}
+              </p>
+            )}
+          </div>
+          <Button size="tiny" onClick={() => editForm({ call })}>
+            Use this call
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 /** What the user should know about the verdict, or can do about it. */
 function VerdictNotes({ state: { own, run, modelState } }: Pick<ResultProps, 'state'>) {
   const { ignored = [] } = own?.results[0] ?? {};
   const { model } = modelState;
   const { file, line } = run.failure ?? {};
-  const offers = run.doubt ? (run.offers ?? []).filter((call) => call !== run.call).slice(0, MAX_OFFERED_CALLS) : [];
   const declareRoles = () => {
     const waive = [...new Set([...(model.waive ?? []), 'commutativity', 'associativity'] as const)];
     editForm({ model: modelText({ ...model, waive }) });
@@ -62,19 +92,13 @@ function VerdictNotes({ state: { own, run, modelState } }: Pick<ResultProps, 'st
   return (
     <div className="shrink-0 space-y-1 text-xs wrap-anywhere empty:hidden">
       {ignored.length > 0 && <p className="text-warn">{ignoredCallsText(ignored)}</p>}
-      {offers.map((call) => (
-        <Button key={call} size="tiny" className="mr-1.5 max-w-full" onClick={() => editForm({ call })}>
-          <span className="truncate">
-            Call <code>{call}</code>
-          </span>
-        </Button>
-      ))}
+      <CallChoices run={run} />
       {file && (
         <Button look="link" onClick={() => showFile(file)}>
           Show line {line} of {file}
         </Button>
       )}
-      {own?.verdict.diverges && own.verdict.tone !== 'bad' && (
+      {own?.diverges && own.verdict.tone !== 'bad' && (
         <p className="text-ink-2">
           Is there one server, which always merges in this order?{' '}
           <Button look="link" disabled={modelState.error !== undefined} onClick={declareRoles}>
@@ -102,29 +126,34 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
       tabIndex={0}
       className="@container flex min-h-0 shrink-0 flex-col gap-1 overflow-auto border-b border-line bg-stage px-3 py-2 max-lg:max-h-[56%] lg:col-start-3"
     >
-      {problem !== undefined && (
-        <p role="alert" className="shrink-0 font-semibold wrap-anywhere text-bad">
-          {problem}
+      {/* The graph shrinks first. If that is not enough, these notes scroll. */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
+      <div tabIndex={0} className="flex min-h-5 flex-col gap-1 overflow-y-auto">
+        {problem !== undefined && (
+          <p role="alert" className="shrink-0 font-semibold wrap-anywhere text-bad">
+            {problem}
+          </p>
+        )}
+        <SandboxHelp state={state} />
+        <p
+          role="status"
+          aria-label="Verdict"
+          aria-busy={isStale && problem === undefined}
+          title={headline?.text}
+          data-tone={headline?.tone}
+          className={`line-clamp-4 shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
+        >
+          {headline && problem !== undefined && 'Out of date: '}
+          {headline?.text ?? (problem === undefined && 'Running…')}
         </p>
-      )}
-      <SandboxHelp state={state} />
-      <p
-        role="status"
-        aria-label="Verdict"
-        aria-busy={isStale && problem === undefined}
-        title={headline?.text}
-        data-tone={headline?.tone}
-        className={`line-clamp-4 shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
-      >
-        {headline && problem !== undefined && 'Out of date: '}
-        {headline?.text ?? (problem === undefined && 'Running…')}
-      </p>
-      {problem === undefined && <VerdictNotes state={state} />}
+        {problem === undefined && <VerdictNotes state={state} />}
+      </div>
       {drawn && (
         <ConflictGraph
-          {...drawn}
+          title={drawn.title}
+          {...readJsonText(drawn.conflict, drawn.result, own?.json)}
           isStale={other ? check.isStale : isStale}
-          isDoubtful={!other && own?.verdict.isDoubtful === true}
+          isDoubtful={!other && headline !== undefined && isDoubtful(headline)}
           differences={other || isSwapped ? undefined : own?.expectation?.differences}
         >
           {other ? (

@@ -53,6 +53,12 @@ const STARTER: ConflictForm = {
   note: '',
 };
 
+/** The starter's function is for the starter's kind of data. On any other, it would fail through no fault of the user. */
+export function codeFor(code: string | undefined, { siblings }: Conflict): string | undefined {
+  const isCart = (one: unknown) => z.strictObject({ items: z.array(z.string()) }).safeParse(one).success;
+  return code === STARTER.code && !siblings.every(isCart) ? undefined : code;
+}
+
 interface FormState extends ConflictForm {
   /** Counts the times that the whole form was replaced. */
   readonly generation: number;

@@ -1,8 +1,7 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 
 import { type ReactNode, useMemo } from 'react';
-import { fateOfDropped, findingsAt, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
-import { isDefect } from '../../../analysis/merging/checker/own-verdict';
+import { fateOfDropped, findingsAt, type MergeOutcome, rankOf } from '../../../analysis/merging/checker/own-conflict';
 import { excerptAroundDifference, locationText, valueText } from '../../../analysis/merging/model/diff';
 import {
   type EditedPlace,
@@ -44,15 +43,13 @@ interface ConflictGraphProps {
   readonly children: ReactNode;
 }
 
-const SEVERITY = { none: 0, overruled: 1, unexplained: 2, defect: 3 } as const;
+/** Orders places as the headline orders their findings. A place without any comes last. */
+const rankOfPlace = (place: EditedPlace): number => Math.min(Number.MAX_VALUE, ...findingsAt(place).map(rankOf));
 
-function severity(place: EditedPlace): number {
+function markOfResult(place: EditedPlace): string {
   const findings = findingsAt(place);
-  if (findings.some(isDefect)) return SEVERITY.defect;
-  return Math.max(
-    SEVERITY.none,
-    ...findings.map(({ fate }) => (fate === 'overruled' ? SEVERITY.overruled : SEVERITY.unexplained)),
-  );
+  if (findings.length === 0) return OUTCOMES.kept.mark;
+  return findings.every(({ fate }) => fate === 'unexplained') ? NEUTRAL_MARK : OUTCOMES.dropped.mark;
 }
 
 function outcomeWord(edit: EditedPlace & SiblingEdit): string | undefined {
@@ -67,14 +64,14 @@ export function ConflictGraph(props: ConflictGraphProps) {
     () => editedPlaces(conflict, 'value' in result && !isDoubtful ? result : undefined),
     [conflict, result, isDoubtful],
   );
-  const shown = places.toSorted((a, b) => severity(b) - severity(a)).slice(0, MAX_PLACES);
+  const shown = places.toSorted((a, b) => rankOfPlace(a) - rankOfPlace(b)).slice(0, MAX_PLACES);
   const isCompact = shown.length > MAX_ROOMY_PLACES;
   const edits = places.flatMap((place) => place.edits);
   const losers = siblings.map((_, i) => edits.some(({ sibling, outcome }) => sibling === i && outcome === 'dropped'));
   const names = siblings.map((_, i) => sideName(i));
 
   const renderEdges = (isFork: boolean) => (
-    <svg aria-hidden="true" className="block max-h-28 min-h-4 w-full flex-[1_0_1rem] basis-4">
+    <svg aria-hidden="true" className="block max-h-28 min-h-3 w-full flex-[1_0_0.75rem]">
       {names.map((name, i) => (
         <line
           key={name}
@@ -93,14 +90,14 @@ export function ConflictGraph(props: ConflictGraphProps) {
   return (
     <figure
       aria-label="Version graph"
-      className={`flex flex-1 shrink-0 flex-col text-xs ${isCompact ? '' : '@lg:text-sm @3xl:text-lg'} ${isStale ? 'grayscale' : ''}`}
+      className={`flex min-h-52 shrink-1000 grow flex-col text-xs ${isCompact ? '' : '@lg:text-sm @3xl:text-lg'} ${isStale ? 'grayscale' : ''}`}
     >
       <figcaption className="mb-1 flex min-h-7 shrink-0 flex-wrap items-center justify-between gap-x-3 text-sm font-semibold wrap-anywhere">
         {title}
         {children}
       </figcaption>
-      <div className="flex flex-1 flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
-        <div className="mx-auto w-5/6">
+      <div className="flex min-h-0 grow flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
+        <div className="mx-auto flex min-h-8 w-5/6 shrink-4 flex-col">
           <VersionBox name="base" whole={base} look="border-line bg-panel">
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
@@ -119,7 +116,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </VersionBox>
         </div>
         {renderEdges(true)}
-        <div className="grid auto-cols-fr grid-flow-col gap-2">
+        <div className="grid min-h-14 auto-cols-fr grid-flow-col grid-rows-1 gap-2">
           {names.map((name, i) => {
             const own = shown.flatMap((place) =>
               place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
@@ -156,7 +153,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </p>
         )}
         {renderEdges(false)}
-        <div className="sticky -bottom-2 -mb-2 bg-stage px-[8%] pb-2">
+        <div className="mx-auto flex min-h-9 w-5/6 flex-col">
           <ResultBox
             result={result}
             places={isDoubtful ? [] : shown}
@@ -179,9 +176,7 @@ function ResultBox({ result, places, differences, isDoubtful }: ResultBoxProps) 
     const { at, base, edits, merged, kind } = place;
     const lost = edits.find(({ outcome }) => outcome === 'dropped');
     const other = lost && textOf(base) === textOf(merged) ? lost.value : base;
-    const level = differences === undefined ? severity(place) : SEVERITY.none;
-    const mark =
-      level === SEVERITY.unexplained ? NEUTRAL_MARK : OUTCOMES[level === SEVERITY.none ? 'kept' : 'dropped'].mark;
+    const mark = differences === undefined ? markOfResult(place) : OUTCOMES.kept.mark;
     return (
       <FieldValueDiff key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
         {kind === 'duplicated' && isArray(merged) && (
@@ -227,10 +222,14 @@ interface VersionProps {
   readonly children: ReactNode;
 }
 
+/** A box that lacks room scrolls its rows, so that no box hides another. */
 function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) {
   return (
-    <div className={`min-w-0 space-y-[0.15em] rounded-lg border-2 px-[0.7em] py-[0.35em] break-words ${look}`}>
-      <p className="flex gap-2">
+    <div
+      data-version={name}
+      className={`flex min-h-0 min-w-0 flex-col rounded-lg border-2 py-[0.35em] break-words *:px-[0.7em] ${look}`}
+    >
+      <p className="flex shrink-0 gap-2">
         <span className="shrink-0 font-semibold first-letter:uppercase">{name}</span>{' '}
         {(typeof whole === 'object' || (whole !== undefined && showsScalar)) && (
           <span className="truncate font-mono text-ink-2" title={literalText(whole)}>
@@ -238,7 +237,10 @@ function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) 
           </span>
         )}
       </p>
-      {children}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
+      <div tabIndex={0} className="min-h-0 overflow-y-auto *:mt-[0.15em]">
+        {children}
+      </div>
     </div>
   );
 }

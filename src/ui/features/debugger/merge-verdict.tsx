@@ -1,6 +1,7 @@
 // Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
 
 import { useMemo } from 'react';
+import { readJsonText } from '../../../analysis/merging/checker/own-conflict';
 import {
   callLine,
   coverageLines,
@@ -8,10 +9,11 @@ import {
   isExplainedBySuggestion,
   noteLines,
   otherViolationLines,
+  outcomeOf,
   tableRows,
 } from '../../../analysis/merging/checker/report';
 import { isModelGiven, type ModelSpec } from '../../../analysis/merging/model/model-spec';
-import type { TestRequest } from '../../../analysis/merging/test-source';
+import type { TestedCode } from '../../../analysis/merging/test-source';
 import { parseRun } from '../../../lab/runs/run-file';
 import { Button } from '../../components/button';
 import { BehaviourTable } from './behaviour-table';
@@ -21,20 +23,14 @@ import type { Checked } from './use-merge-check';
 
 interface MergeVerdictProps {
   readonly checked: Checked;
-  readonly bindings: TestRequest['bindings'];
+  readonly code: TestedCode | undefined;
   /** The user has edited the input since, so a suggestion would overwrite that edit. */
   readonly isStale: boolean;
   readonly selected: string;
   readonly onSelect: (key: string) => void;
 }
 
-export function MergeVerdict({
-  checked: { report, request },
-  bindings,
-  isStale,
-  selected,
-  onSelect,
-}: MergeVerdictProps) {
+export function MergeVerdict({ checked: { report, request }, code, isStale, selected, onSelect }: MergeVerdictProps) {
   const { verdict, questions, counterexample, suggestion } = report;
   const rows = tableRows(report);
   const isTest = isModelGiven(request.input.model);
@@ -62,8 +58,8 @@ export function MergeVerdict({
       {rows.length > 0 && (
         <BehaviourTable
           rows={rows}
-          input={request.input}
-          bindings={bindings}
+          model={request.input.model}
+          code={code}
           selected={selected}
           onSelect={onSelect}
           onChange={isStale ? undefined : accept}
@@ -83,10 +79,7 @@ export function MergeVerdict({
             <ReplayButton
               replay={isStale ? undefined : replay}
               conclusion={`${counterexample.message}.`}
-              conflict={counterexample}
-              result={
-                counterexample.error === undefined ? { value: counterexample.merged } : { error: counterexample.error }
-              }
+              {...readJsonText(counterexample, outcomeOf(counterexample), code?.json)}
             />
           </div>
         </section>

@@ -2,33 +2,21 @@
 import { useMemo, useState } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import {
-  compareWithExpected,
-  describeOwnConflict,
-  type MergeOutcome,
-} from '../../../analysis/merging/checker/own-conflict';
-import { type CallDoubt, ownVerdict } from '../../../analysis/merging/checker/own-verdict';
-import type { Conflict, Field } from '../../../analysis/merging/model/field';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../analysis/merging/checker/own-check';
+import type { Conflict } from '../../../analysis/merging/model/field';
+import { mentionsJsonParse } from '../../../analysis/merging/model/json-strings';
 import { plainConflict } from '../../../analysis/merging/model/tagged';
 import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { DEBUG_JOB } from '../../../analysis/merging/previewer';
+import type { TestedCode } from '../../../analysis/merging/test-source';
 import { thrownMessage } from '../../../base/lab-error';
-import { editForm, needsCouchMetadata, readConflict, readExpected, useConflictForm } from './conflict-form';
+import { codeFor, editForm, needsCouchMetadata, readConflict, readExpected, useConflictForm } from './conflict-form';
 import { useDataModel } from './model-editor';
 import { errorText } from './preview-text';
 import { useMergeCheck } from './use-merge-check';
 import { usePreview } from './use-preview';
 
 const NO_CONFLICT: Conflict = { base: undefined, siblings: [null, null] };
-
-interface Observed {
-  readonly conflict: Conflict;
-  readonly results: readonly [MergeOutcome, MergeOutcome];
-  readonly withDates?: boolean;
-  readonly call?: string | undefined;
-  readonly doubt?: CallDoubt | undefined;
-}
 
 /** Returns `value`, or the last one that was defined. A new `generation` forgets that one. */
 function useLastDefined<T>(value: T | undefined, generation = 0): T | undefined {
@@ -45,14 +33,6 @@ function attempt<T>(read: () => T): { readonly value?: T; readonly error?: strin
   }
 }
 
-function describeResult(observed: Observed, root: Field, model: ModelSpec, expected: Conflict['base']) {
-  const { conflict, results, withDates = false } = observed;
-  const expectation = expected === undefined ? undefined : compareWithExpected(expected, results[0], withDates);
-  const own = describeOwnConflict(conflict, root, results);
-  return { conflict, results, expectation, ...own, verdict: ownVerdict({ ...observed, own, model, expectation }) };
-}
-
-export type OwnResult = ReturnType<typeof describeResult>;
 export type DebuggerState = ReturnType<typeof useDebugger>;
 
 const blockerOf = ({ observed, failure }: DebugRun): string | undefined =>
@@ -74,7 +54,7 @@ export function useDebugger() {
   const modelState = useDataModel(plain, form.model, (text) => editForm({ model: text }));
   const { root, model } = modelState;
   const template = useMemo(() => mergeFunctionSourceFor(root, plain, model), [root, plain, model]);
-  const mergeFunction = form.code ?? template;
+  const mergeFunction = codeFor(form.code, conflict) ?? template;
   const call = form.call?.trim() || undefined;
 
   const recorded = useMemo(() => form.observed && { ...form.observed, conflict }, [form.observed, conflict]);
@@ -91,10 +71,11 @@ export function useDebugger() {
     [run.observed, run.call, run.doubt],
   );
   const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
-  const observed = useLastDefined<Observed>(isCurrent ? (recorded ?? ran) : undefined, generation);
-  const own = useMemo(
-    () => observed && describeResult(observed, root, model, expected.value),
-    [observed, root, model, expected],
+  const observed = useLastDefined<OwnRun>(isCurrent ? (recorded ?? ran) : undefined, generation);
+  const readsJson = recorded !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
+  const alone = useMemo(
+    () => observed && checkOwnConflict(observed, { model, expected: expected.value, readsJson }),
+    [observed, model, expected, readsJson],
   );
 
   // The checker would blame the function for a call that we guessed wrongly.
@@ -104,10 +85,15 @@ export function useDebugger() {
     [canCheck, request, run.call, model, generation],
   );
   const check = useMergeCheck(checkRequest);
+  const checked = check.checked?.request.generation === generation ? check.checked : undefined;
+  const own = alone && withReportedVerdict(alone, checked?.report.own.verdict);
 
   const isReadable = data.value !== undefined && expected.error === undefined;
   const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
   const work: SharedConflict = { ...conflict, expected: expected.value, model, ...code };
+  const file = { fileName: form.fileName, source: mergeFunction, imports };
+  const tested: TestedCode | undefined =
+    run.call === undefined ? undefined : { ...file, call: run.call, bindings: run.bindings ?? [], json: own?.json };
 
   return {
     /** The whole form as a `check-merge` file. Undefined while a field cannot be read. */
@@ -123,6 +109,8 @@ export function useDebugger() {
     isStale: !(isCurrent && isReadable),
     /** Why there will be no current result until the user changes something. */
     problem: isReadable ? blockerOf(run) : (data.error ?? expected.error ?? 'Fill in Local and Remote.'),
-    check: { ...check, checked: check.checked?.request.generation === generation ? check.checked : undefined },
+    check: { ...check, checked },
+    /** What a copied test imports and calls. */
+    tested,
   };
 }

@@ -1,0 +1,175 @@
+// Checks the user's own conflict. The debugger, the report and the copied test all take their account of it from here.
+import { tryIgnoringLabError } from '../../../base/lab-error';
+import { joinWithAnd } from '../../../base/text/format-list';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
+import type { CallDoubt } from '../calls/call-doubt';
+import { valueText } from '../model/diff';
+import { type Conflict, textOf } from '../model/field';
+import { findJsonStrings, type JsonStrings } from '../model/json-strings';
+import { isModelGiven, type ModelSpec } from '../model/model-spec';
+import { resolveModel } from '../model/resolve-model';
+import { plainConflict, toPlain } from '../model/tagged';
+import {
+  compareWithExpected,
+  describeOwnConflict,
+  divergenceText,
+  type Expectation,
+  findingsAsGiven,
+  isDefect,
+  type MergeOutcome,
+  type OwnConflict,
+  readJsonText,
+} from './own-conflict';
+import { decideVerdict, type Ground, isDoubtful, type Verdict } from './verdict';
+
+/** What a function did with the user's conflict. */
+export interface OwnRun {
+  readonly conflict: Conflict;
+  /** In the given order, and with the siblings reversed. */
+  readonly results: readonly [MergeOutcome, MergeOutcome];
+  readonly withDates?: boolean;
+  readonly call?: string | undefined;
+  readonly doubt?: CallDoubt | undefined;
+}
+
+export interface OwnContext {
+  readonly model: ModelSpec;
+  readonly expected?: OptionalJson;
+  /** False if the code cannot look inside strings that hold JSON text, so that they are compared whole. */
+  readonly readsJson: boolean;
+  /** The paths of the fields that the function sets itself. They may differ between two calls. */
+  readonly selfSet?: readonly string[];
+}
+
+export interface OwnCheck extends OwnConflict, Pick<OwnRun, 'conflict' | 'results'> {
+  /** `edits`, and whether two devices agree. */
+  readonly summary: string;
+  /** How the results of the two argument orders differ, if they do. */
+  readonly divergence: string | undefined;
+  /** True if they differ, and nothing declares that the arguments have fixed roles. */
+  readonly diverges: boolean;
+  readonly expectation: Expectation | undefined;
+  /** The fields that hold JSON text. The findings are about the data inside them. */
+  readonly json: JsonStrings | undefined;
+  /** The verdict on this conflict alone. */
+  readonly verdict: Verdict;
+}
+
+/** True if the model or the framework says that local and remote are not interchangeable, as a client and a server are. */
+const hasDeclaredRoles = ({ winner, waive = [] }: ModelSpec, call = ''): boolean =>
+  winner !== undefined || waive.includes('commutativity') || /^(withDates\()?(rxdb|watermelondb)\(/.test(call.trim());
+
+/** Says how the result changes if each device passes its own version first. */
+function findDivergence({ conflict, results }: OwnRun, own: OwnConflict, { model, selfSet = [] }: OwnContext) {
+  const [given, swapped] = results;
+  if ('error' in given) return undefined;
+  if ('error' in swapped) return `with the arguments swapped, there is no result (${swapped.error})`;
+
+  const plain = plainConflict(conflict);
+  const fields = { ...Object.fromEntries(selfSet.map((path) => [path, 'ignore' as const])), ...model.fields };
+  const root = tryIgnoringLabError(() => resolveModel(plain, { ...model, fields })) ?? resolveModel(plain, {});
+  const difference = divergenceText(root, toPlain(given.value), toPlain(swapped.value));
+
+  // An inferred type cannot say that a difference, such as the order of a list, does not matter.
+  const trustsTypes = isModelGiven(model) || selfSet.length > 0;
+  return difference ?? (trustsTypes ? undefined : own.swapped && `with the arguments swapped, ${own.swapped}`);
+}
+
+function summaryOf({ edits }: OwnConflict, [given, swapped]: OwnRun['results'], divergence: string | undefined) {
+  if ('error' in given || 'error' in swapped) return edits;
+  if (divergence !== undefined) return `${edits} Two devices end up different.`;
+
+  const isIdentical = textOf(toPlain(given.value)) === textOf(toPlain(swapped.value));
+  return `${edits} Two devices end up the same${isIdentical ? '' : ', apart from item order or fields that are not compared'}.`;
+}
+
+const cannotJudge = (kind: Ground['kind'], reason: string): Ground => ({ kind, text: `Cannot judge: ${reason}.` });
+
+function sandboxGrounds(result: MergeOutcome): readonly Ground[] {
+  const { unsupported } = result;
+  if (unsupported !== undefined)
+    return [cannotJudge('not-reproduced', `the sandbox cannot reproduce ${unsupported}. Run the function in Node`)];
+  return 'error' in result && result.needsProgram ? [cannotJudge('not-reproduced', result.error)] : [];
+}
+
+function callGrounds(doubt: CallDoubt | undefined, expectation: Expectation | undefined): readonly Ground[] {
+  if (doubt?.kind === 'candidates') {
+    const { candidates } = doubt;
+    const results = candidates.map(({ call, result }) =>
+      'value' in result ? `${call} gives ${valueText(result.value)}` : `${call} fails`,
+    );
+    const asked = 'Which one does your program make?';
+    const text = `Cannot judge: ${candidates.length} calls fit this code, and their results differ. ${asked}`;
+    const question = `Several calls fit this code: ${results.join('; ')}. ${asked} Give it in "call" or with --call.`;
+    return [{ kind: 'uncertain-call', text, question }];
+  }
+  if (doubt === undefined || expectation?.isMet) return [];
+
+  const flaw =
+    doubt.kind === 'wrong-function'
+      ? 'may have picked the wrong function'
+      : `leaves out the parameter${doubt.names.length > 1 ? 's' : ''} ${joinWithAnd(doubt.names)}`;
+  return [cannotJudge('uncertain-call', `the guessed call ${flaw}. Write the call as your program makes it`)];
+}
+
+const devicesText = (divergence: string): string => `Two devices would end up different: ${divergence}.`;
+const alsoDivergent = (text: string, divergence: string | undefined): string =>
+  divergence === undefined ? text : `${text} Two devices would also end up different.`;
+
+/** With a data model, a match is only one passing conflict among those that the model asks for. */
+function expectationGround({ isMet, headline }: Expectation, divergence: string | undefined, model: ModelSpec): Ground {
+  if (!isMet) return { kind: 'unexpected', text: alsoDivergent(headline, divergence) };
+
+  const isDecisive = !isModelGiven(model);
+  if (divergence === undefined) return { kind: isDecisive ? 'expected' : 'kept', text: headline };
+  return { kind: isDecisive ? 'expected-but-divergent' : 'divergent', text: `${headline} ${devicesText(divergence)}` };
+}
+
+function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
+  const [worst] = findingsAsGiven(own);
+  const text = worst === undefined ? own.edits : `${own.edits.slice(0, -1)}: ${worst.text}.`;
+  if (worst !== undefined && isDefect(worst)) return { kind: 'loss', text: alsoDivergent(text, divergence) };
+
+  const unexplained =
+    worst?.fate === 'unexplained' ? cannotJudge('no-evidence', `${worst.text}. Fill in Expected`) : undefined;
+  if (divergence !== undefined)
+    return { kind: 'divergent', text: `${devicesText(divergence)} ${unexplained?.text ?? own.edits}` };
+  if (unexplained !== undefined) return unexplained;
+  if (own.editCount === 0)
+    return cannotJudge('no-evidence', 'neither side edited anything. Change the data, or fill in Expected');
+  return { kind: worst === undefined ? 'kept' : 'overruled', text };
+}
+
+export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
+  const { conflict, results, withDates = false, call, doubt } = run;
+  const { model, expected, readsJson } = context;
+  const expectation = expected === undefined ? undefined : compareWithExpected(expected, results[0], withDates);
+
+  const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
+  const read = (result: MergeOutcome) => readJsonText(conflict, result, json);
+  const [given, swapped] = [read(results[0]), read(results[1])];
+  const parsed = { conflict: given.conflict, results: [given.result, swapped.result] } as const;
+
+  const own = describeOwnConflict(parsed.conflict, parsed.results);
+  const divergence = findDivergence(parsed, own, context);
+  const undeclared = hasDeclaredRoles(model, call) ? undefined : divergence;
+  const verdict = decideVerdict([
+    ...results.flatMap(sandboxGrounds),
+    ...callGrounds(doubt, expectation),
+    expectation ? expectationGround(expectation, undeclared, model) : editsGround(own, undeclared),
+  ]);
+
+  const summary = summaryOf(own, parsed.results, divergence);
+  const diverges = undeclared !== undefined && !isDoubtful(verdict);
+  return { ...own, conflict, results, summary, divergence, diverges, expectation, json, verdict };
+}
+
+/** The ground for a loss in the user's conflict, if the checker found that their data model allows it. */
+export const excuseOf = ({ verdict }: OwnCheck): Ground => ({
+  kind: 'excused',
+  text: `${verdict.text} Your data model allows this.`,
+});
+
+/** Adds what the checker found. `reported` may be about earlier code, so it counts only if it is about the same loss. */
+export const withReportedVerdict = (own: OwnCheck, reported: Verdict | undefined): OwnCheck =>
+  reported?.text === excuseOf(own).text ? { ...own, verdict: decideVerdict([own.verdict, reported]) } : own;

@@ -1,0 +1,59 @@
+// Decides how a copied test loads the user's file, and which command can run it.
+import { type Program, parse } from 'acorn';
+import { PARSER_OPTIONS, parseFile } from '../../sandbox/modules/parse-source';
+
+export interface TestedFile {
+  /** Undefined if the source was pasted. */
+  readonly fileName: string | undefined;
+  readonly source: string;
+  readonly imports?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface TestSetup {
+  /** The file to import: the user's, or else a likely name. */
+  readonly importedName: string;
+  readonly isCommonJs: boolean;
+  /** The name under which to save the test. */
+  readonly testName: string;
+  readonly command: string;
+}
+
+/** Returns undefined if the source is not plain JavaScript of that type. */
+function tryParse(source: string, sourceType: 'module' | 'commonjs'): Program | undefined {
+  try {
+    return parse(source, { ...PARSER_OPTIONS, sourceType });
+  } catch {
+    return undefined;
+  }
+}
+
+/** A relative path or an alias, unless it names a JavaScript file in full. */
+const NEEDS_RESOLVER = /^(\.(?!.*\.[cm]?js$)|@\/|~)/;
+
+function loadsInNode(name: string, source: string): boolean {
+  if (/\.([cm]?ts|[jt]sx)$/.test(name)) return false;
+  if (name.endsWith('.json') || tryParse(source, 'commonjs') !== undefined) return true;
+
+  const statements = tryParse(source, 'module')?.body;
+  const paths = statements?.flatMap((node) => ('source' in node && node.source ? String(node.source.value) : []));
+  return paths?.every((path) => !NEEDS_RESOLVER.test(path)) ?? false;
+}
+
+/** The extension that pasted code must have. A bare function is not a file yet, so it counts as JavaScript. */
+function extensionOf(source: string): string {
+  const forms = [source, `(${source.trimEnd().replace(/;$/, '')}\n)`];
+  if (forms.some((form) => tryParse(form, 'commonjs') ?? tryParse(form, 'module'))) return 'js';
+
+  const parsed = parseFile('', source);
+  return 'code' in parsed && parsed.code.includes('React.createElement') ? 'tsx' : 'ts';
+}
+
+export function testSetupFor({ fileName, source, imports = {} }: TestedFile): TestSetup {
+  const importedName = fileName ?? `merge.${extensionOf(source)}`;
+  const isCommonJs = /\bexports\b/.test(source) && tryParse(source, 'commonjs') !== undefined;
+  const testName = `${importedName.replace(/\.\w+$/, '').replace(/[^\w.-]/g, '-')}.test.mjs`;
+
+  const files = [[importedName, source] as const, ...Object.entries(imports)];
+  const runner = files.every(([name, text]) => loadsInNode(name, text)) ? 'node' : 'npx tsx';
+  return { importedName, isCommonJs, testName, command: `${runner} --test ${testName}` };
+}
